@@ -6,10 +6,12 @@ import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import javax.security.auth.x500.X500Principal;
+import org.bouncycastle.asn1.x509.KeyPurposeId;
 
 /// What a certificate is to say.
 ///
@@ -20,8 +22,31 @@ public record CertificateTemplate(
     String subject, List<String> hosts, Set<Usage> usages, Instant from, Instant until) {
   /// Which end of a connection it may be shown at.
   public enum Usage {
-    SERVER,
-    CLIENT
+    SERVER(KeyPurposeId.id_kp_serverAuth),
+    CLIENT(KeyPurposeId.id_kp_clientAuth);
+
+    private final String oid;
+
+    Usage(KeyPurposeId purpose) {
+      this.oid = purpose.getId();
+    }
+
+    /// Whether a certificate may be used so: it says so, or has no extended key usage (RFC 5280, 4.2.1.12).
+    public boolean isAllowedBy(X509Certificate certificate) {
+      try {
+        List<String> allowed = certificate.getExtendedKeyUsage();
+        return allowed == null
+            || allowed.contains(oid)
+            || allowed.contains(KeyPurposeId.anyExtendedKeyUsage.getId());
+      } catch (CertificateParsingException unreadable) {
+        return false;
+      }
+    }
+
+    /// As Kubernetes and cert-manager write it, such as `server auth`.
+    public String label() {
+      return name().toLowerCase(Locale.ROOT) + " auth";
+    }
   }
 
   public CertificateTemplate {
@@ -30,7 +55,7 @@ public record CertificateTemplate(
   }
 
   /// Whether a host is an IP address, and not a name.
-  static boolean isAddress(String host) {
+  public static boolean isAddress(String host) {
     return host.contains(":") || host.matches("[\\d.]+");
   }
 

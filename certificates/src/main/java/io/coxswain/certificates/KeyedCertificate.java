@@ -1,7 +1,9 @@
 package io.coxswain.certificates;
 
 import java.io.IOException;
+import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
+import java.security.Signature;
 import java.security.cert.X509Certificate;
 
 /// A certificate and its private key.
@@ -11,6 +13,25 @@ public record KeyedCertificate(X509Certificate certificate, PrivateKey key) {
   /// @throws IOException if one of them isn't there, or can't be read
   public static KeyedCertificate of(Pem certificate, Pem key) throws IOException {
     return new KeyedCertificate(certificate.certificates().getFirst(), key.privateKey());
+  }
+
+  /// Whether the key is that of the certificate.
+  public boolean keyMatches() {
+    String algorithm =
+        switch (key.getAlgorithm()) {
+          case "RSA" -> "SHA256withRSA";
+          case "EC" -> "SHA256withECDSA";
+          default -> key.getAlgorithm();
+        };
+    try {
+      Signature signature = Signature.getInstance(algorithm);
+      signature.initSign(key);
+      byte[] signed = signature.sign();
+      signature.initVerify(certificate);
+      return signature.verify(signed);
+    } catch (GeneralSecurityException otherKind) {
+      return false;
+    }
   }
 
   /// The certificate as PEM.

@@ -118,6 +118,8 @@ public record Pem(String source, String text) {
           return fitting.get();
         }
       }
+    } catch (IllegalArgumentException | IllegalStateException malformed) {
+      throw new IOException(source + " holds no " + what + ": its PEM is damaged", malformed);
     }
     throw new IOException(source + " holds no " + what);
   }

@@ -1,5 +1,6 @@
 package io.coxswain.operator.storeclient;
 
+import io.coxswain.certificates.HostNames;
 import io.coxswain.certificates.KeyedCertificate;
 import io.coxswain.certificates.Pem;
 import java.io.IOException;
@@ -10,7 +11,6 @@ import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.List;
-import java.util.Optional;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLEngine;
@@ -87,10 +87,7 @@ final class MemberTls extends X509ExtendedTrustManager {
   public void checkServerTrusted(X509Certificate[] chain, String authType)
       throws CertificateException {
     path.checkServerTrusted(chain, authType);
-    boolean named =
-        Optional.ofNullable(chain[0].getSubjectAlternativeNames()).orElse(List.of()).stream()
-            .anyMatch(entry -> serverName.equals(entry.get(1)));
-    if (!named) {
+    if (!HostNames.covers(chain[0], serverName)) {
       throw new CertificateException("the member's certificate is not for " + serverName);
     }
   }

@@ -1,5 +1,6 @@
 package io.coxswain.server.tls;
 
+import io.coxswain.certificates.HostNames;
 import io.coxswain.server.config.TlsSettings;
 import java.io.IOException;
 import java.net.Socket;
@@ -8,10 +9,8 @@ import java.security.KeyStore;
 import java.security.cert.CertificateException;
 import java.security.cert.X509CRL;
 import java.security.cert.X509Certificate;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
@@ -20,7 +19,6 @@ import javax.net.ssl.X509ExtendedTrustManager;
 /// Judges the certificate of who is at the other end: its way to a CA as the JDK does, then revocation and allowed names as etcd does, for callers
 /// and for those who are called (`client/pkg/transport/listener.go`). As every change of a file makes new contexts, no session from before goes on.
 final class CallerRules extends X509ExtendedTrustManager {
-  private static final int DNS_NAME = 2;
 
   private final X509ExtendedTrustManager path;
   private final Optional<X509CRL> revoked;
@@ -83,36 +81,12 @@ final class CallerRules extends X509ExtendedTrustManager {
       }
     }
     X509Certificate leaf = chain[0];
-    if (!names.isEmpty() && names.stream().noneMatch(name -> isFor(leaf, name))) {
+    if (!names.isEmpty() && names.stream().noneMatch(name -> HostNames.covers(leaf, name))) {
       throw new CertificateException("the certificate has none of the names " + names);
     }
     if (!commonNames.isEmpty() && CommonName.of(leaf).filter(commonNames::contains).isEmpty()) {
       throw new CertificateException("the certificate has none of the common names " + commonNames);
     }
-  }
-
-  private static boolean isFor(X509Certificate leaf, String name) {
-    return alternativeNames(leaf)
-        .anyMatch(own ->
-            own.equalsIgnoreCase(name)
-                || (own.startsWith("*.")
-                    && name.contains(".")
-                    && own.substring(1).equalsIgnoreCase(name.substring(name.indexOf('.')))));
-  }
-
-  private static Stream<String> alternativeNames(X509Certificate leaf) {
-    List<String> found = new ArrayList<>();
-    try {
-      var all = leaf.getSubjectAlternativeNames();
-      if (all != null) {
-        all.stream()
-            .filter(entry -> entry.get(0).equals(DNS_NAME))
-            .forEach(entry -> found.add((String) entry.get(1)));
-      }
-    } catch (CertificateException unreadable) {
-      return Stream.empty();
-    }
-    return found.stream();
   }
 
   /// Members that issue their certificates to themselves can't check each other.

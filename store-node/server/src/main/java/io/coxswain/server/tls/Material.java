@@ -1,11 +1,10 @@
 package io.coxswain.server.tls;
 
+import io.coxswain.certificates.KeyedCertificate;
 import io.coxswain.server.config.TlsSettings;
 import io.coxswain.server.config.TlsSettings.KeyPair;
 import java.io.IOException;
-import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
-import java.security.Signature;
 import java.security.cert.X509CRL;
 import java.security.cert.X509Certificate;
 import java.util.List;
@@ -37,29 +36,11 @@ record Material(
 
   private static Shown shown(KeyPair pair, PemFiles files) throws IOException {
     Shown shown = new Shown(files.certificates(pair.certFile()), files.key(pair.keyFile()));
-    if (!belongTogether(shown)) {
+    if (!new KeyedCertificate(shown.chain.getFirst(), shown.key).keyMatches()) {
       throw new IOException(
           "the key in %s is not that of the certificate in %s"
               .formatted(pair.keyFile(), pair.certFile()));
     }
     return shown;
-  }
-
-  private static boolean belongTogether(Shown shown) throws IOException {
-    String algorithm =
-        switch (shown.key.getAlgorithm()) {
-          case "RSA" -> "SHA256withRSA";
-          case "EC" -> "SHA256withECDSA";
-          default -> shown.key.getAlgorithm();
-        };
-    try {
-      Signature signature = Signature.getInstance(algorithm);
-      signature.initSign(shown.key);
-      byte[] signed = signature.sign();
-      signature.initVerify(shown.chain.getFirst());
-      return signature.verify(signed);
-    } catch (GeneralSecurityException otherKind) {
-      return false;
-    }
   }
 }
