@@ -2,7 +2,6 @@ package io.coxswain.operator.storeclient;
 
 import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
-import io.coxswain.api.etcd.KVGrpc;
 import io.grpc.Deadline;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.PrototypeMarshaller;
@@ -63,10 +62,9 @@ final class GuestCalls {
     return (R) read.build();
   }
 
-  /// Methods of the store's own are called by their names, etcd's by the paths that etcd has given them.
+  /// By its full name: on etcd's own paths a certificate names no user.
   private static URI uri(Endpoint member, MethodDescriptor<?, ?> method) throws IOException {
-    String path =
-        method.equals(KVGrpc.getRangeMethod()) ? "/v3/kv/range" : "/" + method.getFullMethodName();
+    String path = "/" + method.getFullMethodName();
     try {
       String scheme = member.identity().isPresent() ? "https" : "http";
       return new URI(scheme, null, member.host(), member.port(), path, null, null);

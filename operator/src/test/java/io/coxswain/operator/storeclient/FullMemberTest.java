@@ -80,7 +80,7 @@ class FullMemberTest {
     answerWith("200 OK", "{\"header\":{\"member_id\":\"10\",\"raft_term\":\"7\"}}");
     assertThat(store.confirm(member))
         .isEqualTo(new Answer.Answered<>(new ReadProof(new MemberId(10), 7)));
-    assertThat(asked).singleElement().asString().startsWith("POST /v3/kv/range");
+    assertThat(asked).singleElement().asString().startsWith("POST /etcdserverpb.KV/Range");
   }
 
   @Test

@@ -18,7 +18,7 @@
 /// | `lease` | keys that live as long as somebody renews them | contract lane memory world |
 /// | `auth` | users, roles, and who may do what | contract tls config world |
 /// | `membership` | who belongs to the cluster | contract |
-/// | `peer` | the connections to the other members | timing tls lane metrics fault wire world |
+/// | `peer` | the connections to the other members | timing tls lane platform metrics fault wire world |
 /// | `contract` | what the rooms above may ask of a member | watch mvcc |
 /// | `watch` | every change, once, in order | mvcc lane memory world |
 /// | `timing` | how well this member keeps time | lane world |

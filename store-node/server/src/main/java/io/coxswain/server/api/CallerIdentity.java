@@ -84,6 +84,11 @@ public record CallerIdentity(@Nullable String token, @Nullable String commonName
     if (passedOn != null) {
       return passedOn;
     }
+    return of(headers, byCertificate ? connection.get(Grpc.TRANSPORT_ATTR_SSL_SESSION) : null);
+  }
+
+  /// @param session of the connection, if its certificate names a user
+  public static CallerIdentity of(Metadata headers, @Nullable SSLSession session) {
     String token = first(headers, TOKEN);
     if (token == null) {
       token = first(headers, AUTHORIZATION);
@@ -92,7 +97,7 @@ public record CallerIdentity(@Nullable String token, @Nullable String commonName
       return new CallerIdentity(
           token.startsWith(BEARER) ? token.substring(BEARER.length()) : token, null);
     }
-    SSLSession session = byCertificate ? connection.get(Grpc.TRANSPORT_ATTR_SSL_SESSION) : null;
+
     return session == null ? NONE : new CallerIdentity(null, nameOf(session));
   }
 

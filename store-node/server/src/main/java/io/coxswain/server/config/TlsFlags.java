@@ -113,7 +113,7 @@ final class TlsFlags {
   /// @param refusal what is said of the first https URL if there is none
   private static void requireCertificate(
       Optional<KeyPair> given, List<URI> listening, Function<URI, String> refusal) {
-    Optional<URI> secure = listening.stream().filter(UrlList::isTls).findFirst();
+    Optional<URI> secure = listening.stream().filter(Endpoint::isTls).findFirst();
     if (given.isEmpty() && secure.isPresent()) {
       throw new ConfigRefused(refusal.apply(secure.get()));
     }
@@ -124,9 +124,8 @@ final class TlsFlags {
       Flag wanted, Optional<KeyPair> given, List<URI> listening) {
     List<String> hosts =
         listening.stream()
-            .filter(UrlList::isTls)
-            .flatMap(url -> Endpoint.of(url).stream())
-            .map(Endpoint::host)
+            .filter(Endpoint::isTls)
+            .map(url -> Endpoint.of(url).map(Endpoint::host).orElse("localhost"))
             .distinct()
             .toList();
     if (!settings.isTrue(wanted) || given.isPresent() || hosts.isEmpty()) {

@@ -1,18 +1,24 @@
 package io.coxswain.server.config;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.coxswain.server.world.Endpoint;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/// Comma-separated URLs of scheme, host and port, as etcd takes them. One that is repeated counts once.
+/// Comma-separated URLs of scheme, host and port, or of a unix socket, as etcd takes them. One that is repeated counts once.
 final class UrlList {
-  private static final String HTTPS = "https";
+
   private static final Pattern ADDRESS =
       Pattern.compile("localhost|\\d{1,3}(\\.\\d{1,3}){3}|[0-9a-fA-F:.]*:[0-9a-zA-Z:.%]*");
+
+  /// Linux's `sun_path` without its final zero.
+  private static final int SOCKET_PATH_BYTES_MAX = 107;
 
   private UrlList() {}
 
@@ -31,7 +37,8 @@ final class UrlList {
   static List<URI> parseBindable(Flag flag, String text) {
     List<URI> urls = parse(flag, text);
     for (URI url : urls) {
-      if (!Endpoint.of(url).map(Endpoint::host).filter(UrlList::isAddress).isPresent()) {
+      if (Endpoint.socketFile(url).isEmpty()
+          && !Endpoint.of(url).map(Endpoint::host).filter(UrlList::isAddress).isPresent()) {
         throw new ConfigRefused(
             "expected IP in URL for binding (%s), given by %s".formatted(url, flag.option()));
       }
@@ -51,10 +58,15 @@ final class UrlList {
       throw refused(flag, text, "is not a URL");
     }
     String scheme = url.getScheme();
-    if (scheme != null && scheme.startsWith("unix")) {
-      throw refused(flag, text, "is a unix socket, which is not implemented yet");
+    Optional<String> file = Endpoint.socketFile(url);
+    if (file.isPresent()) {
+      if (file.get().getBytes(UTF_8).length > SOCKET_PATH_BYTES_MAX || file.get().indexOf(0) >= 0) {
+        throw refused(
+            flag, text, "needs a path of at most %d bytes".formatted(SOCKET_PATH_BYTES_MAX));
+      }
+      return url;
     }
-    if (scheme == null || !(scheme.equals("http") || scheme.equals(HTTPS))) {
+    if (scheme == null || !(scheme.equals("http") || scheme.equals("https"))) {
       throw refused(flag, text, "needs the form http://host:port");
     }
     if (Endpoint.of(url).filter(endpoint -> endpoint.port() >= 0).isEmpty()) {
@@ -64,11 +76,6 @@ final class UrlList {
       throw refused(flag, text, "must not contain a path");
     }
     return url;
-  }
-
-  /// Whether what speaks there is wrapped in TLS.
-  static boolean isTls(URI url) {
-    return HTTPS.equals(url.getScheme());
   }
 
   private static ConfigRefused refused(Flag flag, String text, String why) {

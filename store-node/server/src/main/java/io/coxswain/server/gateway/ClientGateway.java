@@ -7,6 +7,7 @@ import io.coxswain.server.concurrency.LockService;
 import io.coxswain.server.concurrency.WaitingCalls;
 import io.coxswain.server.metrics.Metric;
 import io.coxswain.server.metrics.Metrics;
+import io.coxswain.server.platform.Sockets;
 import io.coxswain.server.platform.WaitingThreads;
 import io.coxswain.server.tls.PortSecurity;
 import io.coxswain.server.world.Clock;
@@ -92,8 +93,8 @@ public final class ClientGateway {
     Handler json = e -> e.answer(HttpReply.notFound());
     figures = new HttpRouter(withoutData(pages), json, clock, arrivals);
     if (limits.json()) {
-      JsonRoutes routes = new JsonRoutes(toServices);
-      more.stream().map(routes::byName).forEach(pages::putAll);
+      JsonRoutes routes = new JsonRoutes(toServices, rooms.authentication().byCertificate());
+      pages.putAll(routes.byName(more));
       json = routes;
     }
     surface = new HttpRouter(pages, json, clock, arrivals);
@@ -131,7 +132,7 @@ public final class ClientGateway {
         ClientPort.open(
             address,
             loops,
-            surface.arrivals().connections().guarding(loops.serverChannel(), http1),
+            surface.arrivals().connections().guarding(Sockets.listening(address), http1),
             api,
             services,
             door,

@@ -2,6 +2,7 @@ package io.coxswain.server.gateway;
 
 import io.coxswain.api.error.MalformedMessages;
 import io.coxswain.server.api.ClientApi;
+import io.coxswain.server.platform.Sockets;
 import io.grpc.Server;
 import io.grpc.ServerCredentials;
 import io.grpc.ServerServiceDefinition;
@@ -9,9 +10,9 @@ import io.grpc.netty.InternalNettyServerCredentials;
 import io.grpc.netty.InternalProtocolNegotiator;
 import io.grpc.netty.NettyServerBuilder;
 import io.netty.channel.ChannelFactory;
+import io.netty.channel.ChannelOption;
 import io.netty.channel.ServerChannel;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.time.Duration;
 import java.util.List;
@@ -45,6 +46,7 @@ public final class ClientPort {
             .channelFactory(listening)
             .bossEventLoopGroup(loops.group())
             .workerEventLoopGroup(loops.group())
+            .withChildOption(ChannelOption.SO_KEEPALIVE, Sockets.keepAlive(address))
             .directExecutor()
             .addServices(services.stream().map(MalformedMessages::refusedBy).toList())
             .maxInboundMessageSize(api.maxInboundMessageBytes())
@@ -70,8 +72,8 @@ public final class ClientPort {
   }
 
   /// The address really bound: port 0 has become a number.
-  public InetSocketAddress address() {
-    return (InetSocketAddress) server.getListenSockets().getFirst();
+  public SocketAddress address() {
+    return server.getListenSockets().getFirst();
   }
 
   /// Takes no more connections and calls; those that run go on.

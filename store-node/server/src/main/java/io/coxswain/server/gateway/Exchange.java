@@ -3,13 +3,18 @@ package io.coxswain.server.gateway;
 import com.google.protobuf.ByteString;
 import io.coxswain.server.contract.Faults;
 import io.grpc.Status;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelPipeline;
+import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.EventExecutor;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.LongConsumer;
 import java.util.stream.IntStream;
+import javax.net.ssl.SSLSession;
 
 /// One request and its answer: whole, or begun and sent piece by piece. Answers may be given on any thread; they are written on the
 /// connection's loop, in the order given. A second answer is dropped: the client may have gone, or been refused, meanwhile.
@@ -18,6 +23,7 @@ abstract class Exchange {
 
   private final HttpCall call;
   private final EventExecutor loop;
+  private final ChannelPipeline connection;
   private final List<Runnable> whenGone = new ArrayList<>();
   private final List<Runnable> whenOver = new ArrayList<>();
   private State state = State.OPEN;
@@ -28,13 +34,20 @@ abstract class Exchange {
     DONE
   }
 
-  Exchange(HttpCall call, EventExecutor loop) {
+  Exchange(HttpCall call, ChannelHandlerContext context) {
     this.call = call;
-    this.loop = loop;
+    this.loop = context.executor();
+    this.connection = context.pipeline();
   }
 
   final HttpCall call() {
     return call;
+  }
+
+  /// Empty: the request came without TLS.
+  final Optional<SSLSession> tlsSession() {
+    return Optional.ofNullable(connection.get(SslHandler.class))
+        .map(tls -> tls.engine().getSession());
   }
 
   /// Answers once and for all.

@@ -236,9 +236,7 @@ final class Http1Handler extends SimpleChannelInboundHandler<HttpObject> {
     private final HttpVersion version;
 
     Http1Exchange(ChannelHandlerContext context, HttpRequest request, ByteBuf body) {
-      super(
-          HttpCall.of(request.method().name(), request.uri(), headersOf(request), body),
-          context.executor());
+      super(HttpCall.of(request.method().name(), request.uri(), headersOf(request), body), context);
       this.context = context;
       this.version = request.protocolVersion();
     }

@@ -26,7 +26,7 @@ final class Http2Exchange extends Exchange {
       int streamId,
       HttpRouter surface,
       HttpCall call) {
-    super(call, context.executor());
+    super(call, context);
     this.context = context;
     this.h2 = h2;
     this.streamId = streamId;

@@ -1,12 +1,12 @@
 package io.coxswain.server.gateway;
 
+import io.coxswain.server.platform.Sockets;
 import io.coxswain.server.tls.PortSecurity;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 
 /// One listening address that speaks HTTP/1.1 alone.
@@ -24,7 +24,8 @@ public final class HttpPort implements AutoCloseable {
     ChannelFuture bound =
         new ServerBootstrap()
             .group(loops.group())
-            .channelFactory(surface.arrivals().connections().guarding(loops.serverChannel(), true))
+            .channelFactory(
+                surface.arrivals().connections().guarding(Sockets.listening(address), true))
             .childHandler(
                 new ChannelInitializer<>() {
                   @Override
@@ -44,8 +45,8 @@ public final class HttpPort implements AutoCloseable {
   }
 
   /// The address really bound: port 0 has become a number.
-  public InetSocketAddress address() {
-    return (InetSocketAddress) listening.localAddress();
+  public SocketAddress address() {
+    return listening.localAddress();
   }
 
   /// Takes no more connections.

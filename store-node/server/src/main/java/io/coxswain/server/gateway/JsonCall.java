@@ -3,6 +3,7 @@ package io.coxswain.server.gateway;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
+import io.coxswain.server.api.CallerIdentity;
 import io.coxswain.server.api.PieceOutlet;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
@@ -14,8 +15,10 @@ import io.grpc.Status;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
 /// One JSON request carried out as a gRPC call. A unary answer is one JSON object; a stream is one `{"result":...}` a line, the next
@@ -57,7 +60,9 @@ final class JsonCall<Q extends Message, R extends Message> extends ClientCall.Li
   }
 
   /// Sends the request's body; several documents in it are several messages of a streaming method.
-  void start(Channel services) {
+  ///
+  /// @param session its certificate names the caller, unless there is a token
+  void start(Channel services, Optional<SSLSession> session) {
     List<Message> requests;
     try {
       int documentsMax = method.getType().clientSendsOneMessage() ? 1 : Integer.MAX_VALUE;
@@ -66,12 +71,17 @@ final class JsonCall<Q extends Message, R extends Message> extends ClientCall.Li
       finish(Status.INVALID_ARGUMENT.withDescription(malformed.getMessage()));
       return;
     }
-    ClientCall<Q, R> started = services.newCall(method, CallOptions.DEFAULT);
+    Metadata metadata = metadata();
+    ClientCall<Q, R> started =
+        session
+            .map(tls -> CallerIdentity.of(metadata, tls).on(services))
+            .orElse(services)
+            .newCall(method, CallOptions.DEFAULT);
     call = started;
     exchange.onGone(() -> started.cancel("the HTTP client has gone", null));
     PieceOutlet.OPENING.set(pieces); // the call is opened on this thread
     try {
-      started.start(this, metadata());
+      started.start(this, metadata);
     } finally {
       PieceOutlet.OPENING.remove();
     }

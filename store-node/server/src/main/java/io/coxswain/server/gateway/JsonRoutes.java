@@ -10,12 +10,14 @@ import io.coxswain.api.etcd.WatchGrpc;
 import io.coxswain.api.lock.LockGrpc;
 import io.grpc.Channel;
 import io.grpc.MethodDescriptor;
-import io.grpc.ServerMethodDefinition;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLSession;
 
 /// etcd's JSON paths and the methods they stand for; the paths are those of its protocol files' HTTP annotations.
 final class JsonRoutes implements Handler {
@@ -74,9 +76,12 @@ final class JsonRoutes implements Handler {
           Map.entry("auth/role/revoke", AuthGrpc.getRoleRevokePermissionMethod()));
 
   private final Channel services;
+  private final boolean byCertificate;
 
   /// @param services reaches this member's gRPC services in the same process
-  JsonRoutes(Channel services) {
+  /// @param byCertificate whether certificates name users
+  JsonRoutes(Channel services, boolean byCertificate) {
+    this.byCertificate = byCertificate;
     this.services = services;
   }
 
@@ -84,23 +89,33 @@ final class JsonRoutes implements Handler {
   public void handle(Exchange exchange) {
     Optional.ofNullable(METHODS.get(HttpRouter.methodPath(exchange.call().path())))
         .ifPresentOrElse(
-            method -> call(exchange, method),
+            method -> call(exchange, method, Optional.empty()),
             () -> exchange.answer(HttpReply.error(Status.NOT_FOUND.withDescription("Not Found"))));
   }
 
-  /// The paths of a service without annotations: its methods' full names, as in grpc-gateway.
-  Map<String, Handler> byName(ServerServiceDefinition service) {
-    return service.getMethods().stream()
-        .map(ServerMethodDefinition::getMethodDescriptor)
+  /// Paths that are the full names of methods, as in grpc-gateway: those of our own services, and `Range`. Here, unlike on etcd's paths, a certificate names its
+  /// user: the operator has no password, and comes this way to a member that is full of clients.
+  Map<String, Handler> byName(List<ServerServiceDefinition> own) {
+    return Stream.<MethodDescriptor<?, ?>>concat(
+            own.stream().flatMap(service -> service.getServiceDescriptor().getMethods().stream()),
+            Stream.of(KVGrpc.getRangeMethod()))
         .collect(
             Collectors.toMap(
                 method -> "/" + method.getFullMethodName(),
-                method -> exchange -> call(exchange, method)));
+                method -> exchange -> call(exchange, method, naming(exchange))));
   }
 
-  private void call(Exchange exchange, MethodDescriptor<?, ?> method) {
+  /// A browser shows its certificate for whichever page asks, and names that page's origin.
+  private Optional<SSLSession> naming(Exchange exchange) {
+    return exchange
+        .tlsSession()
+        .filter(_ -> byCertificate && exchange.call().header("origin").isEmpty());
+  }
+
+  private void call(
+      Exchange exchange, MethodDescriptor<?, ?> method, Optional<SSLSession> session) {
     if (exchange.call().method().equals("POST")) {
-      JsonCall.of(exchange, method).start(services);
+      JsonCall.of(exchange, method).start(services, session);
     } else {
       exchange.answer(HttpReply.error(Status.UNIMPLEMENTED.withDescription("Method Not Allowed")));
     }

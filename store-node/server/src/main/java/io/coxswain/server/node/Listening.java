@@ -5,11 +5,13 @@ import static java.util.stream.Collectors.toList;
 
 import io.coxswain.server.fault.FaultCode;
 import io.coxswain.server.fault.StoreFault;
+import io.coxswain.server.platform.Sockets;
 import io.coxswain.server.tls.PortSecurity;
 import io.coxswain.server.tls.TlsContexts;
 import io.coxswain.server.world.Endpoint;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.SocketAddress;
 import java.net.URI;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,7 +25,7 @@ final class Listening {
 
   /// Opens a port at an address.
   interface Opening<T> {
-    T at(InetSocketAddress address, PortSecurity security) throws IOException;
+    T at(SocketAddress address, PortSecurity security) throws IOException;
   }
 
   /// Opens the ports of some URLs. One with http and one with https may have the same address, and share the port.
@@ -38,14 +40,22 @@ final class Listening {
       Opening<T> opening,
       BiConsumer<T, PortSecurity> opened) {
     Map<String, List<URI>> byAddress =
-        urls.stream().collect(groupingBy(URI::getRawAuthority, LinkedHashMap::new, toList()));
+        urls.stream()
+            .collect(
+                groupingBy(
+                    url ->
+                        Endpoint.socketFile(url)
+                            .map(file -> "unix:" + file)
+                            .orElseGet(url::getRawAuthority),
+                    LinkedHashMap::new,
+                    toList()));
     byAddress
         .values()
         .forEach(same -> {
-          List<String> schemes = same.stream().map(URI::getScheme).toList();
           PortSecurity security =
               new PortSecurity(
-                  schemes.contains("https") ? tls : Optional.empty(), schemes.contains("http"));
+                  same.stream().anyMatch(Endpoint::isTls) ? tls : Optional.empty(),
+                  !same.stream().allMatch(Endpoint::isTls));
           opened.accept(on(same.getFirst(), flag, security, opening), security);
         });
   }
@@ -55,12 +65,9 @@ final class Listening {
   /// @param flag what the URL was given by
   /// @throws StoreFault `ADDRESS_UNUSABLE` if the address is not to be had
   private static <T> T on(URI url, String flag, PortSecurity security, Opening<T> opening) {
-    Endpoint wanted =
-        Endpoint.of(url)
-            .orElseThrow(() -> new IllegalArgumentException("no address to listen on in " + url));
-    InetSocketAddress address = new InetSocketAddress(wanted.host(), wanted.port());
+
     try {
-      return opening.at(address, security);
+      return opening.at(address(url), security);
     } catch (IOException refused) {
       throw new StoreFault(
           FaultCode.ADDRESS_UNUSABLE,
@@ -69,6 +76,17 @@ final class Listening {
           "Stop what uses the address, or name another one by " + flag + ".",
           refused);
     }
+  }
+
+  private static SocketAddress address(URI url) throws IOException {
+    Optional<String> file = Endpoint.socketFile(url);
+    if (file.isPresent()) {
+      return Sockets.vacantUnixSocket(file.get());
+    }
+    Endpoint wanted =
+        Endpoint.of(url)
+            .orElseThrow(() -> new IllegalArgumentException("no address to listen on in " + url));
+    return new InetSocketAddress(wanted.host(), wanted.port());
   }
 
   private static String reason(Throwable refused) {

@@ -1,13 +1,16 @@
 package io.coxswain.server.peer;
 
+import io.coxswain.server.platform.Sockets;
 import io.coxswain.server.tls.TlsContexts;
 import io.coxswain.server.world.Endpoint;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
+import io.netty.channel.unix.DomainSocketAddress;
 import java.net.ConnectException;
 import java.net.URI;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -16,26 +19,24 @@ import org.jspecify.annotations.Nullable;
 final class Dialer {
   private static final int DEFAULT_PORT = 2380;
 
-  /// Stands for a URL without a host, such as that of a unix socket: nobody has this name (RFC 6761), and the member's other
+  /// Stands for a URL without a host: nobody has this name (RFC 6761), and the member's other
   /// addresses have their turn.
   private static final Endpoint NOWHERE = new Endpoint("no-host.invalid", DEFAULT_PORT);
 
-  private final PeerLoops loops;
   private final PeerSettings settings;
   private final Optional<TlsContexts> tls;
 
   /// @param tls for https URLs
-  Dialer(PeerLoops loops, PeerSettings settings, Optional<TlsContexts> tls) {
-    this.loops = loops;
+  Dialer(PeerSettings settings, Optional<TlsContexts> tls) {
+
     this.settings = settings;
     this.tls = tls;
   }
 
   /// @param group where the channel's connection and calls run
   ManagedChannel channel(URI address, EventLoopGroup group) {
-    return secured(NettyChannelBuilder.forTarget(PeerNames.target(endpoint(address))), address)
+    return secured(builder(address), address)
         .eventLoopGroup(group)
-        .channelType(loops.channelType())
         .directExecutor()
         .withOption(
             ChannelOption.CONNECT_TIMEOUT_MILLIS, Math.toIntExact(settings.connectMax().toMillis()))
@@ -46,9 +47,23 @@ final class Dialer {
         .build();
   }
 
+  /// The certificate behind a unix socket has to name the host of its URL, or `localhost` if that has only a path.
+  private static NettyChannelBuilder builder(URI address) {
+    Optional<String> file = Endpoint.socketFile(address);
+    if (file.isEmpty()) {
+      return NettyChannelBuilder.forTarget(PeerNames.target(endpoint(address)))
+          .channelType(Sockets.connecting(false));
+    }
+    DomainSocketAddress socket = new DomainSocketAddress(file.get());
+    return NettyChannelBuilder.forAddress(socket)
+        .channelType(Sockets.connecting(true), DomainSocketAddress.class)
+        .withOption(ChannelOption.SO_KEEPALIVE, Sockets.keepAlive(socket))
+        .overrideAuthority(Objects.requireNonNullElse(address.getHost(), "localhost"));
+  }
+
   /// A member with an https URL is not called in the clear, even by one that has no certificate.
   private NettyChannelBuilder secured(NettyChannelBuilder builder, URI address) {
-    if (!"https".equals(address.getScheme())) {
+    if (!Endpoint.isTls(address)) {
       return builder.usePlaintext();
     }
     return tls.map(contexts -> builder.sslContext(contexts.calling())).orElse(builder);

@@ -1,17 +1,8 @@
 package io.coxswain.server.peer;
 
-import io.netty.channel.Channel;
+import io.coxswain.server.platform.Sockets;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.ServerChannel;
-import io.netty.channel.epoll.Epoll;
-import io.netty.channel.epoll.EpollIoHandler;
-import io.netty.channel.epoll.EpollServerSocketChannel;
-import io.netty.channel.epoll.EpollSocketChannel;
-import io.netty.channel.nio.NioIoHandler;
-import io.netty.channel.socket.nio.NioServerSocketChannel;
-import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.Future;
 import java.util.List;
@@ -49,14 +40,6 @@ final class PeerLoops implements AutoCloseable {
     return accepted;
   }
 
-  Class<? extends Channel> channelType() {
-    return Epoll.isAvailable() ? EpollSocketChannel.class : NioSocketChannel.class;
-  }
-
-  Class<? extends ServerChannel> serverChannelType() {
-    return Epoll.isAvailable() ? EpollServerSocketChannel.class : NioServerSocketChannel.class;
-  }
-
   @Override
   public void close() {
     List<? extends Future<?>> closing =
@@ -67,8 +50,8 @@ final class PeerLoops implements AutoCloseable {
   }
 
   private static EventLoopGroup group(int loops, String name) {
-    IoHandlerFactory io =
-        Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
-    return new MultiThreadIoEventLoopGroup(loops, new DefaultThreadFactory(name, true), io);
+
+    return new MultiThreadIoEventLoopGroup(
+        loops, new DefaultThreadFactory(name, true), Sockets.ioHandlers());
   }
 }

@@ -10,6 +10,7 @@ import io.coxswain.raft.MemberId;
 import io.coxswain.raft.Message;
 import io.coxswain.server.lane.Lanes;
 import io.coxswain.server.lane.Mailbox;
+import io.coxswain.server.platform.Sockets;
 import io.coxswain.server.tls.PortSecurity;
 import io.coxswain.server.tls.SecuredGrpc;
 import io.coxswain.server.tls.TlsContexts;
@@ -21,9 +22,9 @@ import io.grpc.Server;
 import io.grpc.Status;
 import io.grpc.netty.InternalNettyServerCredentials;
 import io.grpc.netty.NettyServerBuilder;
+import io.netty.channel.ChannelOption;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.net.URI;
 import java.time.Duration;
@@ -82,7 +83,7 @@ public final class PeerTransport implements MemberNetwork {
     this.settings = settings;
     this.handler = handler;
     RateLimitedLog log = new RateLimitedLog(world.clock);
-    Dialer dialer = new Dialer(loops, settings, world.tls);
+    Dialer dialer = new Dialer(settings, world.tls);
     this.context =
         new LinkContext(
             self, addresses, settings, loops, dialer, world.clock, world.randomness, log);
@@ -112,11 +113,12 @@ public final class PeerTransport implements MemberNetwork {
   }
 
   /// Takes connections of peers at this address; answers the one really bound, if port 0 was asked for.
-  public InetSocketAddress listen(SocketAddress address, PortSecurity security) throws IOException {
+  public SocketAddress listen(SocketAddress address, PortSecurity security) throws IOException {
     Server server =
         NettyServerBuilder.forAddress(
                 address, InternalNettyServerCredentials.create(new SecuredGrpc(security)))
-            .channelType(loops.serverChannelType())
+            .channelType(Sockets.listening(address))
+            .withChildOption(ChannelOption.SO_KEEPALIVE, Sockets.keepAlive(address))
             .bossEventLoopGroup(loops.bulk())
             .workerEventLoopGroup(loops.accepted())
             .directExecutor()
@@ -127,7 +129,7 @@ public final class PeerTransport implements MemberNetwork {
             .build()
             .start();
     servers.add(server);
-    return (InetSocketAddress) server.getListenSockets().getFirst();
+    return server.getListenSockets().getFirst();
   }
 
   @Override

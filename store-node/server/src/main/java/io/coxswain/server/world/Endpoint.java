@@ -23,6 +23,18 @@ public record Endpoint(String host, int port) {
         : new URI(scheme.toLowerCase(Locale.ROOT) + url.toString().substring(scheme.length()));
   }
 
+  /// Whether connections to a URL are wrapped in TLS: `https`, or `unixs`.
+  public static boolean isTls(URI url) {
+    return "https".equals(url.getScheme()) || "unixs".equals(url.getScheme());
+  }
+
+  /// The file of a `unix` or `unixs` URL; empty for others. As in etcd, `unix://name:1` is the file `name:1` in the working directory.
+  public static Optional<String> socketFile(URI url) {
+    return "unix".equals(url.getScheme()) || "unixs".equals(url.getScheme())
+        ? Optional.of(url.getSchemeSpecificPart().replaceFirst("^//", ""))
+        : Optional.empty();
+  }
+
   /// Empty if the URL names no host, or a port that can't be.
   public static Optional<Endpoint> of(URI url) {
     String authority = url.getRawAuthority();

@@ -335,7 +335,6 @@ class NodeConfigTest {
           --listen-peer-urls=127.0.0.1:2380 | --listen-peer-urls: "127.0.0.1:2380" is not a URL.
           --listen-peer-urls=https://127.0.0.1:2380 | cannot listen on TLS for 127.0.0.1:2380: KeyFile and CertFile are not presented
           --listen-metrics-urls=https://127.0.0.1:1 | TLS key/cert (--cert-file, --key-file) must be provided for client url https://127.0.0.1:1 with HTTPS scheme
-          --listen-peer-urls=unixs://a:1 | --listen-peer-urls: "unixs://a:1" is a unix socket, which is not implemented yet.
           --listen-client-urls=http://0.0.0.0:2379 | --advertise-client-urls is required when --listen-client-urls is set explicitly
           --listen-peer-urls=, | --listen-peer-urls: "" needs the form http://host:port.
           --discovery-token=t | --discovery-token=t cannot be used: discovery is not implemented; use --initial-cluster. Remove it.

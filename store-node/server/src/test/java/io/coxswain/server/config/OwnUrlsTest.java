@@ -130,7 +130,6 @@ class OwnUrlsTest {
           """
           abc | --initial-cluster has "abc", which is not name=url.
           a=http://h:1,b=http://h:1 | --initial-cluster names http://h:1 twice.
-          a=unix://h:1 | --initial-cluster: "unix://h:1" is a unix socket, which is not implemented yet.
           """)
   void aListThatMakesNoSenseIsRefusedWhenItIsUsed(String list, String message) {
     InitialCluster cluster = flags("--initial-cluster=" + list).bootstrap().cluster();

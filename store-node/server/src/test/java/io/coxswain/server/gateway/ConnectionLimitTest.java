@@ -114,7 +114,8 @@ class ConnectionLimitTest {
         HttpPort http = server.gateway.openHttp(anyPort, PortSecurity.NONE)) {
       ClientPort grpc = server.gateway.openGrpc(anyPort, PortSecurity.NONE);
       fill(server, clients);
-      for (InetSocketAddress port : List.of(http.address(), grpc.address())) {
+      for (InetSocketAddress port :
+          List.of((InetSocketAddress) http.address(), (InetSocketAddress) grpc.address())) {
         try (Socket refused = new Socket(port.getAddress(), port.getPort())) {
           refused.setSoTimeout((int) GatewayUnderTest.PATIENCE.toMillis());
           assertThat(endsWithoutAWord(refused)).isTrue();

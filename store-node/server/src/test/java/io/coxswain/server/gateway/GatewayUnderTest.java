@@ -92,7 +92,7 @@ final class GatewayUnderTest implements AutoCloseable {
   }
 
   int portNumber() {
-    return port.address().getPort();
+    return ((InetSocketAddress) port.address()).getPort();
   }
 
   Socket connect() throws IOException {

@@ -5,7 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import io.coxswain.server.api.AnswerTurn;
 import io.netty.buffer.Unpooled;
-import io.netty.util.concurrent.ImmediateEventExecutor;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.embedded.EmbeddedChannel;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -81,7 +82,7 @@ class LongPageTest {
     Slow() {
       super(
           HttpCall.of("GET", "/metrics", Map.of(), Unpooled.EMPTY_BUFFER),
-          ImmediateEventExecutor.INSTANCE);
+          new EmbeddedChannel(new ChannelInboundHandlerAdapter()).pipeline().firstContext());
     }
 
     @Override

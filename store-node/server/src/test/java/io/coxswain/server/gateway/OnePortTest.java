@@ -207,7 +207,9 @@ class OnePortTest {
     try (HttpPort http =
             server.gateway.openHttp(
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), PortSecurity.NONE);
-        Socket socket = new Socket(InetAddress.getLoopbackAddress(), http.address().getPort())) {
+        Socket socket =
+            new Socket(
+                InetAddress.getLoopbackAddress(), ((InetSocketAddress) http.address()).getPort())) {
       socket.setSoTimeout((int) GatewayUnderTest.PATIENCE.toMillis());
       send(socket, "GET /health HTTP/1.1\r\nHost: x\r\n\r\n");
       assertThat(readAnswer(socket)).endsWith("{\"health\":\"true\",\"reason\":\"\"}");
@@ -222,7 +224,9 @@ class OnePortTest {
             new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), PortSecurity.NONE);
     ManagedChannel channel = grpc(port);
     RangeRequest range = RangeRequest.newBuilder().setKey(bytes("k")).build();
-    try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port.address().getPort())) {
+    try (Socket socket =
+        new Socket(
+            InetAddress.getLoopbackAddress(), ((InetSocketAddress) port.address()).getPort())) {
       assertThat(KVGrpc.newBlockingStub(channel).range(range).hasHeader()).isTrue();
       socket.setSoTimeout((int) GatewayUnderTest.PATIENCE.toMillis());
       send(socket, "GET /health HTTP/1.1\r\nHost: x\r\n\r\n");

@@ -38,7 +38,12 @@ class ListeningTest {
         List.of(url),
         flag,
         Optional.empty(),
-        (address, _) -> new ServerSocket(address.getPort(), 1, address.getAddress()),
+        (address, _) -> {
+          try (ServerSocket socket = new ServerSocket()) {
+            socket.bind(address);
+            return address;
+          }
+        },
         (_, _) -> {});
   }
 }

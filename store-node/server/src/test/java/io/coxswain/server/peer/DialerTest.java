@@ -60,7 +60,7 @@ class DialerTest {
             new SystemFiles(),
             new SystemClock(),
             new PlaintextCallers(new SystemClock()));
-    dialer = new Dialer(loops, PeerSettings.of(MESSAGE_BYTES_MAX, 0), Optional.of(contexts));
+    dialer = new Dialer(PeerSettings.of(MESSAGE_BYTES_MAX, 0), Optional.of(contexts));
     server =
         NettyServerBuilder.forAddress(new InetSocketAddress("0.0.0.0", 0))
             .sslContext(contexts.accepting())

@@ -16,6 +16,7 @@ import io.coxswain.server.world.Network.Purpose;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.SocketAddress;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -103,11 +104,10 @@ final class PeerUnderTest implements PeerHandler, AutoCloseable {
   }
 
   PeerUnderTest listen(int wanted) throws IOException {
-    port =
-        transport
-            .listen(
-                new InetSocketAddress(InetAddress.getLoopbackAddress(), wanted), PortSecurity.NONE)
-            .getPort();
+    SocketAddress bound =
+        transport.listen(
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), wanted), PortSecurity.NONE);
+    port = ((InetSocketAddress) bound).getPort();
     return this;
   }
 

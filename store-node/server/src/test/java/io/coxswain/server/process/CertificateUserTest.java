@@ -28,6 +28,8 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
+import java.util.List;
+import java.util.Map;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
@@ -46,7 +48,7 @@ class CertificateUserTest {
   private int port;
 
   @Test
-  void theCommonNameIsTheUserOverGrpcAlone() throws Exception {
+  void theCommonNameIsTheUserExceptOnEtcdsJsonPaths() throws Exception {
     authority = new TestAuthority(directory, "ca");
     authority.issue("server", "EC", "m1");
     authority.issue("root", "RSA", "root");
@@ -75,11 +77,24 @@ class CertificateUserTest {
         assertThatThrownBy(() -> KVGrpc.newBlockingStub(unnamed).put(PUT))
             .hasMessageContaining("permission denied");
         // CVE-2018-16886: there it would be the gateway's own certificate.
-        assertThat(rangeOverJson()).contains("user name is empty");
+        assertThat(overJson("root", "/v3/kv/range", Map.of())).contains("user name is empty");
+        theOperatorIsKnownOverJson();
       } finally {
         root.shutdownNow();
         unnamed.shutdownNow();
       }
+    }
+  }
+
+  private void theOperatorIsKnownOverJson() throws Exception {
+    for (String path : List.of("/etcdserverpb.KV/Range", "/coxswain.admin.v1.Admin/DescribeAuth")) {
+      assertThat(overJson("root", path, Map.of())).contains("revision").doesNotContain("\"code\"");
+      assertThat(overJson("unnamed", path, Map.of()))
+          .containsAnyOf("permission denied", "user name is empty");
+      assertThat(overJson("root", path, Map.of("Authorization", "wrong.1")))
+          .contains("invalid auth token");
+      assertThat(overJson("root", path, Map.of("Origin", "https://example.org")))
+          .contains("user name is empty");
     }
   }
 
@@ -106,16 +121,16 @@ class CertificateUserTest {
     return Grpc.newChannelBuilderForAddress("127.0.0.1", port, credentials).build();
   }
 
-  private String rangeOverJson() throws Exception {
+  private String overJson(String name, String path, Map<String, String> headers) throws Exception {
     PemFiles pem = new PemFiles(new SystemFiles());
     KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
     store.load(null, null);
     store.setCertificateEntry("ca", pem.certificates(authority.path("ca.crt")).getFirst());
     store.setKeyEntry(
         "root",
-        pem.key(authority.path("root.key")),
+        pem.key(authority.path(name + ".key")),
         new char[0],
-        pem.certificates(authority.path("root.crt")).toArray(new Certificate[0]));
+        pem.certificates(authority.path(name + ".crt")).toArray(new Certificate[0]));
     KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
     keys.init(store, new char[0]);
     TrustManagerFactory trust =
@@ -123,12 +138,14 @@ class CertificateUserTest {
     trust.init(store);
     SSLContext tls = SSLContext.getInstance("TLS");
     tls.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
+    HttpRequest.Builder request =
+        HttpRequest.newBuilder(URI.create("https://127.0.0.1:" + port + path))
+            .version(HttpClient.Version.HTTP_1_1);
+    headers.forEach(request::header);
     try (HttpClient client = HttpClient.newBuilder().sslContext(tls).build()) {
       return client
           .send(
-              HttpRequest.newBuilder(URI.create("https://127.0.0.1:%d/v3/kv/range".formatted(port)))
-                  .POST(HttpRequest.BodyPublishers.ofString("{\"key\":\"aw==\"}"))
-                  .build(),
+              request.POST(HttpRequest.BodyPublishers.ofString("{\"key\":\"aw==\"}")).build(),
               HttpResponse.BodyHandlers.ofString())
           .body();
     }

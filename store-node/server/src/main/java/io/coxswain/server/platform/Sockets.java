@@ -1,0 +1,90 @@
+package io.coxswain.server.platform;
+
+import io.netty.channel.Channel;
+import io.netty.channel.IoHandlerFactory;
+import io.netty.channel.ServerChannel;
+import io.netty.channel.epoll.Epoll;
+import io.netty.channel.epoll.EpollDomainSocketChannel;
+import io.netty.channel.epoll.EpollIoHandler;
+import io.netty.channel.epoll.EpollServerDomainSocketChannel;
+import io.netty.channel.epoll.EpollServerSocketChannel;
+import io.netty.channel.epoll.EpollSocketChannel;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.channel.unix.DomainSocketAddress;
+import java.io.IOException;
+import java.net.BindException;
+import java.net.ConnectException;
+import java.net.SocketAddress;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+/// Netty's transports on this machine: Linux's epoll where its native part is there, else plain NIO. Unix sockets need epoll.
+public final class Sockets {
+  private static final int FILE_TYPE_BITS = 0xF000;
+  private static final int SOCKET_TYPE = 0xC000;
+
+  private Sockets() {}
+
+  /// For event loops that serve the channels below.
+  public static IoHandlerFactory ioHandlers() {
+    return Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
+  }
+
+  /// The channel that listens at an address.
+  public static Class<? extends ServerChannel> listening(SocketAddress address) {
+    if (address instanceof DomainSocketAddress) {
+      return EpollServerDomainSocketChannel.class;
+    }
+    return Epoll.isAvailable() ? EpollServerSocketChannel.class : NioServerSocketChannel.class;
+  }
+
+  /// The channel that connects to a unix socket, or over TCP.
+  public static Class<? extends Channel> connecting(boolean unix) {
+    if (unix) {
+      return EpollDomainSocketChannel.class;
+    }
+    return Epoll.isAvailable() ? EpollSocketChannel.class : NioSocketChannel.class;
+  }
+
+  /// The value of `SO_KEEPALIVE` for connections to an address; null leaves it unset, or Netty would warn of each one to a unix socket.
+  public static @Nullable Boolean keepAlive(SocketAddress address) {
+    return address instanceof DomainSocketAddress ? null : Boolean.TRUE;
+  }
+
+  /// The address of a unix socket to listen on. Binding removes whatever lies there, so only a socket that a dead process has left may.
+  ///
+  /// @throws IOException if the file is no socket, or somebody listens on it
+  public static SocketAddress vacantUnixSocket(String file) throws IOException {
+    if (!Epoll.isAvailable()) {
+      throw new IOException("unix sockets need Linux's epoll", Epoll.unavailabilityCause());
+    }
+    Path path = Path.of(file);
+    if (!Files.isDirectory(path.toAbsolutePath().resolveSibling("."))) {
+      throw new IOException("its directory does not exist");
+    }
+    if (Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
+      int mode = (Integer) Files.getAttribute(path, "unix:mode", LinkOption.NOFOLLOW_LINKS);
+      if ((mode & FILE_TYPE_BITS) != SOCKET_TYPE) {
+        throw new IOException("a file that is no socket has that name");
+      }
+      if (answers(path)) {
+        throw new BindException("Address already in use");
+      }
+    }
+    return new DomainSocketAddress(file);
+  }
+
+  private static boolean answers(Path socket) throws IOException {
+    try (SocketChannel _ = SocketChannel.open(UnixDomainSocketAddress.of(socket))) {
+      return true;
+    } catch (ConnectException nobody) {
+      return false;
+    }
+  }
+}
