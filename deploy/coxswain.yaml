@@ -590,6 +590,14 @@ spec:
                     maxLength: 20
                     pattern: "^([1-9][0-9]{0,3}h)?([1-9][0-9]{0,4}m)?([1-9][0-9]{0,5}s)?$"
                     type: "string"
+                  clientCASecretName:
+                    description: "A Secret in this namespace whose ca.crt holds authorities\
+                      \ that may sign for clients, beside the operator's own. The\
+                      \ common name of a client's certificate is its user: whoever\
+                      \ can have one signed for root is root."
+                    maxLength: 253
+                    pattern: "^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$"
+                    type: "string"
                   hosts:
                     description: "More names or addresses under which clients reach\
                       \ the members, such as that of a load balancer. Those within\
@@ -602,6 +610,82 @@ spec:
                       type: "string"
                     maxItems: 20
                     type: "array"
+                  peer:
+                    description: "Where the certificate comes from that members show\
+                      \ to each other. Default: the operator signs it."
+                    properties:
+                      issuerRef:
+                        description: "An issuer of cert-manager. The operator asks\
+                          \ it for a certificate with the right names."
+                        properties:
+                          group:
+                            description: "Its API group. Default: cert-manager.io."
+                            maxLength: 253
+                            type: "string"
+                          kind:
+                            description: "Issuer, ClusterIssuer, or the kind of an\
+                              \ external issuer. Default: Issuer."
+                            maxLength: 63
+                            type: "string"
+                          name:
+                            description: "Its name."
+                            maxLength: 253
+                            pattern: "^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$"
+                            type: "string"
+                        required:
+                        - "name"
+                        type: "object"
+                      secretName:
+                        description: "A Secret in this namespace with tls.crt, tls.key\
+                          \ and ca.crt, which you renew. The operator checks and copies\
+                          \ it."
+                        maxLength: 253
+                        pattern: "^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$"
+                        type: "string"
+                    type: "object"
+                    x-kubernetes-validations:
+                    - message: "a certificate has one source: set either issuerRef\
+                        \ or secretName, or leave the field out to have the operator\
+                        \ sign it"
+                      rule: "has(self.issuerRef) != has(self.secretName)"
+                  server:
+                    description: "Where the certificate comes from that members show\
+                      \ to clients. Default: the operator signs it."
+                    properties:
+                      issuerRef:
+                        description: "An issuer of cert-manager. The operator asks\
+                          \ it for a certificate with the right names."
+                        properties:
+                          group:
+                            description: "Its API group. Default: cert-manager.io."
+                            maxLength: 253
+                            type: "string"
+                          kind:
+                            description: "Issuer, ClusterIssuer, or the kind of an\
+                              \ external issuer. Default: Issuer."
+                            maxLength: 63
+                            type: "string"
+                          name:
+                            description: "Its name."
+                            maxLength: 253
+                            pattern: "^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$"
+                            type: "string"
+                        required:
+                        - "name"
+                        type: "object"
+                      secretName:
+                        description: "A Secret in this namespace with tls.crt, tls.key\
+                          \ and ca.crt, which you renew. The operator checks and copies\
+                          \ it."
+                        maxLength: 253
+                        pattern: "^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$"
+                        type: "string"
+                    type: "object"
+                    x-kubernetes-validations:
+                    - message: "a certificate has one source: set either issuerRef\
+                        \ or secretName, or leave the field out to have the operator\
+                        \ sign it"
+                      rule: "has(self.issuerRef) != has(self.secretName)"
                 type: "object"
               update:
                 description: "How a changed version, image or pod reaches the members."
@@ -1335,6 +1419,9 @@ rules:
     verbs: [get, create, patch]
   - apiGroups: [""]
     resources: [secrets]
+    verbs: [get, create, patch, delete]
+  - apiGroups: [cert-manager.io]
+    resources: [certificates]
     verbs: [get, create, patch, delete]
   - apiGroups: [policy]
     resources: [poddisruptionbudgets]

@@ -27,7 +27,7 @@ rbac:
   # Lets the operator read nodes and volumes, with a ClusterRole. Without it zones are not known, the leader does not leave a node that is
   # about to be drained, and members whose node is gone for good are not replaced.
   nodes: true
-  # Lets the operator write Secrets: it makes the certificates of clusters with spec.tls. Without it they stay without, and say so in status.
+  # Lets the operator write Secrets, and cert-manager's Certificates: it makes the certificates of clusters with spec.tls. Without it they stay without, and say so in status.
   secrets: true
 
 serviceAccount:

@@ -174,6 +174,15 @@ class BadResourcesAreRefusedTest {
 
   static Stream<Row> users() {
     return Stream.of(
+        accepted(
+            "certificates of others", tls("server: {issuerRef: {name: a}}, peer: {secretName: b}")),
+        refused("a certificate from nowhere", tls("server: {}"), Messages.CERTIFICATE_SOURCE),
+        refused(
+            "two sources",
+            tls("peer: {secretName: a, issuerRef: {name: b}}"),
+            Messages.CERTIFICATE_SOURCE),
+        refused("an issuer without a name", tls("peer: {issuerRef: {kind: Issuer}}"), REQUIRED),
+        refused("a Secret in another namespace", tls("clientCASecretName: other/a"), SCHEMA),
         accepted("nobody but root", "storage: {size: 1Gi}\ntls: {}\nauth: {}"),
         accepted("two users", users("{name: a}, {name: b, login: Password, root: true}")),
         accepted("all rights", users("{name: a, permissions: [{prefix: '', access: Read}]}")),
@@ -193,6 +202,10 @@ class BadResourcesAreRefusedTest {
 
   private static String users(String list) {
     return "storage: {size: 1Gi}\ntls: {}\nauth: {users: [%s]}".formatted(list);
+  }
+
+  private static String tls(String fields) {
+    return "storage: {size: 1Gi}\ntls: {%s}".formatted(fields);
   }
 
   static Stream<Row> pods() {

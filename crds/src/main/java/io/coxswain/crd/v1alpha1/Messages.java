@@ -45,6 +45,9 @@ public final class Messages {
   public static final String TLS_IN_STEPS =
       "clients of a running cluster would be cut off: set tls: {allowPlaintext: true} first, both"
           + " to add tls and to remove it, and go on when all clients have changed";
+  public static final String CERTIFICATE_SOURCE =
+      "a certificate has one source: set either issuerRef or secretName, or leave the field out to"
+          + " have the operator sign it";
   public static final String AUTH_NEEDS_TLS =
       "auth needs tls: without it passwords travel in the clear, and the operator has no"
           + " certificate to be known by; set tls first";

@@ -24,7 +24,20 @@ public record TlsSpec(
             "How long a new certificate authority is trusted before it signs anything, such as"
                 + " 168h: whoever has a copy of ca.crt must have the new one by then. Default:"
                 + " 168h.")
-        @Size(max = 20) @Pattern("^([1-9][0-9]{0,3}h)?([1-9][0-9]{0,4}m)?([1-9][0-9]{0,5}s)?$") @Nullable String authorityTrustDelay) {
+        @Size(max = 20) @Pattern("^([1-9][0-9]{0,3}h)?([1-9][0-9]{0,4}m)?([1-9][0-9]{0,5}s)?$") @Nullable String authorityTrustDelay,
+    @JsonPropertyDescription(
+            "Where the certificate comes from that members show to clients. Default: the operator"
+                + " signs it.")
+        @Nullable CertificateSourceSpec server,
+    @JsonPropertyDescription(
+            "Where the certificate comes from that members show to each other. Default: the"
+                + " operator signs it.")
+        @Nullable CertificateSourceSpec peer,
+    @JsonPropertyDescription(
+            "A Secret in this namespace whose ca.crt holds authorities that may sign for clients,"
+                + " beside the operator's own. The common name of a client's certificate is its"
+                + " user: whoever can have one signed for root is root.")
+        @Size(max = 253) @Pattern(CertificateSourceSpec.OBJECT_NAME) @Nullable String clientCASecretName) {
   private static final String LABEL = "[A-Za-z0-9]([-A-Za-z0-9]*[A-Za-z0-9])?";
   private static final String BYTE = "(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])";
 
@@ -39,7 +52,7 @@ public record TlsSpec(
           + ")$";
 
   /// As `{}` has it.
-  public static final TlsSpec STANDARD = new TlsSpec(null, null, null);
+  public static final TlsSpec STANDARD = new TlsSpec(null, null, null, null, null, null);
 
   /// Whether connections without TLS are taken as well.
   public boolean plaintextAllowed() {

@@ -2,14 +2,13 @@ package io.coxswain.operator.certificate;
 
 import io.coxswain.certificates.Issuer;
 import io.coxswain.certificates.KeyedCertificate;
-import io.coxswain.certificates.Pem;
 import io.coxswain.operator.observe.SecretView;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// A certificate authority of one cluster.
@@ -21,18 +20,19 @@ record Authority(KeyedCertificate signer, List<X509Certificate> trusted, SecretV
   /// Clocks may differ by so much.
   static final Duration SKEW = Duration.ofHours(1);
 
+  private static final Duration LAST_MOMENT = Duration.ofDays(10);
   private static final Duration LIFETIME = Duration.ofDays(5 * 365);
 
   /// The authority as it should be now.
   ///
   /// @param name what it is called, at most 50 characters
   /// @param own the Secret that holds it; empty: none does, or no longer
-  /// @param witness a Secret that names whom its holder trusts, in case the other was lost
+  /// @param witnesses Secrets whose holders trust it, perhaps among others, in case its own was lost
   /// @param trustDelay how long a new one is trusted before it signs
   static Authority of(
       String name,
       Optional<SecretView> own,
-      Optional<SecretView> witness,
+      List<SecretView> witnesses,
       Duration trustDelay,
       Instant now) {
     KeyedCertificate signer =
@@ -49,7 +49,9 @@ record Authority(KeyedCertificate signer, List<X509Certificate> trusted, SecretV
         Stream.concat(
                 Stream.of(signer.certificate()),
                 others
-                    ? own.or(() -> witness).stream().flatMap(secret -> secret.trusted().stream())
+                    ? own.map(List::of).orElse(witnesses).stream()
+                        .flatMap(secret -> secret.trusted().stream())
+                        .filter(one -> own.isPresent() || isCalled(name, one))
                     : Stream.empty())
             .filter(one -> one.getNotAfter().toInstant().isAfter(now))
             .distinct()
@@ -58,18 +60,31 @@ record Authority(KeyedCertificate signer, List<X509Certificate> trusted, SecretV
         own.filter(present -> present.keyed().equals(Optional.of(signer)))
             .filter(present -> present.trusted().equals(trusted))
             .orElseGet(() ->
-                new SecretView(
-                    signer.certificatePem(),
-                    signer.keyPem(),
-                    trusted.stream().map(Pem::write).collect(Collectors.joining())));
+                new SecretView(signer.certificatePem(), signer.keyPem(), Chains.pem(trusted)));
     return new Authority(signer, trusted, content);
+  }
+
+  /// Whether a certificate is, or was, that of the operator's authority of this name.
+  static boolean isCalled(String name, X509Certificate certificate) {
+    return certificate.getSubjectX500Principal().getName().startsWith("CN=" + name + " ");
   }
 
   /// Whether less than a third of its life is left.
   static boolean isOld(X509Certificate certificate, Instant now) {
+    return !now.isBefore(lastPart(certificate, 3));
+  }
+
+  /// From then on a certificate is replaced even by one of an authority that not everybody may have heard of: its last twelfth, 10 days at most.
+  static Instant lastMoment(X509Certificate certificate) {
+    return Collections.max(
+        List.of(
+            lastPart(certificate, 12), certificate.getNotAfter().toInstant().minus(LAST_MOMENT)));
+  }
+
+  private static Instant lastPart(X509Certificate certificate, int parts) {
     Instant end = certificate.getNotAfter().toInstant();
-    Duration life = Duration.between(certificate.getNotBefore().toInstant(), end);
-    return !now.isBefore(end.minus(life.dividedBy(3)));
+    return end.minus(
+        Duration.between(certificate.getNotBefore().toInstant(), end).dividedBy(parts));
   }
 
   private static Instant since(KeyedCertificate signer) {

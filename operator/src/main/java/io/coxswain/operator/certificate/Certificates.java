@@ -11,11 +11,12 @@ import io.coxswain.operator.assess.Encryption;
 import io.coxswain.operator.observe.ClusterNames;
 import io.coxswain.operator.observe.ClusterView;
 import io.coxswain.operator.observe.ObjectView;
+import io.coxswain.operator.observe.Plane;
 import io.coxswain.operator.observe.SecretView;
 import io.coxswain.operator.user.Logins;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -27,13 +28,11 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /// What the Secrets of a cluster with TLS should hold now: what they hold already, unless something is missing, ends soon or names other hosts than the
-/// cluster has. One authority signs for members, the other for clients, so that a client's certificate opens no peer port.
+/// cluster has. One authority signs for members, the other for clients, so that a client's certificate opens no peer port. The members' certificates may
+/// also be copies of [ProvidedCertificates].
 public final class Certificates {
   /// Members warn when less than 30 days are left; a third of this is more.
   private static final Duration LIFETIME = Duration.ofDays(120);
-
-  /// A certificate with less time left is replaced, even by an authority of which not everybody may have heard.
-  private static final Duration LAST_MOMENT = Duration.ofDays(10);
 
   private static final Duration TRUST_DELAY = Duration.ofDays(7);
 
@@ -42,16 +41,27 @@ public final class Certificates {
   private final Authority members;
   private final Authority clients;
 
-  private Certificates(ClusterView view, TlsSpec tls) {
+  private Certificates(ClusterView view) {
     ClusterNames names = view.names();
     this.view = view;
-    this.trustDelay = Durations.of(tls.authorityTrustDelay(), TRUST_DELAY);
-    this.members = authority(names.memberAuthoritySecret(), names.clientSecret());
+    this.trustDelay = trustDelay(view);
+    this.members =
+        authority(names.memberAuthoritySecret(), names.clientSecret(), names.peerSecret());
     this.clients = authority(names.clientAuthoritySecret(), names.serverSecret());
   }
 
-  private Authority authority(String secret, String witness) {
-    return Authority.of(secret, present(secret), present(witness), trustDelay, view.now());
+  private static Duration trustDelay(ClusterView view) {
+    TlsSpec tls = Objects.requireNonNullElse(view.spec().tls(), TlsSpec.STANDARD);
+    return Durations.of(tls.authorityTrustDelay(), TRUST_DELAY);
+  }
+
+  private Authority authority(String secret, String... witnesses) {
+    return Authority.of(
+        secret,
+        present(secret),
+        Stream.of(witnesses).flatMap(name -> present(name).stream()).toList(),
+        trustDelay,
+        view.now());
   }
 
   private Optional<SecretView> present(String secret) {
@@ -63,8 +73,7 @@ public final class Certificates {
     if (!areUsed(view) || isObstructed(view)) {
       return new TreeMap<>();
     }
-    TlsSpec tls = Objects.requireNonNullElse(view.spec().tls(), TlsSpec.STANDARD);
-    return new Certificates(view, tls).desired(tls);
+    return new Certificates(view).secrets();
   }
 
   /// Also for a while after the spec asks for none, where the Secrets can still be seen.
@@ -82,10 +91,10 @@ public final class Certificates {
   }
 
   private static boolean isNeeded(ClusterView view, ObjectView.Key object) {
-    return object.kind().equals("Secret") && !view.names().isForOneUser(object);
+    return object.kind().equals("Secret") && !view.names().isOptionalSecret(object);
   }
 
-  private SortedMap<String, SecretView> desired(TlsSpec tls) {
+  private SortedMap<String, SecretView> secrets() {
     ClusterNames names = view.names();
     SortedMap<String, SecretView> desired = new TreeMap<>();
     desired.put(names.memberAuthoritySecret(), members.content());
@@ -94,48 +103,105 @@ public final class Certificates {
         desired.entrySet().stream()
             .allMatch(entry -> present(entry.getKey()).equals(Optional.of(entry.getValue())));
     if (stored) {
-      String owner = "O=" + names.name();
-      Set<Usage> client = Set.of(Usage.CLIENT);
-      put(
-          desired,
-          names.serverSecret(),
-          members,
-          clients,
-          template(owner, serverHosts(tls), Set.of(Usage.SERVER)));
-      put(
-          desired,
-          names.peerSecret(),
-          members,
-          members,
-          template(owner, peerHosts(), Set.of(Usage.values())));
-      // Without a common name: it would be taken for a user, and clients with a password of their
-      // own refused.
-      put(desired, names.clientSecret(), clients, members, template(owner, List.of(), client));
-      put(
-          desired,
-          names.operatorSecret(),
-          clients,
-          members,
-          template("CN=" + UserSpec.ROOT, List.of(), client));
-      view.spec().wantedUsers().forEach(user -> put(desired, user, owner));
+      memberCertificate(Plane.PEER)
+          .ifPresent(peer ->
+              desired.put(
+                  names.peerSecret(), complete(peer.shown(), peer.issuers(), peer.entries())));
+      memberCertificate(Plane.SERVER)
+          .ifPresent(server -> {
+            desired.put(
+                names.serverSecret(),
+                complete(server.shown(), clientAuthorities(), server.entries()));
+            putClients(desired, server.issuers());
+          });
     }
     return desired;
   }
 
-  /// A certificate that names its user, or one that names nobody, and a password.
-  private void put(Map<String, SecretView> desired, UserSpec user, String owner) {
-    String secret = view.names().userSecret(user.name());
-    String subject = user.hasPassword() ? owner : "CN=" + user.name();
-    Logins.entries(view, user)
-        .ifPresent(entries -> {
-          put(
-              desired,
-              secret,
-              clients,
-              members,
-              template(subject, List.of(), Set.of(Usage.CLIENT)));
-          desired.computeIfPresent(secret, (_, shown) -> shown.with(entries));
-        });
+  /// The members' certificate on one plane.
+  ///
+  /// @param issuers the authorities that those who check it are to trust, as PEM
+  /// @param entries the record of a [Rollover]; empty while the operator's authority is the only one
+  private record MemberCertificate(SecretView shown, String issuers, Map<String, String> entries) {}
+
+  /// Empty: its source has never had a usable one.
+  private Optional<MemberCertificate> memberCertificate(Plane plane) {
+    String secret = plane.mountedSecret(view.names());
+    if (plane.source(view.spec()).isPresent()) {
+      return rolledOver(plane, ProvidedCertificates.usable(view, plane));
+    }
+    CertificateProfile profile = CertificateProfile.of(view, plane);
+    SecretView own = signed(secret, members, template(owner(), profile.hosts(), profile.usages()));
+    boolean returning =
+        present(secret)
+            .flatMap(Rollover::in)
+            .filter(found -> !members.trusted().containsAll(found.trusted()))
+            .isPresent();
+    return returning
+        ? rolledOver(plane, Optional.of(complete(own, members.bundle(), Map.of())))
+        : Optional.of(new MemberCertificate(own, members.bundle(), Map.of()));
+  }
+
+  /// @param wanted empty: the members keep the certificate that they have
+  private Optional<MemberCertificate> rolledOver(Plane plane, Optional<SecretView> wanted) {
+    ClusterNames names = view.names();
+    List<X509Certificate> published =
+        trustedBy(plane == Plane.SERVER ? names.clientSecret() : names.peerSecret());
+    return present(plane.mountedSecret(names))
+        .filter(there -> there.keyed().isPresent())
+        .map(
+            there -> Rollover.in(there).orElseGet(() -> Rollover.settled(there, members.trusted())))
+        .map(state ->
+            wanted
+                .map(next -> state.towards(next, published, trustDelay, view.now()))
+                .orElse(state))
+        .or(() -> wanted.map(first -> Rollover.settled(first, first.trusted())))
+        .map(state ->
+            new MemberCertificate(state.shown(), Chains.pem(state.trusted()), state.entries()));
+  }
+
+  private List<X509Certificate> trustedBy(String secret) {
+    return present(secret).map(SecretView::trusted).orElse(List.of());
+  }
+
+  /// The operator's, and the user's; those stay as they were while their Secret can't be used.
+  private String clientAuthorities() {
+    ClusterNames names = view.names();
+    List<X509Certificate> more =
+        ProvidedCertificates.clientAuthorities(view)
+            .orElseGet(() ->
+                trustedBy(names.serverSecret()).stream()
+                    .filter(one -> !Authority.isCalled(names.clientAuthoritySecret(), one))
+                    .toList());
+    return clients.bundle() + Chains.pem(more);
+  }
+
+  /// @param issuers the authorities of the members' certificate, as PEM
+  private void putClients(Map<String, SecretView> desired, String issuers) {
+    ClusterNames names = view.names();
+    desired.put(names.clientSecret(), client(names.clientSecret(), owner(), issuers, Map.of()));
+    desired.put(
+        names.operatorSecret(),
+        client(names.operatorSecret(), "CN=" + UserSpec.ROOT, issuers, Map.of()));
+    for (UserSpec user : view.spec().wantedUsers()) {
+      String secret = names.userSecret(user.name());
+      String subject = user.hasPassword() ? owner() : "CN=" + user.name();
+      Logins.entries(view, user)
+          .ifPresent(login -> desired.put(secret, client(secret, subject, issuers, login)));
+    }
+  }
+
+  private SecretView client(
+      String secret, String subject, String issuers, Map<String, String> login) {
+    return complete(
+        signed(secret, clients, template(subject, List.of(), Set.of(Usage.CLIENT))),
+        issuers,
+        login);
+  }
+
+  /// A subject without a common name: that would be taken for a user, and clients with a password of their own refused.
+  private String owner() {
+    return "O=" + view.names().name();
   }
 
   private CertificateTemplate template(String subject, List<String> hosts, Set<Usage> usages) {
@@ -144,25 +210,23 @@ public final class Certificates {
         subject, hosts, usages, now.minus(Authority.SKEW), now.plus(LIFETIME));
   }
 
-  private void put(
-      Map<String, SecretView> desired,
-      String secret,
-      Authority signer,
-      Authority trusted,
-      CertificateTemplate template) {
-    SecretView shown =
-        present(secret)
-            .filter(there ->
-                there.keyed().filter(keyed -> mayStay(keyed, signer, template)).isPresent())
-            .orElseGet(() -> {
-              KeyedCertificate made = Issuer.issue(signer.signer(), template);
-              return new SecretView(made.certificatePem(), made.keyPem(), trusted.bundle());
-            });
+  /// The certificate and key of a Secret if they may stay, else new ones.
+  private SecretView signed(String secret, Authority signer, CertificateTemplate template) {
+    return present(secret)
+        .filter(
+            there -> there.keyed().filter(keyed -> mayStay(keyed, signer, template)).isPresent())
+        .orElseGet(() -> {
+          KeyedCertificate made = Issuer.issue(signer.signer(), template);
+          return new SecretView(made.certificatePem(), made.keyPem(), signer.bundle());
+        });
+  }
+
+  private static SecretView complete(SecretView shown, String trusted, Map<String, String> more) {
     SecretView complete =
-        new SecretView(
-            shown.entry(SecretView.CERTIFICATE), shown.entry(SecretView.KEY), trusted.bundle());
-    // What was read of one that stays is kept.
-    desired.put(secret, shown.equals(complete) ? shown : complete);
+        new SecretView(shown.entry(SecretView.CERTIFICATE), shown.entry(SecretView.KEY), trusted)
+            .with(more);
+    // One that stays need not be parsed again.
+    return shown.equals(complete) ? shown : complete;
   }
 
   private boolean mayStay(KeyedCertificate there, Authority signer, CertificateTemplate template) {
@@ -172,31 +236,27 @@ public final class Certificates {
     }
     boolean fresh =
         signer.hasSigned(there.certificate()) && !Authority.isOld(there.certificate(), now);
-    boolean urgent =
-        !now.isBefore(there.certificate().getNotAfter().toInstant().minus(LAST_MOMENT));
+    boolean urgent = !now.isBefore(Authority.lastMoment(there.certificate()));
     return fresh || (!signer.isKnown(trustDelay, now) && !urgent);
   }
 
-  private List<String> serverHosts(TlsSpec tls) {
-    ClusterNames names = view.names();
-    List<String> hosts = new ArrayList<>(List.of("localhost", "127.0.0.1", "::1"));
-    hosts.addAll(inKubernetes(names.clientService()));
-    hosts.addAll(peerHosts());
-    hosts.addAll(tls.wantedHosts());
-    return hosts.stream().distinct().toList();
+  /// When the first certificate of another source takes over that waits for its authority to become known; empty: none waits.
+  public static Optional<Instant> nextRollover(ClusterView view) {
+    return Stream.of(Plane.values())
+        .flatMap(plane -> Stream.ofNullable(view.secrets().get(plane.mountedSecret(view.names()))))
+        .flatMap(
+            secret -> Rollover.in(secret).flatMap(state -> state.due(trustDelay(view))).stream())
+        .min(Comparator.naturalOrder());
   }
 
-  /// Each member's name is below that of their Service.
-  private List<String> peerHosts() {
-    return inKubernetes(view.names().peerService()).stream()
-        .flatMap(host -> Stream.of(host, "*." + host))
-        .toList();
-  }
-
-  /// A Service's names, from the shortest to the longest.
-  private List<String> inKubernetes(String service) {
-    String namespaced = service + "." + view.names().namespace();
-    return List.of(service, namespaced, namespaced + ".svc", namespaced + ".svc.cluster.local");
+  /// Whether a certificate that somebody else has to renew is about to end.
+  public static boolean renewalIsOverdue(ClusterView view, Plane plane) {
+    return plane
+        .source(view.spec())
+        .map(_ -> view.secrets().get(plane.mountedSecret(view.names())))
+        .flatMap(SecretView::keyed)
+        .filter(shown -> !view.now().isBefore(Authority.lastMoment(shown.certificate())))
+        .isPresent();
   }
 
   /// The Secrets that are still to be made, but for those of users.

@@ -19,6 +19,9 @@ final class Freshness {
   /// dozen questions then, and keep the others from their turn.
   private static final Duration MEMBERS_AWAITED = Duration.ofSeconds(10);
 
+  /// No watch covers Secrets either, and others renew those that certificates are copied from.
+  private static final Duration WITH_SOURCES = Duration.ofMinutes(2);
+
   private Freshness() {}
 
   /// @param status what the pass over it has written
@@ -26,7 +29,8 @@ final class Freshness {
     if (decision instanceof Decision.Act || !isSettled(view)) {
       return Duration.ZERO;
     }
-    return decision instanceof Decision.Rest && isReady(status) ? AT_REST : MEMBERS_AWAITED;
+    Duration atRest = view.sources().secrets().isEmpty() ? AT_REST : WITH_SOURCES;
+    return decision instanceof Decision.Rest && isReady(status) ? atRest : MEMBERS_AWAITED;
   }
 
   /// Whether all that may change unseen has come to its end: Events that tell why a pod is missing, the claims of volumes, NetworkPolicies, of which

@@ -5,6 +5,7 @@ import io.coxswain.crd.v1alpha1.StoreClusterStatus;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus;
 import io.coxswain.operator.decision.RefusedObjects;
 import io.coxswain.operator.observe.ApiErrors;
+import io.coxswain.operator.observe.CertManagerCertificate;
 import io.coxswain.operator.observe.ClusterNames;
 import io.coxswain.operator.observe.ClusterView;
 import io.coxswain.operator.observe.ContainerMark;
@@ -266,9 +267,13 @@ final class KubernetesWriter {
 
   private void delete(ClusterNames names, ObjectView surplus) {
     String path =
-        surplus.kind().equals("NetworkPolicy")
-            ? "/apis/networking.k8s.io/v1/namespaces/%s/networkpolicies/%s"
-            : "/apis/policy/v1/namespaces/%s/poddisruptionbudgets/%s";
+        switch (surplus.kind()) {
+          case "NetworkPolicy" -> "/apis/networking.k8s.io/v1/namespaces/%s/networkpolicies/%s";
+          case "PodDisruptionBudget" -> "/apis/policy/v1/namespaces/%s/poddisruptionbudgets/%s";
+          case CertManagerCertificate.KIND ->
+              "/apis/cert-manager.io/v1/namespaces/%s/certificates/%s";
+          default -> throw new IllegalArgumentException("never surplus: " + surplus.kind());
+        };
     client.raw(path.formatted(names.namespace(), surplus.name()), "DELETE", onlyIf(surplus.uid()));
   }
 

@@ -3,6 +3,7 @@ package io.coxswain.operator.decision;
 import io.coxswain.crd.v1alpha1.OperationStatus;
 import io.coxswain.crd.v1alpha1.StoreClusterStatus;
 import io.coxswain.operator.event.Reason;
+import io.coxswain.operator.observe.CertManagerCertificate;
 import io.coxswain.operator.observe.ObjectView;
 import java.util.Map;
 import java.util.Optional;
@@ -43,7 +44,9 @@ public record RefusedObjects(Map<ObjectView.Key, String> words) {
   /// Whether a step would do harm, or come to nothing, without one of them.
   public boolean stop(Situation situation, Step step) {
     return words.keySet().stream()
-        .filter(object -> !situation.view().names().isForOneUser(object))
+        .filter(object -> !situation.view().names().isOptionalSecret(object))
+        // Members run on with the certificates that they have.
+        .filter(object -> !object.kind().equals(CertManagerCertificate.KIND))
         .anyMatch(object -> relies(situation, step, object.kind()));
   }
 

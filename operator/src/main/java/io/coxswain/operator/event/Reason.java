@@ -251,6 +251,26 @@ public enum Reason {
       Where.CERTIFICATES,
       "Certificates are being made.",
       "Wait. If it lasts, look at Progressing: the operator may lack the right to Secrets."),
+  CERTIFICATE_NOT_ISSUED(
+      Where.PROGRESSING_AND_CERTIFICATES,
+      "cert-manager has not issued a certificate yet. Members keep the one that they have.",
+      "Wait. If it lasts, see that cert-manager runs and that the issuer exists and is ready."),
+  CERTIFICATE_UNUSABLE(
+      Where.PROGRESSING_AND_CERTIFICATES,
+      "A Secret that spec.tls names is missing, or its certificate would be refused. Members keep"
+          + " the one that they have.",
+      "Mend what the message names"
+          + " ([requirements](security.md#certificates-from-cert-manager-or-of-your-own))."),
+  CERTIFICATE_EXPIRING(
+      Where.CERTIFICATES,
+      "A certificate that the operator does not sign is about to expire.",
+      "Put a renewed one into its Secret, or find out why cert-manager has not."),
+  AUTHORITY_CHANGING(
+      Where.CERTIFICATES,
+      "A new authority is trusted, and members show its certificates once everybody has had the"
+          + " time to hear of it.",
+      "Have applications read their ca.crt again. If all have, shorten"
+          + " spec.tls.authorityTrustDelay."),
   PLAINTEXT_ALLOWED(
       Where.CERTIFICATES,
       "There are valid certificates, and clients may also connect without TLS.",
@@ -329,6 +349,7 @@ public enum Reason {
     VOLUMES("VolumesReady"),
     TOPOLOGY("TopologyHealthy"),
     CERTIFICATES("CertificatesReady"),
+    PROGRESSING_AND_CERTIFICATES("Progressing, CertificatesReady"),
     AUTH("AuthReady"),
     PROGRESSING_AND_AUTH("Progressing, AuthReady"),
     PROGRESSING_AND_VOLUMES("Progressing, VolumesReady"),

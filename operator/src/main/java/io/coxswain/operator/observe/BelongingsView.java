@@ -15,5 +15,6 @@ record BelongingsView(
     SortedMap<String, VolumeView> volumes,
     List<ObjectView> objects,
     Map<String, SecretView> secrets,
+    CertificateSources sources,
     Map<ObjectView.Key, String> unreadable,
     List<TaskView> tasks) {}

@@ -142,8 +142,8 @@ public record ClusterNames(String namespace, String name) {
     return user.equals(UserSpec.ROOT) ? name + "-root" : name + "-user-" + user;
   }
 
-  /// Whether an object is the Secret of one user: nobody else misses it.
-  public boolean isForOneUser(ObjectView.Key object) {
+  /// Whether an object is a Secret that no member mounts or needs: that of one user, or one that a certificate is copied from.
+  public boolean isOptionalSecret(ObjectView.Key object) {
     return object.kind().equals("Secret") && !secrets().contains(object.name());
   }
 
@@ -200,7 +200,12 @@ public record ClusterNames(String namespace, String name) {
 
   /// The DNS name of a pod, which outlives the pod.
   public String host(String pod) {
-    return pod + "." + peerService() + "." + namespace + ".svc";
+    return pod + "." + peerHost();
+  }
+
+  /// The DNS name of the members' Service, which every peer's certificate must have.
+  public String peerHost() {
+    return peerService() + "." + namespace + ".svc";
   }
 
   /// The DNS name of the Service for clients.

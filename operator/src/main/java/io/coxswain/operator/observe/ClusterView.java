@@ -38,7 +38,8 @@ import java.util.stream.Collectors;
 /// @param nodes all nodes of the Kubernetes cluster by name; empty: they are not known
 /// @param objects everything else with a name that this cluster needs
 /// @param secrets what those of them hold that are Secrets, by name
-/// @param unreadable those of them that the API server does not show, with its words
+/// @param sources the certificates that others provide
+/// @param unreadable the objects that the API server does not show, with its words
 /// @param answers what each pod's member answered, by pod
 /// @param leader the member that leads; empty: none is known, which is not the same as none
 /// @param memory since when things are so
@@ -62,6 +63,7 @@ public record ClusterView(
     Map<String, NodeView> nodes,
     List<ObjectView> objects,
     Map<String, SecretView> secrets,
+    CertificateSources sources,
     Map<ObjectView.Key, String> unreadable,
     SortedMap<String, Answer<MemberReport>> answers,
     Optional<LeaderView> leader,

@@ -1,6 +1,6 @@
 package io.coxswain.operator.observe;
 
-import io.coxswain.crd.v1alpha1.UserSpec;
+import io.coxswain.crd.v1alpha1.StoreClusterSpec;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -11,9 +11,12 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.Nameable;
 import io.fabric8.kubernetes.client.dsl.Resource;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
@@ -63,13 +66,15 @@ final class KubernetesReader {
   /// Everything that belongs to a StoreCluster.
   ///
   /// @param others the other objects with names that the cluster needs
-  /// @param unreadable those of them that the API server does not show, with its words
+  /// @param sources Secrets of others that certificates are copied from
+  /// @param unreadable those of both that the API server does not show, with its words
   /// @param refusals the Events of pods that could not be created
   /// @param tasks what people ask for
   record Belongings(
       Optional<StatefulSet> statefulSet,
       Optional<ConfigMap> genesis,
       List<HasMetadata> others,
+      List<HasMetadata> sources,
       Map<ObjectView.Key, String> unreadable,
       List<Pod> pods,
       List<PersistentVolumeClaim> volumes,
@@ -80,25 +85,28 @@ final class KubernetesReader {
             Optional.empty(),
             Optional.empty(),
             List.of(),
+            List.of(),
             Map.of(),
             List.of(),
             List.of(),
             List.of(),
             List.of());
 
-    /// The same for a cluster without a NetworkPolicy. The operator need not have the right to see any, and one
+    /// The same without optional objects that the spec does not ask for. The operator need not have the right to see them, and one
     /// of that name may be somebody else's. One that the operator has made remains, to be removed.
-    Belongings withoutPolicyOfOthers(String uid) {
+    Belongings without(Set<ObjectView.Key> unwanted, String uid) {
       return new Belongings(
           statefulSet,
           genesis,
           others.stream()
               .filter(object ->
-                  !object.getKind().equals(NETWORK_POLICY)
+                  !unwanted.contains(
+                          new ObjectView.Key(object.getKind(), object.getMetadata().getName()))
                       || Views.owner(object).equals(Optional.of(uid)))
               .toList(),
+          sources,
           unreadable.entrySet().stream()
-              .filter(object -> !object.getKey().kind().equals(NETWORK_POLICY))
+              .filter(object -> !unwanted.contains(object.getKey()))
               .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)),
           pods,
           volumes,
@@ -112,12 +120,26 @@ final class KubernetesReader {
   /// StatefulSet that is seen has its genesis, a pod that is seen has its volume.
   ///
   /// @param withSecrets whether it is to have certificates; one that never had any costs no right to see a Secret
-  /// @param users those that have Secrets as well
-  Belongings belongings(ClusterNames names, boolean withSecrets, List<UserSpec> users) {
-    return turns.take(() -> read(names, withSecrets, users));
+  Belongings belongings(ClusterNames names, StoreClusterView cluster, boolean withSecrets) {
+    StoreClusterSpec spec = cluster.spec().spec();
+    return turns
+        .take(() -> read(names, spec, withSecrets))
+        .without(unwanted(names, spec), cluster.uid());
   }
 
-  private Belongings read(ClusterNames names, boolean withSecrets, List<UserSpec> users) {
+  private static Set<ObjectView.Key> unwanted(ClusterNames names, StoreClusterSpec spec) {
+    Set<ObjectView.Key> unwanted = new HashSet<>();
+    if (!spec.wantedNetworkPolicy().wanted()) {
+      unwanted.add(new ObjectView.Key(NETWORK_POLICY, names.networkPolicy()));
+    }
+    Stream.of(Plane.values())
+        .filter(plane -> plane.issuer(spec).isEmpty())
+        .forEach(plane ->
+            unwanted.add(new ObjectView.Key(CertManagerCertificate.KIND, plane.issuedName(names))));
+    return unwanted;
+  }
+
+  private Belongings read(ClusterNames names, StoreClusterSpec spec, boolean withSecrets) {
     CompletableFuture<Optional<StatefulSet>> statefulSet = begin(() -> statefulSet(names));
     CompletableFuture<Optional<ConfigMap>> genesis =
         statefulSet.thenApplyAsync(_ -> genesis(names), Thread::startVirtualThread);
@@ -126,20 +148,28 @@ final class KubernetesReader {
     CompletableFuture<List<PersistentVolumeClaim>> volumes =
         pods.thenApplyAsync(_ -> volumes(names), Thread::startVirtualThread);
     Map<ObjectView.Key, String> unreadable = new ConcurrentHashMap<>();
-    List<CompletableFuture<Optional<HasMetadata>>> others = begin(others(names), unreadable);
+    List<CompletableFuture<Optional<HasMetadata>>> others =
+        new ArrayList<>(begin(others(names), unreadable));
     if (withSecrets || end(genesis).map(genesisOf).filter(GenesisView::tls).isPresent()) {
-      others =
-          Stream.concat(others.stream(), begin(secrets(names, users), unreadable).stream())
-              .toList();
+      Stream<String> ofUsers =
+          spec.wantedUsers().stream().map(user -> names.userSecret(user.name()));
+      others.addAll(
+          begin(secrets(names, Stream.concat(names.secrets().stream(), ofUsers)), unreadable));
+      others.addAll(begin(certificates(names), unreadable));
     }
-    List<HasMetadata> readOthers =
-        others.stream().map(KubernetesReader::end).flatMap(Optional::stream).toList();
+    List<HasMetadata> readOthers = present(others);
+    // After the Certificates: one that was seen ready has its Secret.
+    List<HasMetadata> sources =
+        present(
+            begin(
+                secrets(names, CertificateSources.secretNames(names, spec).stream()), unreadable));
     boolean podsMissing =
         end(statefulSet).filter(set -> set.getSpec().getReplicas() > end(pods).size()).isPresent();
     return new Belongings(
         end(statefulSet),
         end(genesis),
         readOthers,
+        sources,
         unreadable,
         end(pods),
         end(volumes),
@@ -153,6 +183,10 @@ final class KubernetesReader {
     return reads.entrySet().stream()
         .map(read -> begin(() -> readable(read.getKey(), read.getValue(), unreadable)))
         .toList();
+  }
+
+  private static List<HasMetadata> present(List<CompletableFuture<Optional<HasMetadata>>> reads) {
+    return reads.stream().map(KubernetesReader::end).flatMap(Optional::stream).toList();
   }
 
   /// The cluster can be looked after without these.
@@ -263,14 +297,27 @@ final class KubernetesReader {
                 names.networkPolicy()));
   }
 
-  private Map<ObjectView.Key, Supplier<Optional<HasMetadata>>> secrets(
-      ClusterNames names, List<UserSpec> users) {
-    return Stream.concat(
-            names.secrets().stream(), users.stream().map(user -> names.userSecret(user.name())))
+  private Map<ObjectView.Key, Supplier<Optional<HasMetadata>>> certificates(ClusterNames names) {
+    return Stream.of(Plane.values())
+        .map(plane -> plane.issuedName(names))
         .collect(
             Collectors.toMap(
-                name -> new ObjectView.Key("Secret", name),
-                name -> () -> read(client.secrets().inNamespace(names.namespace()), name)));
+                name -> new ObjectView.Key(CertManagerCertificate.KIND, name),
+                name ->
+                    () ->
+                        read(
+                            client
+                                .resources(CertManagerCertificate.class)
+                                .inNamespace(names.namespace()),
+                            name)));
+  }
+
+  private Map<ObjectView.Key, Supplier<Optional<HasMetadata>>> secrets(
+      ClusterNames names, Stream<String> secrets) {
+    return secrets.collect(
+        Collectors.toMap(
+            name -> new ObjectView.Key("Secret", name),
+            name -> () -> read(client.secrets().inNamespace(names.namespace()), name)));
   }
 
   private static <T extends HasMetadata> Optional<HasMetadata> read(

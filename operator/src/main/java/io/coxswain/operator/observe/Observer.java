@@ -5,7 +5,6 @@ import io.coxswain.operator.storeclient.Answer;
 import io.coxswain.operator.storeclient.MemberReport;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Clock;
 import java.time.Duration;
@@ -17,7 +16,6 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -76,10 +74,7 @@ public final class Observer {
             .map(untyped -> {
               StoreClusterView cluster = cluster(names, untyped);
               return found(
-                  names,
-                  cluster,
-                  kubernetes.belongings(
-                      names, wantsTls(untyped), cluster.spec().spec().wantedUsers()));
+                  names, cluster, kubernetes.belongings(names, cluster, wantsTls(untyped)));
             });
     found.ifPresent(read -> recent.end(names, turn, read));
     return found;
@@ -147,9 +142,7 @@ public final class Observer {
 
   private RecentReads.Found found(
       ClusterNames names, StoreClusterView cluster, KubernetesReader.Belongings read) {
-    boolean policy = cluster.spec().spec().wantedNetworkPolicy().wanted();
-    return new RecentReads.Found(
-        cluster, belongings(names, policy ? read : read.withoutPolicyOfOthers(cluster.uid())));
+    return new RecentReads.Found(cluster, belongings(names, read));
   }
 
   private BelongingsView belongings(ClusterNames names, KubernetesReader.Belongings read) {
@@ -173,10 +166,8 @@ public final class Observer {
             .<HasMetadata>flatMap(Function.identity())
             .map(object -> Views.of(object, words.hashAnnotation()))
             .toList(),
-        read.others().stream()
-            .filter(Secret.class::isInstance)
-            .map(Secret.class::cast)
-            .collect(Collectors.toMap(secret -> secret.getMetadata().getName(), SecretView::of)),
+        SecretView.byName(read.others()),
+        CertificateSources.of(read.sources(), read.others()),
         read.unreadable(),
         read.tasks());
   }
@@ -212,6 +203,7 @@ public final class Observer {
         nodeWatch.nodes(),
         belongings.objects(),
         belongings.secrets(),
+        belongings.sources(),
         belongings.unreadable(),
         answers,
         members.leader(

@@ -2,6 +2,7 @@ package io.coxswain.operator.observe;
 
 import io.coxswain.certificates.KeyedCertificate;
 import io.coxswain.certificates.Pem;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -11,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// What a Secret of the type `kubernetes.io/tls` holds: a certificate, its key, and whom its holder trusts. What is in them is read once, for every pass
@@ -22,6 +24,7 @@ public final class SecretView {
 
   private final Map<String, String> data;
   private volatile @Nullable Read read;
+  private volatile @Nullable Boolean keyMatches;
 
   private record Read(Optional<KeyedCertificate> keyed, List<X509Certificate> trusted) {}
 
@@ -53,6 +56,14 @@ public final class SecretView {
     return new SecretView(data);
   }
 
+  /// The Secrets among some objects.
+  static Map<String, SecretView> byName(List<HasMetadata> objects) {
+    return objects.stream()
+        .filter(Secret.class::isInstance)
+        .map(Secret.class::cast)
+        .collect(Collectors.toMap(secret -> secret.getMetadata().getName(), SecretView::of));
+  }
+
   public Map<String, String> data() {
     return data;
   }
@@ -67,10 +78,20 @@ public final class SecretView {
     return read().keyed();
   }
 
+  /// Whether it holds a certificate with its own key. Finding that out takes a signature.
+  public boolean keyMatches() {
+    Boolean known = keyMatches;
+    if (known == null) {
+      known = keyed().filter(KeyedCertificate::keyMatches).isPresent();
+      keyMatches = known;
+    }
+    return known;
+  }
+
   private Read read() {
     Read known = read;
     if (known == null) {
-      known = new Read(readKeyed(), readTrusted());
+      known = new Read(readKeyed(), certificates(TRUSTED));
       read = known;
     }
     return known;
@@ -90,9 +111,10 @@ public final class SecretView {
     return read().trusted();
   }
 
-  private List<X509Certificate> readTrusted() {
+  /// The certificates of an entry; empty: there are none, or they can't be read.
+  public List<X509Certificate> certificates(String name) {
     try {
-      return List.copyOf(new Pem(TRUSTED, entry(TRUSTED)).certificates());
+      return List.copyOf(new Pem(name, entry(name)).certificates());
     } catch (IOException nobody) {
       return List.of();
     }

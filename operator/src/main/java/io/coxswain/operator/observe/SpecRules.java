@@ -44,6 +44,11 @@ final class SpecRules {
     if (variables(spec).anyMatch(SpecRules::isReserved)) {
       broken.add(Messages.RESERVED_VARIABLE);
     }
+    if (Stream.of(Plane.values())
+        .flatMap(plane -> plane.source(spec).stream())
+        .anyMatch(source -> (source.issuerRef() == null) == (source.secretName() == null))) {
+      broken.add(Messages.CERTIFICATE_SOURCE);
+    }
     return broken;
   }
 

@@ -61,11 +61,13 @@ final class BeBornOnce implements Rule {
     List<String> missing = Certificates.missing(view);
     return missing.isEmpty()
         ? Optional.empty()
-        : Optional.of(
-            new Decision.Wait(
-                Reason.BOOTSTRAPPING,
-                "certificates are being made: " + String.join(", ", missing),
-                CERTIFICATES_RECHECK));
+        : AwaitCertificates.of(view)
+            .or(() ->
+                Optional.of(
+                    new Decision.Wait(
+                        Reason.BOOTSTRAPPING,
+                        "certificates are being made: " + String.join(", ", missing),
+                        CERTIFICATES_RECHECK)));
   }
 
   /// Somebody has scaled it down.

@@ -31,6 +31,7 @@ public final class Planner {
           new ReplaceLostMember(),
           new CarryOutTask(),
           new TuneTiming(),
+          new AwaitCertificates(),
           new ManageUsers(),
           new ChangePeerUrls(),
           new GrowVolumes(),

@@ -2,10 +2,12 @@ package io.coxswain.operator.resource;
 
 import io.coxswain.operator.assess.LostData;
 import io.coxswain.operator.assess.PlanSettings;
+import io.coxswain.operator.observe.CertManagerCertificate;
 import io.coxswain.operator.observe.ClusterView;
 import io.coxswain.operator.observe.Fingerprint;
 import io.coxswain.operator.observe.LeaderView;
 import io.coxswain.operator.observe.ObjectView;
+import io.coxswain.operator.observe.Plane;
 import io.coxswain.operator.storeclient.MemberId;
 import io.coxswain.operator.storeclient.MemberReport;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -49,14 +51,7 @@ public record DesiredObjects(
     ConfigMaps.members(view, genesis).ifPresent(wanted::add);
     List<ObjectView> surplus = new ArrayList<>();
     if (view.specProblems().isEmpty()) {
-      wanted.add(Services.client(view));
-      wanted.addAll(Secrets.of(view));
-      NetworkPolicies.guarding(view, settings)
-          .ifPresentOrElse(
-              wanted::add,
-              () ->
-                  ours(view, "NetworkPolicy", view.names().networkPolicy())
-                      .ifPresent(surplus::add));
+      addFromSpec(view, settings, wanted, surplus);
     }
     OptionalInt voters = DisruptionBudgets.voters(view, genesis);
     if (voters.isPresent()) {
@@ -70,6 +65,25 @@ public record DesiredObjects(
             .toList(),
         surplus,
         marks(view));
+  }
+
+  private static void addFromSpec(
+      ClusterView view, PlanSettings settings, List<HasMetadata> wanted, List<ObjectView> surplus) {
+    wanted.add(Services.client(view));
+    wanted.addAll(Secrets.of(view));
+    NetworkPolicies.guarding(view, settings)
+        .ifPresentOrElse(
+            wanted::add,
+            () ->
+                ours(view, "NetworkPolicy", view.names().networkPolicy()).ifPresent(surplus::add));
+    for (Plane plane : Plane.values()) {
+      CertManagerCertificates.of(view, plane)
+          .ifPresentOrElse(
+              wanted::add,
+              () ->
+                  ours(view, CertManagerCertificate.KIND, plane.issuedName(view.names()))
+                      .ifPresent(surplus::add));
+    }
   }
 
   /// Names an object as views do.

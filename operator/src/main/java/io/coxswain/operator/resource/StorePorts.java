@@ -48,9 +48,7 @@ record StorePorts(ClusterNames names, Transport transport) {
       arguments.addAll(certificates("", SERVER));
       arguments.addAll(certificates("peer-", PEER));
       // Whoever else the same authority may have signed for is no peer.
-      arguments.add(
-          "--peer-cert-allowed-hostname=%s.%s.svc"
-              .formatted(names.peerService(), names.namespace()));
+      arguments.add("--peer-cert-allowed-hostname=" + names.peerHost());
       // Neither the kubelet nor Prometheus has a certificate.
       arguments.add("--listen-metrics-urls=http://0.0.0.0:" + ClusterNames.METRICS_PORT);
     }

@@ -1,13 +1,19 @@
 package io.coxswain.operator.status;
 
+import io.coxswain.crd.v1alpha1.CertificateSourceSpec;
 import io.coxswain.crd.v1alpha1.TlsSpec;
 import io.coxswain.operator.certificate.Certificates;
+import io.coxswain.operator.certificate.ProvidedCertificates;
 import io.coxswain.operator.event.Reason;
 import io.coxswain.operator.observe.ClusterView;
+import io.coxswain.operator.observe.Plane;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// `CertificatesReady`: does everybody have the certificate that connections with TLS need?
 final class CertificatesReadyCheck implements ConditionCheck {
@@ -27,25 +33,59 @@ final class CertificatesReadyCheck implements ConditionCheck {
           Reason.NO_TLS,
           "spec.tls is not set: whoever reaches port 2379 can read and write everything");
     }
+    return ProvidedCertificates.problem(view)
+        .map(problem ->
+            Finding.no(
+                problem.pending() ? Reason.CERTIFICATE_NOT_ISSUED : Reason.CERTIFICATE_UNUSABLE,
+                problem.message()))
+        .orElseGet(() -> inUse(view, tls));
+  }
+
+  private static Finding inUse(ClusterView view, TlsSpec tls) {
     List<String> missing = Certificates.missing(view);
     Optional<Instant> end = Certificates.end(view);
     if (!missing.isEmpty() || end.isEmpty()) {
       return Finding.no(
           Reason.CERTIFICATES_PENDING, "Secrets to be made: " + String.join(", ", missing));
     }
+    for (Plane plane : Plane.values()) {
+      if (Certificates.renewalIsOverdue(view, plane)) {
+        return Finding.no(
+            Reason.CERTIFICATE_EXPIRING,
+            "valid until %s only: renew the certificate in Secret %s"
+                .formatted(end.get(), plane.sourceSecret(view.names(), view.spec()).orElseThrow()));
+      }
+    }
     String valid =
         "valid until %s and %s"
-            .formatted(
-                end.get().atZone(ZoneOffset.UTC).toLocalDate(),
-                view.spec().changesStopped()
-                    ? "not renewed while spec.paused is set"
-                    : "renewed before");
+            .formatted(end.get().atZone(ZoneOffset.UTC).toLocalDate(), renewal(view));
     return tls.plaintextAllowed()
         ? Finding.yes(
             Reason.PLAINTEXT_ALLOWED,
             "%s; clients without TLS are still taken, %s"
                 .formatted(valid, whoStillComesWithout(view)))
-        : Finding.yes(Reason.CERTIFICATES_VALID, valid);
+        : Certificates.nextRollover(view)
+            .map(due ->
+                Finding.yes(
+                    Reason.AUTHORITY_CHANGING,
+                    "%s; a new authority is trusted, and members may show its certificate from %s on (spec.tls.authorityTrustDelay)"
+                        .formatted(valid, due.truncatedTo(ChronoUnit.SECONDS))))
+            .orElseGet(() -> Finding.yes(Reason.CERTIFICATES_VALID, valid));
+  }
+
+  private static String renewal(ClusterView view) {
+    if (view.spec().changesStopped()) {
+      return "not renewed while spec.paused is set";
+    }
+    String yours =
+        Stream.of(Plane.values())
+            .flatMap(
+                plane -> plane.source(view.spec()).map(CertificateSourceSpec::secretName).stream())
+            .distinct()
+            .collect(Collectors.joining(" and "));
+    return yours.isEmpty()
+        ? "renewed before"
+        : "renewed before, except %s, which you renew".formatted(yours);
   }
 
   private static String whoStillComesWithout(ClusterView view) {

@@ -25,6 +25,9 @@ final class Summary {
   private static final Set<Reason> UNFINISHED =
       EnumSet.of(Reason.BOOTSTRAPPING, Reason.CONFIGURING, Reason.CHANGING_USERS);
 
+  private static final Set<Reason> NO_CERTIFICATE =
+      EnumSet.of(Reason.CERTIFICATE_NOT_ISSUED, Reason.CERTIFICATE_UNUSABLE);
+
   private Summary() {}
 
   /// @param findings of the other conditions, by type
@@ -42,6 +45,11 @@ final class Summary {
   }
 
   private static Finding ready(StatusInput input, Map<String, Finding> findings) {
+    Decision decision = input.decision();
+    if (input.view().statefulSet().isEmpty() && NO_CERTIFICATE.contains(decision.why())) {
+      // That there are no volumes and no members only follows from it.
+      return Finding.no(decision.why(), decision.text());
+    }
     return NEEDED.stream()
         .map(type -> Objects.requireNonNull(findings.get(type)))
         .filter(
@@ -57,7 +65,9 @@ final class Summary {
   private static boolean isUnfinished(StatusInput input) {
     Reason doing = input.decision().why();
     boolean fixed = input.view().spec().wantedTiming().wantedMode() == TimingSpec.Mode.FIXED;
-    return UNFINISHED.contains(doing) || (fixed && doing == Reason.TUNING);
+    return UNFINISHED.contains(doing)
+        || NO_CERTIFICATE.contains(doing)
+        || (fixed && doing == Reason.TUNING);
   }
 
   private static boolean hasItsMembers(ClusterView view) {

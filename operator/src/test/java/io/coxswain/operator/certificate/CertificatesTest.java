@@ -7,8 +7,6 @@ import io.coxswain.crd.v1alpha1.TlsSpec;
 import io.coxswain.operator.model.ModelCluster;
 import io.coxswain.operator.model.ModelViews;
 import io.coxswain.operator.observe.SecretView;
-import java.security.GeneralSecurityException;
-import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -26,7 +24,7 @@ class CertificatesTest {
   private final ModelCluster cluster = ModelCluster.applied(3);
 
   CertificatesTest() {
-    cluster.tls = new TlsSpec(null, null, null);
+    cluster.tls = TlsSpec.STANDARD;
   }
 
   private void renew() {
@@ -74,7 +72,8 @@ class CertificatesTest {
   void anotherHostMakesAnotherCertificateAndNothingElse() {
     renew();
     SortedMap<String, SecretView> before = Certificates.desired(ModelViews.of(cluster));
-    cluster.tls = new TlsSpec(null, List.of("store.example.org", "10.1.2.3"), null);
+    cluster.tls =
+        new TlsSpec(null, List.of("store.example.org", "10.1.2.3"), null, null, null, null);
     renew();
     Set<String> changed = new HashSet<>(before.keySet());
     changed.removeIf(name -> secret(name).equals(before.get(name)));
@@ -91,8 +90,8 @@ class CertificatesTest {
       cluster.advance(2 * DAY.toMillis());
       renew();
       signers.add(secret("config-ca").entry(SecretView.CERTIFICATE));
-      accepted(cluster.secrets, old);
-      accepted(old, cluster.secrets);
+      Handshakes.assertAccepted(cluster.secrets, old, ModelViews.of(cluster).now());
+      Handshakes.assertAccepted(old, cluster.secrets, ModelViews.of(cluster).now());
       if (day % COPIED_WITHIN.toDays() == 0) {
         old = Certificates.desired(ModelViews.of(cluster));
       }
@@ -109,11 +108,12 @@ class CertificatesTest {
     cluster.secrets.remove("config-ca");
     cluster.secrets.remove("config-client-ca");
     renew();
-    assertThat(shown("config-server-tls")).isEqualTo(shown(before, "config-server-tls"));
-    accepted(cluster.secrets, before);
+    assertThat(shown("config-server-tls")).isEqualTo(Handshakes.shown(before, "config-server-tls"));
+    Handshakes.assertAccepted(cluster.secrets, before, ModelViews.of(cluster).now());
     cluster.advance(DAY.multipliedBy(8).toMillis());
     renew();
-    assertThat(shown("config-server-tls")).isNotEqualTo(shown(before, "config-server-tls"));
+    assertThat(shown("config-server-tls"))
+        .isNotEqualTo(Handshakes.shown(before, "config-server-tls"));
     cluster.advance(DAY.multipliedBy(8).toMillis());
     renew();
     assertThat(secret("config-client-tls").trusted()).as("the old one is forgotten").hasSize(1);
@@ -124,41 +124,6 @@ class CertificatesTest {
     renew();
     cluster.secrets.put("config-server-tls", new SecretView("x", "y", "z"));
     renew();
-    accepted(cluster.secrets, cluster.secrets);
-  }
-
-  private static KeyedCertificate shown(SortedMap<String, SecretView> secrets, String name) {
-    return Objects.requireNonNull(secrets.get(name)).keyed().orElseThrow();
-  }
-
-  /// Whether those with some Secrets take the certificates in others.
-  private void accepted(
-      SortedMap<String, SecretView> judges, SortedMap<String, SecretView> callers) {
-    accepts(judges, "config-client-tls", callers, "config-server-tls");
-    accepts(judges, "config-operator-tls", callers, "config-server-tls");
-    accepts(judges, "config-server-tls", callers, "config-client-tls");
-    accepts(judges, "config-server-tls", callers, "config-operator-tls");
-    accepts(judges, "config-peer-tls", callers, "config-peer-tls");
-  }
-
-  private void accepts(
-      SortedMap<String, SecretView> judges,
-      String judge,
-      SortedMap<String, SecretView> callers,
-      String caller) {
-    X509Certificate shown = shown(callers, caller).certificate();
-    assertThat(shown.getNotAfter().toInstant()).isAfter(ModelViews.of(cluster).now());
-    assertThat(Objects.requireNonNull(judges.get(judge)).trusted())
-        .as("%s is asked to accept %s", judge, caller)
-        .anyMatch(authority -> hasSigned(authority, shown));
-  }
-
-  private static boolean hasSigned(X509Certificate authority, X509Certificate certificate) {
-    try {
-      certificate.verify(authority.getPublicKey());
-      return true;
-    } catch (GeneralSecurityException another) {
-      return false;
-    }
+    Handshakes.assertAccepted(cluster.secrets, cluster.secrets, ModelViews.of(cluster).now());
   }
 }

@@ -2,6 +2,7 @@ package io.coxswain.operator.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coxswain.crd.v1alpha1.CertificateSourceSpec;
 import io.coxswain.crd.v1alpha1.NetworkPolicySpec;
 import io.coxswain.crd.v1alpha1.StoreTaskSpec;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus;
@@ -145,6 +146,23 @@ class AccessTest {
   }
 
   @Test
+  void onlyWhoNamesAnIssuerNeedsTheRightToCertificates() throws IOException {
+    try (RecordingApiServer server = new RecordingApiServer();
+        KubernetesClient client = server.client()) {
+      server.refuse("get cert-manager.io/certificates", "no");
+      server.clusters().add("config", GUARDED);
+      assertThat(readEverything(client).unreadable()).isEmpty();
+      server
+          .clusters()
+          .add(
+              "config",
+              GUARDED.replace("\"tls\":{}", "\"tls\":{\"peer\":{\"issuerRef\":{\"name\":\"a\"}}}"));
+      assertThat(readEverything(client).unreadable())
+          .containsOnlyKeys(new ObjectView.Key("Certificate", "config-peer-issued"));
+    }
+  }
+
+  @Test
   void aNetworkPolicyOfSomebodyElseIsInTheWayOnlyOfAnother() throws IOException {
     try (RecordingApiServer server = new RecordingApiServer();
         KubernetesClient client = server.client()) {
@@ -182,17 +200,26 @@ class AccessTest {
     cluster.genesis = Optional.empty();
     cluster.objects.clear();
     cluster.networkPolicy = new NetworkPolicySpec(true, null);
-    cluster.tls = TlsSpec.STANDARD;
+    cluster.tls =
+        new TlsSpec(
+            null,
+            null,
+            null,
+            new CertificateSourceSpec(
+                new CertificateSourceSpec.IssuerRef("company", null, null), null),
+            null,
+            null);
     ClusterView view = ModelViews.of(cluster);
     VolumeView volume = view.volumes().values().iterator().next();
     KubernetesWriter writer = new KubernetesWriter(client);
     DesiredObjects wanted = DesiredObjects.of(view, ModelWorld.SETTINGS);
-    assertThat(wanted.apply()).hasSize(9);
+    assertThat(wanted.apply()).hasSize(10);
     writer.apply(
         view,
         new DesiredObjects(
             wanted.apply(),
-            List.of(surplus("PodDisruptionBudget"), surplus("NetworkPolicy")),
+            List.of(
+                surplus("PodDisruptionBudget"), surplus("NetworkPolicy"), surplus("Certificate")),
             List.of(new VolumeMark(volume, new MemberId(1), new MemberId(2), false))));
     VersionStatus version = Objects.requireNonNull(view.status().version());
     writer.create(StatefulSets.desired(view, version, 3));

@@ -393,6 +393,7 @@ class ServerSideApplyTest {
         seen.nodes(),
         seen.objects(),
         seen.secrets(),
+        seen.sources(),
         seen.unreadable(),
         new TreeMap<>(),
         Optional.empty(),

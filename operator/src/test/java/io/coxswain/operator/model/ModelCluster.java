@@ -15,6 +15,7 @@ import io.coxswain.crd.v1alpha1.TimingSpec;
 import io.coxswain.crd.v1alpha1.TlsSpec;
 import io.coxswain.crd.v1alpha1.UpdateSpec;
 import io.coxswain.operator.decision.Step;
+import io.coxswain.operator.observe.CertificateSources;
 import io.coxswain.operator.observe.ClusterNames;
 import io.coxswain.operator.observe.Fingerprint;
 import io.coxswain.operator.observe.GenesisView;
@@ -135,6 +136,7 @@ public final class ModelCluster {
   public @Nullable NetworkPolicySpec networkPolicy;
   public @Nullable TlsSpec tls;
   public @Nullable AuthSpec auth;
+  public CertificateSources sources = CertificateSources.NONE;
 
   /// What the Secrets hold, by name.
   public final SortedMap<String, SecretView> secrets = new TreeMap<>();

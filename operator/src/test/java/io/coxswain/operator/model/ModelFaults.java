@@ -121,8 +121,8 @@ final class ModelFaults {
     cluster.auth = null;
     cluster.tls =
         both
-            ? random.nextBoolean() ? null : new TlsSpec(null, null, null)
-            : new TlsSpec(true, null, null);
+            ? random.nextBoolean() ? null : TlsSpec.STANDARD
+            : new TlsSpec(true, null, null, null, null, null);
     return "spec.tls=" + cluster.tls;
   }
 

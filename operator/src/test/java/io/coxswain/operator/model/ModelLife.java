@@ -58,8 +58,8 @@ public final class ModelLife {
                 new StoreTaskSpec(
                     "config", null, null, null, new StoreTaskSpec.RecoverQuorum(null), null));
           },
-          cluster -> cluster.tls = new TlsSpec(true, null, null),
-          cluster -> cluster.tls = new TlsSpec(null, null, null),
+          cluster -> cluster.tls = new TlsSpec(true, null, null, null, null, null),
+          cluster -> cluster.tls = TlsSpec.STANDARD,
           cluster -> cluster.auth = new AuthSpec(true, List.of(ModelUsers.APP, ModelUsers.HUMAN)),
           cluster -> cluster.auth = new AuthSpec(true, List.of(ModelUsers.APP)),
           cluster -> cluster.storageClass = "fast",

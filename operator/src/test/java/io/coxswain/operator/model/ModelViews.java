@@ -61,6 +61,7 @@ public final class ModelViews {
         cluster.nodes.all(),
         Stream.concat(cluster.strangers.stream(), cluster.objects.values().stream()).toList(),
         cluster.secrets,
+        cluster.sources,
         Map.of(),
         answers,
         leader(cluster, answers),

@@ -34,6 +34,7 @@ class RecentReadsTest {
             Collections.emptySortedMap(),
             List.of(),
             Map.of(),
+            CertificateSources.NONE,
             Map.of(),
             List.of()));
   }

@@ -28,7 +28,7 @@ class CertificatesReadyTest {
   /// Whoever wants to close the port to them has to know.
   @Test
   void whoStillComesWithoutTlsIsNamed() {
-    cluster.tls = new TlsSpec(true, null, null);
+    cluster.tls = new TlsSpec(true, null, null, null, null, null);
     assertThat(message()).contains("none has come");
     cluster.members.get(1).plaintextClients = List.of("10.0.0.8", "10.0.0.9");
     assertThat(message()).endsWith("such as from 10.0.0.8, 10.0.0.9");

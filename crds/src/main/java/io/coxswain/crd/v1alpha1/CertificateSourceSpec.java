@@ -1,0 +1,39 @@
+package io.coxswain.crd.v1alpha1;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Pattern;
+import io.fabric8.generator.annotation.Required;
+import io.fabric8.generator.annotation.Size;
+import io.fabric8.generator.annotation.ValidationRule;
+import org.jspecify.annotations.Nullable;
+
+/// The origin of a certificate that the operator does not sign itself.
+@JsonIgnoreProperties(ignoreUnknown = true)
+@JsonInclude(JsonInclude.Include.NON_NULL)
+@ValidationRule(
+    value = "has(self.issuerRef) != has(self.secretName)",
+    message = Messages.CERTIFICATE_SOURCE)
+public record CertificateSourceSpec(
+    @JsonPropertyDescription(
+            "An issuer of cert-manager. The operator asks it for a certificate with the right"
+                + " names.")
+        @Nullable IssuerRef issuerRef,
+    @JsonPropertyDescription(
+            "A Secret in this namespace with tls.crt, tls.key and ca.crt, which you renew. The"
+                + " operator checks and copies it.")
+        @Size(max = 253) @Pattern(OBJECT_NAME) @Nullable String secretName) {
+
+  static final String OBJECT_NAME = "^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$";
+
+  /// An issuer, as cert-manager's Certificates name it.
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  public record IssuerRef(
+      @JsonPropertyDescription("Its name.") @Required @Size(max = 253) @Pattern(OBJECT_NAME) String name,
+      @JsonPropertyDescription(
+              "Issuer, ClusterIssuer, or the kind of an external issuer. Default: Issuer.")
+          @Size(max = 63) @Nullable String kind,
+      @JsonPropertyDescription("Its API group. Default: cert-manager.io.") @Size(max = 253) @Nullable String group) {}
+}

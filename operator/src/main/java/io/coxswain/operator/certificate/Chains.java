@@ -1,0 +1,59 @@
+package io.coxswain.operator.certificate;
+
+import io.coxswain.certificates.Pem;
+import io.coxswain.operator.observe.SecretView;
+import java.security.GeneralSecurityException;
+import java.security.cert.CertPathBuilder;
+import java.security.cert.CertStore;
+import java.security.cert.CollectionCertStoreParameters;
+import java.security.cert.PKIXBuilderParameters;
+import java.security.cert.TrustAnchor;
+import java.security.cert.X509CertSelector;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.Date;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Paths from a certificate to its authority (RFC 5280, section 6), and bundles of authorities.
+final class Chains {
+  private Chains() {}
+
+  /// Whether somebody who trusts `authorities` accepts the certificate of a Secret, with the intermediates that follow it in `tls.crt`.
+  static boolean isTrusted(SecretView shown, List<X509Certificate> authorities, Instant now) {
+    List<X509Certificate> chain = shown.certificates(SecretView.CERTIFICATE);
+    if (chain.isEmpty()) {
+      return false;
+    }
+    X509CertSelector leaf = new X509CertSelector();
+    leaf.setCertificate(chain.getFirst());
+    try {
+      PKIXBuilderParameters search =
+          new PKIXBuilderParameters(
+              authorities.stream()
+                  // Go looks at the end of a root, Java does not.
+                  .filter(one -> one.getNotAfter().toInstant().isAfter(now))
+                  .map(one -> new TrustAnchor(one, null))
+                  .collect(Collectors.toSet()),
+              leaf);
+      search.setRevocationEnabled(false);
+      search.setDate(Date.from(now));
+      search.addCertStore(
+          CertStore.getInstance("Collection", new CollectionCertStoreParameters(chain)));
+      CertPathBuilder.getInstance("PKIX").build(search);
+      return true;
+    } catch (GeneralSecurityException noPath) {
+      return false;
+    }
+  }
+
+  /// Those of both lists, each once.
+  static List<X509Certificate> union(List<X509Certificate> first, List<X509Certificate> second) {
+    return Stream.concat(first.stream(), second.stream()).distinct().toList();
+  }
+
+  static String pem(List<X509Certificate> certificates) {
+    return certificates.stream().map(Pem::write).collect(Collectors.joining());
+  }
+}

@@ -1,0 +1,159 @@
+package io.coxswain.operator.certificate;
+
+import io.coxswain.certificates.CertificateTemplate.Usage;
+import io.coxswain.certificates.HostNames;
+import io.coxswain.certificates.KeyedCertificate;
+import io.coxswain.crd.v1alpha1.TlsSpec;
+import io.coxswain.operator.observe.CertManagerCertificate;
+import io.coxswain.operator.observe.ClusterView;
+import io.coxswain.operator.observe.ObjectView;
+import io.coxswain.operator.observe.Plane;
+import io.coxswain.operator.observe.SecretView;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/// Checks the certificates that cert-manager or the user provides. One that would lock anybody out never reaches a member.
+public final class ProvidedCertificates {
+  private ProvidedCertificates() {}
+
+  /// Why a source can't be used.
+  ///
+  /// @param message names the field, the Secret and the flaw
+  /// @param pending cert-manager may still deliver; otherwise a person has to act
+  public record Problem(String message, boolean pending) {}
+
+  /// The first problem of any source, one that needs a person before one that may pass; empty: all can be used, or there are none.
+  public static Optional<Problem> problem(ClusterView view) {
+    return Stream.of(
+            problem(view, Plane.SERVER), problem(view, Plane.PEER), clientAuthoritiesProblem(view))
+        .flatMap(Optional::stream)
+        .min(Comparator.comparing(Problem::pending));
+  }
+
+  private static Optional<Problem> problem(ClusterView view, Plane plane) {
+    String field = "spec.tls." + plane.field();
+    return plane
+        .sourceSecret(view.names(), view.spec())
+        .flatMap(name ->
+            plane
+                .issuer(view.spec())
+                .flatMap(_ -> notIssued(view, name))
+                .map(why -> new Problem("%s: Certificate %s %s".formatted(field, name, why), true))
+                .or(() ->
+                    check(
+                        view,
+                        field,
+                        name,
+                        secret -> flaw(secret, CertificateProfile.of(view, plane), view.now()))));
+  }
+
+  /// The Secret of a plane's source; empty: it has none, or one with a problem.
+  static Optional<SecretView> usable(ClusterView view, Plane plane) {
+    return plane
+        .sourceSecret(view.names(), view.spec())
+        .filter(_ -> problem(view, plane).isEmpty())
+        .map(view.sources().secrets()::get);
+  }
+
+  /// The additional authorities of clients; empty: the Secret that should hold them has a problem.
+  static Optional<List<X509Certificate>> clientAuthorities(ClusterView view) {
+    return clientAuthoritiesProblem(view).isPresent()
+        ? Optional.empty()
+        : Optional.of(
+            clientAuthoritiesSecret(view)
+                .map(view.sources().secrets()::get)
+                .map(SecretView::trusted)
+                .orElse(List.of()));
+  }
+
+  private static Optional<String> clientAuthoritiesSecret(ClusterView view) {
+    return Optional.ofNullable(view.spec().tls()).map(TlsSpec::clientCASecretName);
+  }
+
+  private static Optional<Problem> clientAuthoritiesProblem(ClusterView view) {
+    return clientAuthoritiesSecret(view)
+        .flatMap(name ->
+            check(view, "spec.tls.clientCASecretName", name, ProvidedCertificates::noAuthority));
+  }
+
+  /// Until then its Secret may be that of an earlier issuer, or of an earlier cluster.
+  private static Optional<String> notIssued(ClusterView view, String name) {
+    ObjectView.Key key = new ObjectView.Key(CertManagerCertificate.KIND, name);
+    if (view.objects().stream().noneMatch(object -> object.key().equals(key))) {
+      return Optional.of("does not exist yet; if that lasts, see that cert-manager is installed");
+    }
+    return Optional.ofNullable(view.sources().pending().get(name))
+        .map(why ->
+            "is not ready (%s); if that lasts: kubectl -n %s describe certificaterequest %s"
+                .formatted(why, view.names().namespace(), name));
+  }
+
+  private static Optional<Problem> check(
+      ClusterView view, String field, String name, Function<SecretView, Optional<String>> flaws) {
+    SecretView secret = view.sources().secrets().get(name);
+    String refusal = view.unreadable().get(new ObjectView.Key("Secret", name));
+    Optional<String> flaw;
+    if (view.names().secrets().contains(name)) {
+      flaw = Optional.of("has a name that the operator needs: give yours another");
+    } else if (secret == null) {
+      flaw =
+          Optional.of(
+              refusal == null ? "does not exist in this namespace" : "can't be read: " + refusal);
+    } else {
+      flaw = flaws.apply(secret);
+    }
+    return flaw.map(found -> new Problem("%s: Secret %s %s".formatted(field, name, found), false));
+  }
+
+  private static Optional<String> flaw(SecretView secret, CertificateProfile profile, Instant now) {
+    Optional<KeyedCertificate> keyed = secret.keyed();
+    if (keyed.isEmpty()) {
+      return Optional.of(
+          "needs a certificate in tls.crt and its key in tls.key, as PEM without a passphrase");
+    }
+    X509Certificate leaf = keyed.get().certificate();
+    Instant from = leaf.getNotBefore().toInstant();
+    Instant until = leaf.getNotAfter().toInstant();
+    List<String> names =
+        profile.required().stream().filter(name -> !HostNames.covers(leaf, name)).toList();
+    List<String> usages =
+        profile.usages().stream()
+            .sorted()
+            .filter(usage -> !usage.isAllowedBy(leaf))
+            .map(Usage::label)
+            .toList();
+    return unless(
+            secret.keyMatches(),
+            "has a tls.key that can't sign for the first certificate in tls.crt")
+        .or(() -> unless(!now.isBefore(from), "has a certificate that is not valid before " + from))
+        .or(() -> unless(now.isBefore(until), "has a certificate that expired at " + until))
+        .or(() ->
+            unless(
+                names.isEmpty(),
+                "has a certificate that lacks the DNS names " + String.join(", ", names)))
+        .or(() ->
+            unless(
+                usages.isEmpty(),
+                "has a certificate that lacks the usage " + String.join(", ", usages)))
+        .or(() -> noAuthority(secret))
+        .or(() ->
+            unless(
+                Chains.isTrusted(secret, secret.trusted(), now),
+                "has a certificate that no valid authority in ca.crt has signed; intermediates go"
+                    + " after it in tls.crt"));
+  }
+
+  private static Optional<String> noAuthority(SecretView secret) {
+    return unless(
+        !secret.trusted().isEmpty(), "needs the certificate of the authority in ca.crt, as PEM");
+  }
+
+  private static Optional<String> unless(boolean holds, String flaw) {
+    return holds ? Optional.empty() : Optional.of(flaw);
+  }
+}

@@ -1,0 +1,28 @@
+package io.coxswain.operator.plan;
+
+import io.coxswain.operator.certificate.ProvidedCertificates;
+import io.coxswain.operator.decision.Decision;
+import io.coxswain.operator.decision.Rule;
+import io.coxswain.operator.decision.Situation;
+import io.coxswain.operator.event.Reason;
+import io.coxswain.operator.observe.ClusterView;
+import java.time.Duration;
+import java.util.Optional;
+
+/// Reports a source of certificates that can't be used. Members that have certificates keep them, so nothing else waits for it.
+final class AwaitCertificates implements Rule {
+  private static final Duration RECHECK = Duration.ofSeconds(2);
+
+  @Override
+  public Optional<Decision> consider(Situation situation) {
+    return of(situation.view());
+  }
+
+  static Optional<Decision> of(ClusterView view) {
+    return ProvidedCertificates.problem(view)
+        .map(problem ->
+            problem.pending()
+                ? new Decision.Wait(Reason.CERTIFICATE_NOT_ISSUED, problem.message(), RECHECK)
+                : new Decision.Blocked(Reason.CERTIFICATE_UNUSABLE, problem.message()));
+  }
+}

@@ -1,0 +1,47 @@
+package io.coxswain.operator.resource;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.coxswain.certificates.CertificateTemplate;
+import io.coxswain.operator.certificate.CertificateProfile;
+import io.coxswain.operator.observe.CertManagerCertificate;
+import io.coxswain.operator.observe.ClusterView;
+import io.coxswain.operator.observe.Plane;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.Optional;
+
+/// The Certificates by which cert-manager is asked for those of the members.
+final class CertManagerCertificates {
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  private CertManagerCertificates() {}
+
+  /// Empty: the plane has no `issuerRef`.
+  static Optional<HasMetadata> of(ClusterView view, Plane plane) {
+    return plane
+        .issuer(view.spec())
+        .map(issuer -> {
+          CertManagerCertificate certificate = new CertManagerCertificate();
+          certificate.setMetadata(Ownership.metadata(view, plane.issuedName(view.names())));
+          certificate.setSpec(spec(view, plane).set("issuerRef", JSON.valueToTree(issuer)));
+          return certificate;
+        });
+  }
+
+  /// Lifetime and kind of key are left to cert-manager, whose defaults most issuers take.
+  private static ObjectNode spec(ClusterView view, Plane plane) {
+    CertificateProfile profile = CertificateProfile.of(view, plane);
+    ObjectNode spec = JSON.createObjectNode().put("secretName", plane.issuedName(view.names()));
+    // Java refuses a certificate whose issuer has no name, as a self-signed one would without this.
+    spec.putObject("subject").putArray("organizations").add(view.names().name());
+    spec.putObject("privateKey").put("rotationPolicy", "Always");
+    for (String host : profile.hosts()) {
+      spec.withArrayProperty(CertificateTemplate.isAddress(host) ? "ipAddresses" : "dnsNames")
+          .add(host);
+    }
+    ArrayNode usages = spec.putArray("usages").add("digital signature").add("key encipherment");
+    profile.usages().stream().sorted().forEach(usage -> usages.add(usage.label()));
+    return spec;
+  }
+}
