@@ -76,7 +76,7 @@ class Member:
             "initial-cluster-token": self.system,
             "heartbeat-interval": heartbeat,
             "election-timeout": election,
-            "quota-backend-bytes": 8 << 30,
+            "quota-backend-bytes": 16 << 30,
         }
         if self.tls:
             flags |= {"cert-file": self.tls[0], "key-file": self.tls[1]}

@@ -3,13 +3,14 @@
 ///
 /// | package | job | uses |
 /// |---|---|---|
-/// | `node` | `main`, wiring, ports, life cycle | monitor forward consensus bootstrap state gateway api admin apply lease auth membership peer contract watch timing wal mvcc rocks disk tls lane platform config memory metrics fault world |
+/// | `node` | `main`, wiring, ports, life cycle | monitor forward consensus bootstrap backup state gateway api admin apply lease auth membership peer contract watch timing wal mvcc bbolt rocks disk tls lane platform config memory metrics fault world |
 /// | `monitor` | periodic jobs that look and propose: disk space, corruption, cluster, compaction | forward consensus state apply lease membership contract mvcc disk lane config fault world |
 /// | `forward` | requests that only another member can answer | consensus lease membership peer contract mvcc |
 /// | `consensus` | the only caller of `RaftNode`; proposals, reads and transfers on their way | state apply lease membership contract timing wal disk lane world |
-/// | `bootstrap` | new, joining, restarting, recovering | state apply membership peer contract wal disk config fault world |
+/// | `bootstrap` | new, joining, restarting, recovering, restoring | backup state apply membership peer contract wal disk config memory fault world |
+/// | `backup` | the state as etcd's snapshot file, and back | apply lease auth membership contract mvcc bbolt lane memory fault world |
 /// | `state` | the applied state on disk: apply lane, flushes, snapshots in and out | apply lease auth membership peer contract watch wal mvcc disk lane memory fault world |
-/// | `gateway` | one port for gRPC, HTTP/1.1 and JSON | concurrency api contract mvcc tls platform memory metrics world |
+/// | `gateway` | one port for gRPC, HTTP/1.1 and JSON | concurrency api auth contract mvcc tls platform memory metrics world |
 /// | `concurrency` | etcd's Lock and Election services | api |
 /// | `api` | etcd's gRPC services | txn lease auth contract watch mvcc tls memory metrics world |
 /// | `admin` | `coxswain.admin.v1` | auth contract timing config world |
@@ -24,6 +25,7 @@
 /// | `timing` | how well this member keeps time | lane world |
 /// | `wal` | the write-ahead log | lane fault wire world |
 /// | `mvcc` | every revision of every key | memory fault world |
+/// | `bbolt` | the file format of etcd's database | world |
 /// | `rocks` | `StateStore` on RocksDB | world |
 /// | `disk` | the data directory | world |
 /// | `tls` | what connections are wrapped in, and who may be at their other end | config world |

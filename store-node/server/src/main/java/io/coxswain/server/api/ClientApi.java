@@ -3,6 +3,7 @@ package io.coxswain.server.api;
 import io.coxswain.api.etcd.AuthGrpc;
 import io.coxswain.api.etcd.KVGrpc;
 import io.coxswain.api.etcd.LeaseGrpc;
+import io.coxswain.api.etcd.MaintenanceGrpc;
 import io.coxswain.api.etcd.WatchGrpc;
 import io.coxswain.server.metrics.Metric;
 import io.coxswain.server.metrics.Metrics;
@@ -138,7 +139,10 @@ public final class ClientApi {
   private static ServerServiceDefinition withLargeAnswers(
       ServerServiceDefinition service, CallerLoop loops, LongConsumer sentBytes) {
     return switch (service.getServiceDescriptor().getName()) {
-      case KVGrpc.SERVICE_NAME, LeaseGrpc.SERVICE_NAME, AuthGrpc.SERVICE_NAME ->
+      case KVGrpc.SERVICE_NAME,
+          LeaseGrpc.SERVICE_NAME,
+          AuthGrpc.SERVICE_NAME,
+          MaintenanceGrpc.SERVICE_NAME ->
           LargeAnswers.in(service, sentBytes);
       case WatchGrpc.SERVICE_NAME ->
           ServerInterceptors.intercept(service, WatchCall.interceptor(loops, sentBytes));

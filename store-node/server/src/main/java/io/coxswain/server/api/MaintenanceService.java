@@ -22,14 +22,15 @@ import io.coxswain.api.etcd.SnapshotResponse;
 import io.coxswain.api.etcd.StatusRequest;
 import io.coxswain.api.etcd.StatusResponse;
 import io.coxswain.server.config.ApiVersion;
+import io.coxswain.server.contract.Exports;
 import io.coxswain.server.contract.Hashes;
 import io.coxswain.server.contract.Leadership;
 import io.coxswain.server.contract.MemberFacts;
 import io.coxswain.server.contract.RequestFailed;
 import io.coxswain.server.contract.RequestKind;
-import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /// Looking after one member.
@@ -39,6 +40,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
   private final MemberFacts facts;
   private final Leadership leadership;
   private final Hashes hashes;
+  private final Exports exports;
   private final Writes writes;
   private final Headers headers;
   private final Replies replies;
@@ -47,6 +49,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
     this.facts = rooms.facts();
     this.leadership = rooms.leadership();
     this.hashes = rooms.hashes();
+    this.exports = rooms.exports();
     this.writes = writes;
     this.headers = new Headers(rooms.facts(), rooms.kv());
     this.replies = replies;
@@ -93,15 +96,14 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
     client.onCompleted();
   }
 
-  /// etcd's Hash covers its database file byte by byte; ours has no such file.
   @Override
   public void hash(HashRequest request, StreamObserver<HashResponse> client) {
-    client.onError(
-        Status.UNIMPLEMENTED
-            .withDescription(
-                "Hash covers etcd's database file, which this store does not have. Compare members"
-                    + " with HashKV")
-            .asRuntimeException());
+    exports.hash(
+        new ExportCall<>(
+            client,
+            exports,
+            found ->
+                found.toBuilder().setHeader(headers.at(found.getHeader().getRevision())).build()));
   }
 
   @Override
@@ -120,13 +122,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
 
   @Override
   public void snapshot(SnapshotRequest request, StreamObserver<SnapshotResponse> client) {
-    client.onError(
-        Status.UNIMPLEMENTED
-            .withDescription(
-                "Snapshot is not there yet in this version, because the state has to be exported as"
-                    + " a bbolt file. Copy the keys (etcdctl make-mirror) or snapshot the volume of"
-                    + " a stopped member")
-            .asRuntimeException());
+    exports.snapshot(new ExportCall<>(client, exports, UnaryOperator.identity()));
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.coxswain.server.api;
 
 import io.coxswain.server.auth.AuthReads;
 import io.coxswain.server.auth.Authentication;
+import io.coxswain.server.contract.Exports;
 import io.coxswain.server.contract.Hashes;
 import io.coxswain.server.contract.Leadership;
 import io.coxswain.server.contract.MemberFacts;
@@ -28,6 +29,7 @@ public record MemberRooms(
     Membership membership,
     Leadership leadership,
     Hashes hashes,
+    Exports exports,
     Supplier<AuthReads> auth,
     Authentication authentication,
     Ledger memory) {}

@@ -37,6 +37,7 @@ final class TimedRooms {
         rooms.membership(),
         rooms.leadership(),
         rooms.hashes(),
+        rooms.exports(),
         rooms.auth(),
         rooms.authentication(),
         rooms.memory());

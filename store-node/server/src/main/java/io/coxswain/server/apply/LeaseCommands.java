@@ -12,8 +12,6 @@ import io.coxswain.server.lease.LeaseStore;
 
 /// The commands on leases. Source: etcd `server/lease/lessor.go`.
 final class LeaseCommands {
-  /// etcd's bound.
-  static final long TTL_SECONDS_MAX = 9_000_000_000L;
 
   /// What the minimum TTL follows before the cluster has agreed on a timing: etcd's default. Not the
   /// member's own flag: members may differ in it.
@@ -35,7 +33,7 @@ final class LeaseCommands {
     if (id == 0) {
       return new Result.Refused(WireError.LEASE_NOT_FOUND);
     }
-    if (request.getTTL() > TTL_SECONDS_MAX) {
+    if (request.getTTL() > LeaseStore.TTL_SECONDS_MAX) {
       return new Result.Refused(WireError.LEASE_TTL_TOO_LARGE);
     }
     if (leases.exists(id)) {

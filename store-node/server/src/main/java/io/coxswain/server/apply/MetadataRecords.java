@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// | `members` | a `MemberRegister` |
 /// | `timing` | epoch, heartbeat, election, jitter of the current and of the previous timing |
 /// | `version` | cluster version, text |
-final class MetadataRecords {
+public final class MetadataRecords {
   private static final byte[] APPLIED = key("applied");
   private static final byte[] CONF = key("conf");
   private static final byte[] MEMBERS = key("members");
@@ -36,7 +36,7 @@ final class MetadataRecords {
   /// What a view holds.
   ///
   /// @param configured the timing to answer while none was ever replicated
-  static AppliedMetadata load(StateStore.View view, Timing configured) throws IOException {
+  public static AppliedMetadata load(StateStore.View view, Timing configured) throws IOException {
     byte[] applied = view.get(Family.META, APPLIED);
     byte[] conf = view.get(Family.META, CONF);
     byte[] members = view.get(Family.META, MEMBERS);
@@ -55,7 +55,7 @@ final class MetadataRecords {
   }
 
   /// Writes what has changed since `before`, the applied index always.
-  static void put(StateStore.Batch batch, AppliedMetadata before, AppliedMetadata now) {
+  public static void put(StateStore.Batch batch, AppliedMetadata before, AppliedMetadata now) {
     batch.put(Family.META, APPLIED, longs(now.index(), now.term()));
     if (!now.conf().equals(before.conf())) {
       batch.put(Family.META, CONF, encode(now.conf()));

@@ -64,8 +64,8 @@ import org.jspecify.annotations.Nullable;
 /// Refusals, their order, and what raises the revision are etcd's (`server/auth/store.go`).
 public final class AuthStore implements AuthReads {
   private static final String ROOT = "root";
-  private static final byte[] ENABLED = {'e', 'n', 'a', 'b', 'l', 'e', 'd'};
-  private static final byte[] REVISION = {'r', 'e', 'v', 'i', 's', 'i', 'o', 'n'};
+  static final byte[] ENABLED = {'e', 'n', 'a', 'b', 'l', 'e', 'd'};
+  static final byte[] REVISION = {'r', 'e', 'v', 'i', 's', 'i', 'o', 'n'};
   private static final ByteString TO_THE_END = ByteString.copyFrom(new byte[1]);
   private static final Comparator<ByteString> ORDER =
       ByteString.unsignedLexicographicalComparator();
@@ -77,9 +77,8 @@ public final class AuthStore implements AuthReads {
           .setRangeEnd(TO_THE_END)
           .build();
 
-  private final Records<User> users = new Records<>("user/", User.parser(), User::getRolesCount);
-  private final Records<Role> roles =
-      new Records<>("role/", Role.parser(), Role::getKeyPermissionCount);
+  final Records<User> users = new Records<>("user/", User.parser(), User::getRolesCount);
+  final Records<Role> roles = new Records<>("role/", Role.parser(), Role::getKeyPermissionCount);
   private final AtomicLong revision = new AtomicLong(1);
   private final KnownPermissions permissions = new KnownPermissions(this::permissionsNow);
   private final SimpleTokens tokens = new SimpleTokens();

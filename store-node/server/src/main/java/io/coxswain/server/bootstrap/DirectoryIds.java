@@ -77,7 +77,8 @@ public final class DirectoryIds {
     return CompletableFuture.runAsync(() -> write(memberId, mark), writers);
   }
 
-  private synchronized void write(long memberId, long mark) {
+  /// The same on the calling thread.
+  synchronized void write(long memberId, long mark) {
     TreeMap<Long, Long> all = new TreeMap<>(markById);
     if (all.putIfAbsent(memberId, mark) != null) {
       return;

@@ -20,14 +20,22 @@ public final class WalBootstrap {
 
   /// Whether this data directory ever held a log of ours.
   ///
-  /// @throws StoreFault `DATA_DIR_FOREIGN` if it is an etcd member's, whose log has the same name and format
+  /// @throws StoreFault `DATA_DIR_FOREIGN` if it is an etcd member's, whose log has the same name and format; `RESTORE_UNFINISHED` if it holds a part of a snapshot
   boolean exists() throws IOException {
     if (disk.exists(DataLayout.ETCD_DATABASE)) {
       throw new StoreFault(
           FaultCode.DATA_DIR_FOREIGN,
           "The data directory can't be used",
           "it belongs to a member of etcd: it holds " + DataLayout.ETCD_DATABASE,
-          "Nothing was changed. Name an empty directory by --data-dir.");
+          "Nothing was changed. Name an empty directory by --data-dir. coxswain-store restore fills"
+              + " one from a snapshot of etcd.");
+    }
+    if (disk.exists(DataLayout.RESTORING)) {
+      throw new StoreFault(
+          FaultCode.RESTORE_UNFINISHED,
+          "The data directory can't be used",
+          "a restore into it was not finished",
+          "Run coxswain-store restore again.");
     }
     return WriteAheadLog.exists(disk, DataLayout.WAL);
   }

@@ -15,5 +15,8 @@ public final class ApiVersion {
   /// Level of the stored form.
   public static final String STORAGE = "3.7.0";
 
+  /// Level of a snapshot file: etcd 3.6 refuses a later one, and 3.7 has the same fields.
+  public static final String SNAPSHOT = "3.6.0";
+
   private ApiVersion() {}
 }

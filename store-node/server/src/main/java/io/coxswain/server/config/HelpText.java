@@ -17,6 +17,9 @@ public final class HelpText {
               coxswain-store [flags]
                 Start a member of the store. Flags are etcd's; --x-y is also ETCD_X_Y.
 
+              coxswain-store restore --from FILE [--bump-revision N --mark-compacted] [--skip-hash-check] [flags]
+                Make the data directory of a new cluster's member from a snapshot, etcd's or ours.
+                Of the flags, --data-dir, --name, --initial-cluster and --initial-cluster-token count.
               coxswain-store --version
               coxswain-store -h | --help
             """);

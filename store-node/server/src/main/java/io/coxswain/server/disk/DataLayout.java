@@ -3,6 +3,7 @@ package io.coxswain.server.disk;
 /// Layout of the data directory. The names on disk never change: members are upgraded in place.
 ///
 /// ```
+/// restoring/                there while `member` is made from a snapshot file
 /// member/
 ///   wal/                    the log, in etcd's format
 ///   wal.recovering/         a log that is being written anew after a lost quorum
@@ -17,6 +18,7 @@ package io.coxswain.server.disk;
 ///   space, disk-was-full    quota and compaction as told while it ran; why the NOSPACE alarm was raised
 /// ```
 public final class DataLayout {
+  public static final String RESTORING = "restoring";
   public static final String MEMBER = "member";
   public static final String WAL = MEMBER + "/wal";
   public static final String WAL_RECOVERING = WAL + ".recovering";

@@ -26,6 +26,10 @@ public enum FaultCode {
   MEMBER_REMOVED,
   /// A cluster of one was asked for where it would be a mistake.
   RECOVERY_REFUSED,
+  /// A snapshot file can't be made a data directory.
+  RESTORE_REFUSED,
+  /// A restore into the data directory was begun and not finished.
+  RESTORE_UNFINISHED,
   /// The applied state contradicts itself.
   STATE_DAMAGED,
   /// The applied state is not that of the other members.

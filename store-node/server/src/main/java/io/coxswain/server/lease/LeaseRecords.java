@@ -5,6 +5,7 @@ import io.coxswain.server.world.StateStore;
 import io.coxswain.server.world.StateStore.Family;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.Optional;
 
 /// Encoding of leases in the `LEASE` family:
 ///
@@ -12,7 +13,7 @@ import java.util.Arrays;
 /// |---|---|
 /// | id, 8 bytes big-endian | TTL and remaining seconds, 8 bytes each |
 /// | id, 8 bytes big-endian, then a key (never empty) | nothing: the lease holds that key |
-final class LeaseRecords {
+public final class LeaseRecords {
   private static final byte[] NOTHING = new byte[0];
 
   /// Deleting a range costs all later reads a little, and many single keys a lot of memory.
@@ -50,6 +51,21 @@ final class LeaseRecords {
 
   static void deleteHeld(StateStore.Batch batch, long leaseId, ByteString held) {
     batch.delete(Family.LEASE, keyOf(leaseId, held));
+  }
+
+  /// An entry of the family as a value of etcd's bucket `lease`, which has the same key; empty: it is a held key, which etcd does not store.
+  public static Optional<ByteString> export(byte[] key, byte[] value) {
+    if (!isLease(key)) {
+      return Optional.empty();
+    }
+    Lease lease = leaseOf(key, value);
+    return Optional.of(
+        io.coxswain.api.leasepb.Lease.newBuilder()
+            .setID(lease.id())
+            .setTTL(lease.ttlSeconds())
+            .setRemainingTTL(lease.remainingSeconds())
+            .build()
+            .toByteString());
   }
 
   static long leaseIdOf(byte[] key) {

@@ -29,6 +29,9 @@ public final class LeaseStore {
     void leasesChanged();
   }
 
+  /// etcd's bound.
+  public static final long TTL_SECONDS_MAX = 9_000_000_000L;
+
   /// A lease, its places in the book and among the deadlines of a leader.
   static final long LEASE_BYTES = 300;
 

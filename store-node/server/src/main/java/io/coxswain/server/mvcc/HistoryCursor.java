@@ -32,7 +32,11 @@ final class HistoryCursor implements ChangeCursor {
   @Override
   public boolean next() {
     try {
-      change = cursor.next() ? read() : null;
+      change = null;
+      while (change == null && cursor.next()) {
+        HistoryRecord record = HistoryRecord.decode(cursor.value());
+        change = record.isRevisionMarker() ? null : read(record);
+      }
       return change != null;
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read the history", e);
@@ -53,9 +57,8 @@ final class HistoryCursor implements ChangeCursor {
     view.close();
   }
 
-  private Change read() {
+  private Change read(HistoryRecord record) {
     HistoryKey at = HistoryKey.decode(cursor.key());
-    HistoryRecord record = HistoryRecord.decode(cursor.value());
     long main = at.revision().main();
     KeyValue seen = record.keyValue();
     if (at.tombstone()) {

@@ -29,10 +29,17 @@ record HistoryKey(Revision revision, boolean tombstone) {
     return bytes.array();
   }
 
+  /// Whether bytes have the form of such a key.
+  static boolean isWellFormed(byte[] encoded) {
+    return (encoded.length == LENGTH
+            || (encoded.length == LENGTH + 1 && encoded[LENGTH] == TOMBSTONE_MARK))
+        && encoded[Long.BYTES] == SEPARATOR;
+  }
+
   static HistoryKey decode(byte[] encoded) {
     ByteBuffer bytes = ByteBuffer.wrap(encoded);
-    boolean tombstone = encoded.length == LENGTH + 1 && encoded[LENGTH] == TOMBSTONE_MARK;
-    if ((encoded.length != LENGTH && !tombstone) || encoded[Long.BYTES] != SEPARATOR) {
+    boolean tombstone = encoded.length > LENGTH;
+    if (!isWellFormed(encoded)) {
       throw StateDamage.fault(
           "a history key of %d bytes is none of ours".formatted(encoded.length));
     }

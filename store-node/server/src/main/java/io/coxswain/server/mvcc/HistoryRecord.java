@@ -1,12 +1,17 @@
 package io.coxswain.server.mvcc;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.UnsafeByteOperations;
 import io.coxswain.api.mvcc.KeyValue;
+import io.coxswain.server.world.StateStore;
+import io.coxswain.server.world.StateStore.Family;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.zip.Checksum;
+import org.jspecify.annotations.Nullable;
 
 /// A record of the `HISTORY` family: what one key became at one revision.
 ///
@@ -36,6 +41,30 @@ final class HistoryRecord {
       throw new UncheckedIOException("an array of the right size was too small", e);
     }
     return encoded;
+  }
+
+  /// Writes a record and its entry in the key index.
+  ///
+  /// @param before what it replaces; null: the key did not live
+  /// @return the counters with it
+  static Counters write(
+      StateStore.Batch batch,
+      Counters counted,
+      byte[] key,
+      @Nullable KeyMeta before,
+      KeyMeta meta,
+      KeyValue stored) {
+    HistoryKey historyKey = new HistoryKey(meta.modified(), meta.isTombstone());
+    int length = HistoryKey.LENGTH + (meta.isTombstone() ? 1 : 0) + meta.storedBytes();
+    long given = before == null ? 0 : HistoryKey.LENGTH + before.storedBytes();
+    Counters counters = counted.written(length, given + (meta.isTombstone() ? length : 0));
+    Revision replaced = before == null ? Revision.NONE : before.modified();
+    batch.put(
+        Family.HISTORY, historyKey.encode(), encode(replaced, counters.supersededBytes(), stored));
+    Varints packed = new Varints(32);
+    meta.writeTo(packed);
+    batch.put(Family.KEY_INDEX, IndexKey.encode(key, meta.modified()), packed.toBytes());
+    return counters;
   }
 
   static HistoryRecord decode(byte[] encoded) {
@@ -68,6 +97,16 @@ final class HistoryRecord {
   /// Length of the stored `KeyValue` message.
   int storedBytes() {
     return encoded.length - messageStart;
+  }
+
+  /// The stored `KeyValue` message.
+  ByteString message() {
+    return UnsafeByteOperations.unsafeWrap(encoded, messageStart, storedBytes());
+  }
+
+  /// Whether it only holds up the revision after a restore with `--bump-revision`. It has no key; etcd keeps and hashes the last one for ever.
+  boolean isRevisionMarker() {
+    return storedBytes() == 0;
   }
 
   void addMessageTo(Checksum checksum) {

@@ -50,7 +50,7 @@ final class KvHash {
   }
 
   private boolean counts(HistoryKey at, HistoryRecord record) {
-    if (at.revision().main() > published.compacted()) {
+    if (at.revision().main() > published.compacted() || record.isRevisionMarker()) {
       return true;
     }
     if (at.tombstone()) {

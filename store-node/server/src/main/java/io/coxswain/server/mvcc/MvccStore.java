@@ -8,6 +8,7 @@ import io.coxswain.server.world.StateStore.Cursor;
 import io.coxswain.server.world.StateStore.Family;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /// Every revision of every key, on a state store.
@@ -216,6 +217,13 @@ public final class MvccStore implements KvReads, KvWrites {
     KeyTree then =
         recent.suits(span, query.revision(), now) ? recent.at(view, query.revision(), now) : null;
     return then == null ? new KeysAt.OfIndex(view, query.revision()) : new KeysAt.OfTree(then);
+  }
+
+  /// Begins a scan of everything that is stored.
+  ///
+  /// @param reader takes over the view, and must not throw
+  public <S extends Scan> S scanStore(Function<StateStore.View, S> reader) {
+    return scans.add(reader.apply(store.view()));
   }
 
   /// Ends every scan, so that the state store can be closed.

@@ -6,16 +6,16 @@ import java.util.List;
 /// The scans that clients read at their own pace. A store can't close while one of them holds on to it, and must not wait for clients.
 /// Thread-safe.
 final class OpenScans {
-  private final List<RangeScan> open = new ArrayList<>();
+  private final List<Scan> open = new ArrayList<>();
   private boolean ended;
 
   /// @throws IllegalStateException if they have been ended; the scan is closed then
-  synchronized RangeScan add(RangeScan scan) {
+  synchronized <S extends Scan> S add(S scan) {
     if (ended) {
       scan.close();
       throw RangeScan.replaced();
     }
-    open.removeIf(RangeScan::isClosed);
+    open.removeIf(Scan::isClosed);
     open.add(scan);
     return scan;
   }
@@ -23,7 +23,7 @@ final class OpenScans {
   /// Ends all there are and will be.
   synchronized void end() {
     ended = true;
-    open.forEach(RangeScan::close);
+    open.forEach(Scan::close);
     open.clear();
   }
 }

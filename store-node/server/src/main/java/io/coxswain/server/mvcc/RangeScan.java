@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A range of any size at one revision, read as slowly as its reader likes: first [#prepare()] until it is true, then value by value. It
 /// holds on to that moment of the store, so it has to be closed; the store may do so, too, when its state is replaced. Thread-safe.
-public final class RangeScan implements AutoCloseable {
+public final class RangeScan implements Scan {
   private final Supplier<@Nullable Found> search;
   private @Nullable Found found;
   private final Runnable letGo;
@@ -82,7 +82,8 @@ public final class RangeScan implements AutoCloseable {
     }
   }
 
-  synchronized boolean isClosed() {
+  @Override
+  public synchronized boolean isClosed() {
     return closed;
   }
 

@@ -4,7 +4,6 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.coxswain.api.mvcc.KeyValue;
 import io.coxswain.server.world.StateStore;
-import io.coxswain.server.world.StateStore.Family;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -185,18 +184,8 @@ final class Txn implements WriteTxn {
   }
 
   private void write(byte[] key, @Nullable KeyMeta before, KeyMeta meta, KeyValue stored) {
-    HistoryKey historyKey = new HistoryKey(meta.modified(), meta.isTombstone());
-    int length = HistoryKey.LENGTH + (meta.isTombstone() ? 1 : 0) + meta.storedBytes();
-    long given = before == null ? 0 : HistoryKey.LENGTH + before.storedBytes();
-    Counters counters = working.wrote(length, given + (meta.isTombstone() ? length : 0));
-    Revision replaced = before == null ? Revision.NONE : before.modified();
-    batch.put(
-        Family.HISTORY,
-        historyKey.encode(),
-        HistoryRecord.encode(replaced, counters.supersededBytes(), stored));
-    Varints packed = new Varints(32);
-    meta.writeTo(packed);
-    batch.put(Family.KEY_INDEX, IndexKey.encode(key, meta.modified()), packed.toBytes());
+    Counters counters = HistoryRecord.write(batch, working.counters(), key, before, meta, stored);
+    working.wrote(counters);
     working
         .pending()
         .add(new Pending.Entry(meta.modified(), key, before, counters.supersededBytes()), stored);

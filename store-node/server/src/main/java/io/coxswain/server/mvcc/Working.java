@@ -82,10 +82,9 @@ final class Working {
     return tally;
   }
 
-  /// Counts a record.
-  Counters wrote(long stored, long given) {
-    counters = counters.written(stored, given);
-    return counters;
+  /// A record was written, and counted.
+  void wrote(Counters counted) {
+    counters = counted;
   }
 
   /// What was written at a revision that lives or was published lately.

@@ -5,6 +5,7 @@ import io.coxswain.server.config.ConfigRefused;
 import io.coxswain.server.config.HelpText;
 import io.coxswain.server.config.Machine;
 import io.coxswain.server.config.NodeConfig;
+import io.coxswain.server.config.RestoreConfig;
 import io.coxswain.server.config.Version;
 import io.coxswain.server.fault.StoreFault;
 import io.coxswain.server.platform.HostAddresses;
@@ -17,7 +18,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The program: one member of the store, until SIGTERM.
+/// The program: one member of the store, until SIGTERM; or `restore`.
 public final class CoxswainStore {
   private static final int EXIT_FAILED = 1;
 
@@ -36,6 +37,10 @@ public final class CoxswainStore {
       System.out.print(HelpText.render());
       return;
     }
+    if (!given.isEmpty() && given.getFirst().equals("restore")) {
+      restore(given.subList(1, given.size()));
+      return;
+    }
     try {
       NodeConfig config = NodeConfig.read(given, System.getenv(), new ThisMachine());
       LogSetup.apply(config.logging());
@@ -45,6 +50,17 @@ public final class CoxswainStore {
       System.exit(EXIT_FAILED);
     } catch (Exception failed) {
       fatal("the member could not start", failed);
+    }
+  }
+
+  private static void restore(List<String> arguments) {
+    try {
+      RestoreConfig config = RestoreConfig.read(arguments, System.getenv(), new ThisMachine());
+      LogSetup.apply(config.member().logging());
+      System.out.print(RestoreCommand.run(config));
+    } catch (ConfigRefused | StoreFault refused) {
+      System.err.println(refused.getMessage());
+      System.exit(EXIT_FAILED);
     }
   }
 

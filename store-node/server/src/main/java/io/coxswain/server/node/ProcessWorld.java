@@ -83,7 +83,7 @@ record ProcessWorld(
   }
 
   /// What the launcher has divided. A member that was started without it may take twice its heap and its direct memory.
-  private static MemoryPlan planOfThisProcess() {
+  static MemoryPlan planOfThisProcess() {
     long heap = Runtime.getRuntime().maxMemory();
     long direct = PlatformDependent.estimateMaxDirectMemory();
     long limit = Long.getLong("coxswain.memory.mib", 0) << 20;

@@ -5,6 +5,7 @@ import io.coxswain.server.api.MemberRooms;
 import io.coxswain.server.auth.Authentication;
 import io.coxswain.server.auth.PasswordHasher;
 import io.coxswain.server.auth.TokenProvider;
+import io.coxswain.server.backup.ExportLane;
 import io.coxswain.server.bootstrap.Bootstrap;
 import io.coxswain.server.bootstrap.QuorumRecovery;
 import io.coxswain.server.bootstrap.RemotePeers;
@@ -12,6 +13,7 @@ import io.coxswain.server.bootstrap.StartupChecks;
 import io.coxswain.server.bootstrap.UrlComparison;
 import io.coxswain.server.config.NodeConfig;
 import io.coxswain.server.consensus.LeadershipRequests;
+import io.coxswain.server.contract.Exports;
 import io.coxswain.server.gateway.NettyLoops;
 import io.coxswain.server.lane.Lanes;
 import io.coxswain.server.lane.Mailbox;
@@ -52,6 +54,8 @@ public final class StoreNode {
 
   /// Passwords are hashed one after the other, some ten a second. Logins wait: a client gives up a watch whose login is refused.
   private static final Lanes.Bounds HASHING = new Lanes.Bounds(1000, 1, 1);
+
+  private static final Lanes.Bounds EXPORTS = new Lanes.Bounds(64, 1, 64);
 
   private static final UrlComparison URLS = new UrlComparison(HostAddresses::of);
 
@@ -184,7 +188,11 @@ public final class StoreNode {
     Mailbox<Runnable> hashing = world.lanes().open("passwords", HASHING, _ -> Runnable::run);
     return new ClientSide(
         config,
-        rooms(core, memory, authentication(config.auth(), around.clock(), hashing)),
+        rooms(
+            core,
+            exports(world, config, core),
+            memory,
+            authentication(config.auth(), around.clock(), hashing)),
         List.of(
             new Administration(
                     core,
@@ -198,6 +206,18 @@ public final class StoreNode {
         around.clock(),
         around.randomness(),
         world.metrics());
+  }
+
+  private static Exports exports(ProcessWorld world, NodeConfig config, MemberCore.Running core) {
+    Lanes.Unstarted<Runnable> mailbox = world.lanes().mailbox("export", EXPORTS);
+    ExportLane lane =
+        new ExportLane(
+            mailbox,
+            core.state()::scanStore,
+            MemberCore.configuredTiming(config.timing()),
+            world.surroundings().clock());
+    mailbox.start(lane);
+    return lane;
   }
 
   private static Authentication authentication(
@@ -217,7 +237,7 @@ public final class StoreNode {
   }
 
   private static MemberRooms rooms(
-      MemberCore.Running core, Ledger memory, Authentication authentication) {
+      MemberCore.Running core, Exports exports, Ledger memory, Authentication authentication) {
     return new MemberRooms(
         new NodeFacts(
             core.clusterId(),
@@ -234,6 +254,7 @@ public final class StoreNode {
         core.membership(),
         core.leadership(),
         core.hashes(),
+        exports,
         core.state()::auth,
         authentication,
         memory);

@@ -46,6 +46,12 @@ public final class FileDisk implements Disk {
     return new ChannelFile(this, FileChannel.open(resolve(path), READ, WRITE));
   }
 
+  /// Opens any file of the machine for reading alone.
+  public static File openReadOnly(Path file) throws IOException {
+    return new ChannelFile(
+        new FileDisk(file.toAbsolutePath().resolveSibling(".")), FileChannel.open(file, READ));
+  }
+
   @Override
   public File create(String path) throws IOException {
     FileChannel channel =

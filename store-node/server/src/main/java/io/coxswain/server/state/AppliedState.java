@@ -21,6 +21,7 @@ import io.coxswain.server.mvcc.RangeAnswer;
 import io.coxswain.server.mvcc.RangeQuery;
 import io.coxswain.server.mvcc.RangeScan;
 import io.coxswain.server.mvcc.ReadCost;
+import io.coxswain.server.mvcc.Scan;
 import io.coxswain.server.mvcc.StoreStats;
 import io.coxswain.server.watch.PastChanges;
 import io.coxswain.server.world.Disk;
@@ -28,6 +29,7 @@ import io.coxswain.server.world.StateStore;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /// The state of this member, whichever directory it lies in: an installed snapshot replaces what is behind
@@ -166,6 +168,11 @@ public final class AppliedState implements StateMachine, KvReads, PastChanges, A
     HashAnswer answer = open.kv.hash(revision);
     timer.ended(true);
     return answer;
+  }
+
+  /// See [MvccStore#scanStore]; any thread.
+  public <S extends Scan> S scanStore(Function<StateStore.View, S> reader) {
+    return ask(now -> now.kv.scanStore(reader));
   }
 
   public List<AlarmMember> alarms() {

@@ -133,6 +133,7 @@ public final class FakeMember
         this,
         this,
         this,
+        new NoExports(),
         () -> auth,
         new Authentication(
             new PasswordHasher(Runnable::run, () -> 1, 4),

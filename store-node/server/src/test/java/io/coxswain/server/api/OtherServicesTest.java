@@ -233,10 +233,10 @@ class OtherServicesTest {
   }
 
   @Test
-  void whatIsNotThereYetSaysSo() {
+  void aRefusedSnapshotSaysWhy() {
     Caught<SnapshotRequest, SnapshotResponse> snapshot = Caught.all();
     maintenance.snapshot(SnapshotRequest.getDefaultInstance(), snapshot);
-    assertThat(snapshot.failure().getCode()).isEqualTo(Status.Code.UNIMPLEMENTED);
+    assertThat(snapshot.failure().getDescription()).isEqualTo(WireError.TOO_MANY_REQUESTS.text());
   }
 
   /// The log, and every disk it lies on, would have it for ever.

@@ -1,5 +1,6 @@
 package io.coxswain.server.fuzz;
 
+import io.coxswain.server.backup.SnapshotTarget;
 import io.coxswain.server.config.ConfigTarget;
 import io.coxswain.server.gateway.JsonTarget;
 import io.coxswain.server.gateway.PortTarget;
@@ -20,7 +21,8 @@ enum Targets {
   MESSAGES(_ -> new MessageTarget()),
   PEERS(PeerPortTarget::new),
   LOG(_ -> new LogFileTarget()),
-  RECORDS(_ -> new LogRecordsTarget());
+  RECORDS(_ -> new LogRecordsTarget()),
+  SNAPSHOT(_ -> new SnapshotTarget());
 
   @SuppressWarnings("ImmutableEnumChecker") // constructors keep nothing
   private final Opening opening;

@@ -34,7 +34,7 @@ class AuthOracleTest {
 
   private final Map<String, Session> sessions = new HashMap<>();
 
-  private static final List<String> ROOT_AND_ANN =
+  static final List<String> ROOT_AND_ANN =
       List.of(
           "UserAdd name: 'root' password: 'pw'",
           "UserGrantRole user: 'root' role: 'root'",
@@ -149,7 +149,7 @@ class AuthOracleTest {
     sides.speakAs(session.theirs(), session.ours());
   }
 
-  private static String logIn(ManagedChannel side, String user) {
+  static String logIn(ManagedChannel side, String user) {
     return Sides.call(
             side,
             AuthGrpc.getAuthenticateMethod(),

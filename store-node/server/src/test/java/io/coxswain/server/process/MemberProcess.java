@@ -103,6 +103,16 @@ final class MemberProcess {
 
   /// @param more flags of this start alone; they win over the others
   void start(String... more) throws IOException {
+    run(List.of(), more);
+  }
+
+  /// Runs `coxswain-store restore` with the flags of its start, to the end; the exit code.
+  int restore(Path snapshot) throws IOException, InterruptedException {
+    run(List.of("restore", "--from=" + snapshot));
+    return awaitExit();
+  }
+
+  private void run(List<String> subcommand, String... more) throws IOException {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.add("--enable-native-access=ALL-UNNAMED");
@@ -112,6 +122,7 @@ final class MemberProcess {
     command.add("-cp");
     command.add(System.getProperty("java.class.path"));
     command.add(CoxswainStore.class.getName());
+    command.addAll(subcommand);
     command.add("--name=" + name);
     command.add("--data-dir=" + data());
     command.addAll(flags);
@@ -194,7 +205,7 @@ final class MemberProcess {
     return ClusterGrpc.newBlockingStub(channel).withDeadlineAfter(CALL_MAX);
   }
 
-  private MaintenanceGrpc.MaintenanceBlockingStub maintenance() {
+  MaintenanceGrpc.MaintenanceBlockingStub maintenance() {
     return MaintenanceGrpc.newBlockingStub(channel).withDeadlineAfter(CALL_MAX);
   }
 

@@ -1,0 +1,62 @@
+package io.coxswain.server.auth;
+
+import io.coxswain.api.auth.Role;
+import io.coxswain.api.auth.User;
+import io.coxswain.server.world.StateStore;
+import io.coxswain.server.world.StateStore.Family;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Collection;
+
+/// Users and roles as they are stored, password hashes included: for snapshot files.
+public final class StoredAuth {
+  private final AuthStore store;
+
+  /// Those of a view; they are held in memory, which [Records#BYTES_MAX] bounds.
+  public StoredAuth(StateStore.View view) throws IOException {
+    this.store = AuthStore.load(view);
+  }
+
+  /// Nobody yet, to be restored into an empty store.
+  public StoredAuth() {
+    this.store = new AuthStore();
+  }
+
+  /// Whether authentication is on, and its revision.
+  public AuthReads status() {
+    return store;
+  }
+
+  /// In the order of their names.
+  public Collection<User> users() {
+    return store.users.all();
+  }
+
+  /// In the order of their names.
+  public Collection<Role> roles() {
+    return store.roles.all();
+  }
+
+  /// @throws RequestFailed if users take more memory than a member gives them
+  public void restore(StateStore.Batch batch, User user) {
+    store.users.put(batch, user.getName(), user);
+  }
+
+  /// @throws RequestFailed if roles take more memory than a member gives them
+  public void restore(StateStore.Batch batch, Role role) {
+    store.roles.put(batch, role.getName(), role);
+  }
+
+  /// Writes that authentication is on.
+  public static void restoreEnabled(StateStore.Batch batch) {
+    batch.put(Family.AUTH, AuthStore.ENABLED, new byte[0]);
+  }
+
+  /// Writes the revision of users and roles, which begins at 1.
+  public static void restoreRevision(StateStore.Batch batch, long revision) {
+    batch.put(
+        Family.AUTH,
+        AuthStore.REVISION,
+        ByteBuffer.allocate(Long.BYTES).putLong(Math.max(1, revision)).array());
+  }
+}

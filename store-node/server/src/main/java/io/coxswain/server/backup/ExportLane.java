@@ -1,0 +1,169 @@
+package io.coxswain.server.backup;
+
+import io.coxswain.api.error.WireError;
+import io.coxswain.api.etcd.HashResponse;
+import io.coxswain.api.etcd.SnapshotResponse;
+import io.coxswain.raft.Timing;
+import io.coxswain.server.contract.Exports;
+import io.coxswain.server.contract.Faults;
+import io.coxswain.server.lane.Lane;
+import io.coxswain.server.lane.Mailbox;
+import io.coxswain.server.mvcc.Scan;
+import io.coxswain.server.world.Clock;
+import io.coxswain.server.world.StateStore;
+import io.grpc.Status;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Runs exports in turns, each as fast as its client reads. May block on the disk; nothing else waits for this lane.
+public final class ExportLane implements Lane<Runnable>, Exports {
+  private static final Logger LOG = LoggerFactory.getLogger(ExportLane.class);
+
+  /// Each holds a few values in memory, and keeps files of the state from being deleted.
+  static final int RUNNING_MAX = 4;
+
+  /// A client that takes nothing for so long loses its export.
+  static final Duration STALLED_MAX = Duration.ofMinutes(1);
+
+  private final Mailbox<Runnable> own;
+  private final Source source;
+  private final Timing configured;
+  private final Clock clock;
+  private final List<Job> running = new ArrayList<>();
+
+  /// The state that is exported.
+  public interface Source {
+    /// See [io.coxswain.server.mvcc.MvccStore#scanStore].
+    <S extends Scan> S scanStore(Function<StateStore.View, S> reader);
+  }
+
+  /// One kind of export.
+  interface Work {
+    /// Reads a little, or sends one message; answers whether that was the last.
+    boolean step(StateScan scan) throws IOException;
+  }
+
+  private static final class Job {
+    final Receiver<?> receiver;
+    final Work work;
+    final StateScan scan;
+    long movedNanos;
+
+    /// Nothing more is sent. It keeps its place until its client has what waits in memory.
+    boolean ended;
+
+    Job(Receiver<?> receiver, Work work, StateScan scan, long nowNanos) {
+      this.receiver = receiver;
+      this.work = work;
+      this.scan = scan;
+      this.movedNanos = nowNanos;
+    }
+  }
+
+  /// @param configured the timing of a state in which none was ever replicated
+  public ExportLane(Mailbox<Runnable> own, Source source, Timing configured, Clock clock) {
+    this.own = own;
+    this.source = source;
+    this.configured = configured;
+    this.clock = clock;
+  }
+
+  @Override
+  public void snapshot(Receiver<SnapshotResponse> receiver) {
+    submit(receiver, new SnapshotExport(receiver::send));
+  }
+
+  @Override
+  public void hash(Receiver<HashResponse> receiver) {
+    submit(receiver, new StateHash(receiver::send));
+  }
+
+  @Override
+  public void wake() {
+    own.offerUrgent(() -> {}); // refused only while another one waits
+  }
+
+  private void submit(Receiver<?> receiver, Work work) {
+    if (!own.offer(() -> begin(receiver, work))) {
+      receiver.end(WireError.TOO_MANY_REQUESTS.status());
+    }
+  }
+
+  private void begin(Receiver<?> receiver, Work work) {
+    running.removeIf(this::dropIfOver);
+    if (running.size() < RUNNING_MAX) {
+      running.add(
+          new Job(
+              receiver,
+              work,
+              source.scanStore(view -> new StateScan(view, configured)),
+              clock.nanoTime()));
+    } else {
+      receiver.end(WireError.TOO_MANY_REQUESTS.status());
+    }
+  }
+
+  @Override
+  public void on(Runnable event) {
+    event.run();
+  }
+
+  @Override
+  public void endOfTurn() {
+    running.removeIf(this::dropIfOver);
+    for (Job job : running) {
+      if (!job.ended && job.receiver.isReady()) {
+        advance(job)
+            .ifPresent(status -> {
+              job.ended = true;
+              job.scan.close();
+              job.receiver.end(status);
+            });
+        job.movedNanos = clock.nanoTime();
+        wake();
+      }
+    }
+  }
+
+  private boolean dropIfOver(Job job) {
+    if (!job.receiver.isGone()) {
+      if (clock.nanoTime() - job.movedNanos < STALLED_MAX.toNanos()) {
+        return false;
+      }
+      LOG.warn(
+          "a client has read nothing of its snapshot for {} seconds, and loses it",
+          STALLED_MAX.toSeconds());
+      job.receiver.cutOff();
+    }
+    job.scan.close();
+    return true;
+  }
+
+  /// How it has ended; empty: it goes on.
+  private static Optional<Status> advance(Job job) {
+    try {
+      return job.work.step(job.scan) ? Optional.of(Status.OK) : Optional.empty();
+    } catch (IOException unreadable) {
+      LOG.error("the state can't be exported: {}", unreadable.getMessage());
+      return Optional.of(
+          Status.DATA_LOSS.withDescription(
+              "this member can't read its state; ask another: " + unreadable.getMessage()));
+    } catch (RuntimeException failed) {
+      return Optional.of(Faults.toStatus(failed));
+    }
+  }
+
+  @Override
+  public long nextDeadlineNanos() {
+    return running.stream()
+        .mapToLong(job -> job.movedNanos + STALLED_MAX.toNanos())
+        .reduce((one, other) -> one - other < 0 ? one : other)
+        .orElse(Long.MAX_VALUE);
+  }
+}

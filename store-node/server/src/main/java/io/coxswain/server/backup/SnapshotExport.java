@@ -1,0 +1,85 @@
+package io.coxswain.server.backup;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
+import io.coxswain.api.etcd.SnapshotResponse;
+import io.coxswain.server.bbolt.BoltWriter;
+import io.coxswain.server.bbolt.MetaPage;
+import io.coxswain.server.config.ApiVersion;
+import java.io.IOException;
+import java.security.MessageDigest;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.function.Consumer;
+
+/// Makes the messages of one `Maintenance.Snapshot`. The state is packed twice, first only for the head of the file, so no copy of it lies on disk.
+final class SnapshotExport implements ExportLane.Work {
+  /// As in etcd.
+  private static final int BLOB_BYTES = 32 << 10;
+
+  private final Consumer<SnapshotResponse> out;
+  private final MessageDigest digest = EtcdSchema.sha256();
+  private final Deque<ByteString> unsent = new ArrayDeque<>();
+  private BoltWriter writer = new BoltWriter(_ -> {});
+  private boolean measured;
+  private long unsentBytes;
+  private long remainingBytes;
+
+  SnapshotExport(Consumer<SnapshotResponse> out) {
+    this.out = out;
+  }
+
+  @Override
+  public boolean step(StateScan scan) throws IOException {
+    int blobBytes = (int) Math.min(BLOB_BYTES, remainingBytes);
+    if (!measured || unsentBytes < blobBytes) {
+      pack(scan);
+      return false;
+    }
+    remainingBytes -= blobBytes;
+    byte[] blob = blobBytes == 0 ? digest.digest() : take(blobBytes);
+    out.accept(
+        SnapshotResponse.newBuilder()
+            .setBlob(UnsafeByteOperations.unsafeWrap(blob))
+            .setRemainingBytes(remainingBytes)
+            .setVersion(ApiVersion.SNAPSHOT)
+            .build());
+    return blobBytes == 0;
+  }
+
+  private void pack(StateScan scan) throws IOException {
+    if (!scan.step(new StateScan.Sink(writer::add, writer::endBucket))) {
+      return;
+    }
+    MetaPage head = writer.finish();
+    if (!measured) {
+      measured = true;
+      remainingBytes = head.fileBytes();
+      queue(head.encode());
+      writer = new BoltWriter(page -> queue(page.encode()));
+    } else if (unsentBytes != remainingBytes) {
+      throw new IllegalStateException("one view of the state was read in two ways");
+    }
+  }
+
+  private void queue(ByteString bytes) {
+    unsent.addLast(bytes);
+    unsentBytes += bytes.size();
+  }
+
+  private byte[] take(int bytes) {
+    byte[] blob = new byte[bytes];
+    for (int filled = 0; filled < bytes; ) {
+      ByteString next = unsent.removeFirst();
+      int taken = Math.min(next.size(), bytes - filled);
+      next.substring(0, taken).copyTo(blob, filled);
+      filled += taken;
+      if (taken < next.size()) {
+        unsent.addFirst(next.substring(taken));
+      }
+    }
+    unsentBytes -= bytes;
+    digest.update(blob);
+    return blob;
+  }
+}

@@ -1,0 +1,61 @@
+package io.coxswain.server.backup;
+
+import io.coxswain.server.bbolt.BoltReader;
+import io.coxswain.server.bbolt.MalformedFile;
+import io.coxswain.server.world.Disk;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.util.HexFormat;
+import java.util.Set;
+
+/// A snapshot of etcd 3.4 to 3.7, or of ours, whose head and checksum were found good.
+///
+/// @param sha256 of its database, in hex
+public record SnapshotFile(BoltReader buckets, String sha256) {
+  private static final int CHECKSUM_BYTES = 32;
+
+  /// Pages are multiples of this, so the length of a file tells whether a checksum follows them.
+  private static final int SECTOR_BYTES = 512;
+
+  private static final int READ_BYTES = 256 << 10;
+
+  /// Reads all of it once.
+  ///
+  /// @param skipHashCheck takes a file with a wrong checksum, or with none, such as `member/snap/db` of a stopped etcd
+  /// @throws MalformedFile if it is none, or damaged
+  public static SnapshotFile open(Disk.File file, boolean skipHashCheck) throws IOException {
+    BoltReader buckets =
+        new BoltReader(
+            file,
+            Set.of(
+                EtcdSchema.AUTH,
+                EtcdSchema.ROLES,
+                EtcdSchema.USERS,
+                EtcdSchema.KEY,
+                EtcdSchema.LEASE,
+                EtcdSchema.META));
+    if (!buckets.has(EtcdSchema.KEY) || !buckets.has(EtcdSchema.META)) {
+      throw new MalformedFile(
+          0, "it is a bbolt database of another program: it lacks the buckets key and meta");
+    }
+    long end = file.size() - file.size() % SECTOR_BYTES;
+    if (!skipHashCheck && file.size() - end != CHECKSUM_BYTES) {
+      throw new MalformedFile(
+          end,
+          "it does not end with a checksum; a copy of etcd's member/snap/db needs"
+              + " --skip-hash-check");
+    }
+    MessageDigest digest = EtcdSchema.sha256();
+    for (long at = 0; at < end; at += READ_BYTES) {
+      digest.update(BoltReader.read(file, at, (int) Math.min(READ_BYTES, end - at)));
+    }
+    byte[] found = digest.digest();
+    if (!skipHashCheck
+        && !BoltReader.read(file, end, CHECKSUM_BYTES).equals(ByteBuffer.wrap(found))) {
+      throw new MalformedFile(
+          end, "its content does not match its checksum: it was changed after it was saved");
+    }
+    return new SnapshotFile(buckets, HexFormat.of().formatHex(found));
+  }
+}

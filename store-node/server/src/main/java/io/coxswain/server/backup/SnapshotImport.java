@@ -1,0 +1,185 @@
+package io.coxswain.server.backup;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.coxswain.api.auth.Role;
+import io.coxswain.api.auth.User;
+import io.coxswain.api.leasepb.Lease;
+import io.coxswain.api.mvcc.KeyValue;
+import io.coxswain.server.auth.StoredAuth;
+import io.coxswain.server.bbolt.BoltReader;
+import io.coxswain.server.bbolt.BucketEntry;
+import io.coxswain.server.bbolt.MalformedFile;
+import io.coxswain.server.contract.RequestFailed;
+import io.coxswain.server.fault.FaultCode;
+import io.coxswain.server.fault.StoreFault;
+import io.coxswain.server.lease.LeaseStore;
+import io.coxswain.server.memory.MemoryPlan;
+import io.coxswain.server.mvcc.HistoryImport;
+import io.coxswain.server.world.StateStore;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteOrder;
+import java.util.regex.Pattern;
+
+/// Fills an empty state store with the keys, history, leases, users and roles of a snapshot file.
+public final class SnapshotImport {
+  private static final int BATCH_BYTES = 1 << 20;
+
+  /// Files before 3.6 name no version.
+  private static final Pattern KNOWN_VERSION = Pattern.compile("3\\.[4-7]\\.\\d+");
+
+  private final BoltReader buckets;
+  private final StateStore store;
+  private final MemoryPlan memory;
+  private final LeaseStore leases;
+  private final StoredAuth auth = new StoredAuth();
+  private StateStore.Batch batch;
+  private long batchBytes;
+  private long compacted = -1;
+  private boolean authEnabled;
+
+  /// The content of a store after an import.
+  public record Summary(long revision, long keys, int leases, int users, boolean authEnabled) {}
+
+  private SnapshotImport(SnapshotFile file, StateStore store, MemoryPlan memory) {
+    this.buckets = file.buckets();
+    this.store = store;
+    this.memory = memory;
+    this.leases = new LeaseStore(() -> {}, memory);
+    this.batch = store.newBatch();
+  }
+
+  /// Writes, and does not flush. After a failure the store is of no use.
+  ///
+  /// @param bump added to the revision, which is then marked compacted; 0: neither
+  /// @throws MalformedFile if the file holds what no etcd writes
+  /// @throws StoreFault `RESTORE_REFUSED` if a member with this memory could not hold it
+  public static Summary run(SnapshotFile file, StateStore store, MemoryPlan memory, long bump)
+      throws IOException {
+    SnapshotImport work = new SnapshotImport(file, store, memory);
+    try {
+      return work.readAll(bump);
+    } catch (UncheckedIOException failed) {
+      throw failed.getCause();
+    } finally {
+      work.batch.close();
+    }
+  }
+
+  private Summary readAll(long bump) throws IOException {
+    read(EtcdSchema.META, this::takeMeta);
+    read(EtcdSchema.AUTH, this::takeAuth);
+    read(EtcdSchema.ROLES, entry -> auth.restore(batch, Role.parseFrom(entry.value())));
+    read(EtcdSchema.USERS, entry -> auth.restore(batch, User.parseFrom(entry.value())));
+    read(EtcdSchema.LEASE, this::takeLease);
+    HistoryImport history = new HistoryImport(memory, compacted, bump);
+    read(
+        EtcdSchema.KEY,
+        entry -> {
+          history.add(batch, entry.key(), KeyValue.parseFrom(entry.value()));
+          requireMemory(history.indexBytes());
+        });
+    history.visitLeased((key, lease) -> {
+      // etcd, too, keeps a key whose lease is missing.
+      if (leases.exists(lease)) {
+        leases.move(batch, key, 0, lease);
+        wrote(key.size());
+        requireMemory(history.indexBytes());
+      }
+    });
+    store.write(batch);
+    history.finish(store);
+    return new Summary(
+        history.revision(), history.keys(), leases.size(), auth.users().size(), authEnabled);
+  }
+
+  private interface EntryReader {
+    /// @throws IllegalArgumentException with the reason, if the entry can't be
+    void take(BucketEntry entry) throws InvalidProtocolBufferException;
+  }
+
+  private void read(String bucket, EntryReader reader) throws IOException {
+    buckets.visit(
+        bucket,
+        (entry, offset) -> {
+          try {
+            reader.take(entry);
+          } catch (InvalidProtocolBufferException | IllegalArgumentException wrong) {
+            throw new MalformedFile(
+                offset, "of an entry in its bucket %s: %s".formatted(bucket, wrong.getMessage()));
+          } catch (RequestFailed full) {
+            throw refused(
+                "its users, or its roles, take more than the 4 MiB that a member has for each",
+                "Remove some in etcd, and save another snapshot.");
+          }
+          wrote(entry.key().size() + entry.value().size());
+        });
+  }
+
+  private void takeMeta(BucketEntry entry) {
+    switch (entry.key().toStringUtf8()) {
+      case EtcdSchema.SCHEDULED_COMPACTION, EtcdSchema.FINISHED_COMPACTION ->
+          compacted = Math.max(compacted, HistoryImport.revisionOf(entry.value()));
+      case EtcdSchema.STORAGE_VERSION -> {
+        String version = entry.value().toStringUtf8();
+        if (!KNOWN_VERSION.matcher(version).matches()) {
+          throw new IllegalArgumentException(
+              "it is from etcd %.20s, and only 3.4 to 3.7 are known".formatted(version));
+        }
+      }
+      default -> {} // where the old member stood
+    }
+  }
+
+  private void takeAuth(BucketEntry entry) {
+    String key = entry.key().toStringUtf8();
+    // In doubt the data stay closed.
+    if (key.equals(EtcdSchema.AUTH_ENABLED) && !entry.value().equals(EtcdSchema.flag(false))) {
+      authEnabled = true;
+      StoredAuth.restoreEnabled(batch);
+    } else if (key.equals(EtcdSchema.AUTH_REVISION)) {
+      if (entry.value().size() != Long.BYTES) {
+        throw new IllegalArgumentException("the revision of users and roles is no number");
+      }
+      StoredAuth.restoreRevision(
+          batch, entry.value().asReadOnlyByteBuffer().order(ByteOrder.BIG_ENDIAN).getLong());
+    }
+  }
+
+  private void takeLease(BucketEntry entry) throws InvalidProtocolBufferException {
+    Lease lease = Lease.parseFrom(entry.value());
+    long seconds = Math.clamp(lease.getTTL(), 1, LeaseStore.TTL_SECONDS_MAX);
+    leases.grant(batch, lease.getID(), seconds);
+    leases.checkpoint(batch, lease.getID(), Math.clamp(lease.getRemainingTTL(), 0, seconds));
+    requireMemory(0);
+  }
+
+  private void wrote(int bytes) {
+    batchBytes += bytes;
+    if (batchBytes < BATCH_BYTES) {
+      return;
+    }
+    try (StateStore.Batch full = batch) {
+      batch = store.newBatch();
+      batchBytes = 0;
+      store.write(full);
+    } catch (IOException failed) {
+      throw new UncheckedIOException(failed);
+    }
+  }
+
+  /// A member that is full lies a little above its share, and its snapshot has to fit one of the same size.
+  private void requireMemory(long keyBytes) {
+    if (keyBytes + leases.bytes() > memory.keyIndexBytes() / 4 * 5) {
+      throw refused(
+          "its keys and leases need more than the %d MiB that a member has for them here"
+              .formatted(memory.keyIndexBytes() >> 20),
+          "Give this command, and the member, more memory.");
+    }
+  }
+
+  private static StoreFault refused(String because, String remedy) {
+    return new StoreFault(
+        FaultCode.RESTORE_REFUSED, "The snapshot can't be restored", because, remedy);
+  }
+}

@@ -1,0 +1,178 @@
+package io.coxswain.server.backup;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
+import io.coxswain.raft.Timing;
+import io.coxswain.server.apply.AppliedMetadata;
+import io.coxswain.server.apply.MetadataRecords;
+import io.coxswain.server.auth.StoredAuth;
+import io.coxswain.server.bbolt.BucketEntry;
+import io.coxswain.server.config.ApiVersion;
+import io.coxswain.server.contract.Membership;
+import io.coxswain.server.lease.LeaseRecords;
+import io.coxswain.server.mvcc.HistoryExport;
+import io.coxswain.server.mvcc.Scan;
+import io.coxswain.server.world.StateStore;
+import io.coxswain.server.world.StateStore.Family;
+import io.grpc.Status;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// Shows one moment of the state as etcd's buckets, a little at a time and as often as asked. Any thread may close it.
+final class StateScan implements Scan {
+  /// One step reads about so much; whoever closes waits no longer than that takes.
+  private static final int STEP_BYTES = 128 << 10;
+
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  private final StateStore.View view;
+  private final Timing configured;
+  private volatile boolean closed;
+  private volatile boolean released;
+  private StateStore.@Nullable Cursor cursor;
+  private boolean inLeases;
+  private long revision;
+
+  /// Takes buckets in the order of their names, and their entries in the order of keys.
+  ///
+  /// @param endBucket told the name after the entries
+  record Sink(Consumer<BucketEntry> entries, Consumer<String> endBucket) {}
+
+  StateScan(StateStore.View view, Timing configured) {
+    this.view = view;
+    this.configured = configured;
+  }
+
+  /// Shows the next entries.
+  ///
+  /// @return true if they were the last; the next step begins anew
+  /// @throws io.grpc.StatusRuntimeException `UNAVAILABLE` if it was closed
+  synchronized boolean step(Sink sink) throws IOException {
+    if (closed) {
+      throw Status.UNAVAILABLE
+          .withDescription("this member's state was replaced by the leader's meanwhile; ask again")
+          .asRuntimeException();
+    }
+    if (cursor == null) {
+      showAuth(sink);
+      HistoryExport history = new HistoryExport(view);
+      revision = history.revision();
+      cursor = history.records();
+    }
+    if (showRecords(cursor, sink)) {
+      return false;
+    }
+    closeCursor();
+    sink.endBucket.accept(inLeases ? EtcdSchema.LEASE : EtcdSchema.KEY);
+    inLeases = !inLeases;
+    if (inLeases) {
+      cursor = view.scan(Family.LEASE, new byte[0], Optional.empty());
+      return false;
+    }
+    AppliedMetadata applied = MetadataRecords.load(view, configured);
+    showMembers(applied, sink);
+    showMeta(applied, sink);
+    return true;
+  }
+
+  /// Known after the first step.
+  synchronized long revision() {
+    return revision;
+  }
+
+  /// Answers whether there may be more.
+  private boolean showRecords(StateStore.Cursor records, Sink sink) throws IOException {
+    for (long bytes = 0; bytes < STEP_BYTES; ) {
+      if (!records.next()) {
+        return false;
+      }
+      byte[] key = records.key();
+      byte[] stored = records.value();
+      bytes += key.length + stored.length;
+      Optional<ByteString> value =
+          inLeases ? LeaseRecords.export(key, stored) : Optional.of(HistoryExport.message(stored));
+      value.ifPresent(found ->
+          sink.entries.accept(new BucketEntry(UnsafeByteOperations.unsafeWrap(key), found)));
+    }
+    return true;
+  }
+
+  private void showAuth(Sink sink) throws IOException {
+    StoredAuth auth = new StoredAuth(view);
+    show(
+        EtcdSchema.AUTH,
+        Map.of(
+            EtcdSchema.AUTH_ENABLED,
+            EtcdSchema.flag(auth.status().isEnabled()),
+            EtcdSchema.AUTH_REVISION,
+            EtcdSchema.number(auth.status().revision())),
+        sink);
+    auth.roles()
+        .forEach(role -> sink.entries.accept(new BucketEntry(role.getName(), role.toByteString())));
+    sink.endBucket.accept(EtcdSchema.ROLES);
+    auth.users()
+        .forEach(user -> sink.entries.accept(new BucketEntry(user.getName(), user.toByteString())));
+    sink.endBucket.accept(EtcdSchema.USERS);
+  }
+
+  private static void showMembers(AppliedMetadata applied, Sink sink) {
+    Map<String, ByteString> members = new HashMap<>();
+    for (Membership.Member member : applied.members().members()) {
+      ObjectNode json =
+          JSON.createObjectNode().put("id", new BigInteger(Long.toUnsignedString(member.id())));
+      json.put("name", member.name()).put("isLearner", member.learner());
+      member.peerUrls().forEach(json.putArray("peerURLs")::add);
+      member.clientUrls().forEach(json.putArray("clientURLs")::add);
+      members.put(Long.toHexString(member.id()), ByteString.copyFromUtf8(json.toString()));
+    }
+    show(EtcdSchema.MEMBERS, members, sink);
+  }
+
+  private void showMeta(AppliedMetadata applied, Sink sink) throws IOException {
+    HistoryExport history = new HistoryExport(view);
+    Map<String, ByteString> meta = new HashMap<>();
+    meta.put(EtcdSchema.APPLIED_INDEX, EtcdSchema.number(applied.index()));
+    meta.put(EtcdSchema.TERM, EtcdSchema.number(applied.term()));
+    meta.put(EtcdSchema.STORAGE_VERSION, ByteString.copyFromUtf8(ApiVersion.SNAPSHOT));
+    history.scheduledCompaction().ifPresent(at -> meta.put(EtcdSchema.SCHEDULED_COMPACTION, at));
+    history.finishedCompaction().ifPresent(at -> meta.put(EtcdSchema.FINISHED_COMPACTION, at));
+    show(EtcdSchema.META, meta, sink);
+  }
+
+  private static void show(String bucket, Map<String, ByteString> entries, Sink sink) {
+    new TreeMap<>(entries).forEach((key, value) -> sink.entries.accept(BucketEntry.of(key, value)));
+    sink.endBucket.accept(bucket);
+  }
+
+  private void closeCursor() {
+    if (cursor != null) {
+      cursor.close();
+      cursor = null;
+    }
+  }
+
+  @Override
+  public boolean isClosed() {
+    return released;
+  }
+
+  @Override
+  public void close() {
+    closed = true; // before the lock, which a busy lane would take again and again
+    synchronized (this) {
+      if (!released) {
+        closeCursor();
+        view.close();
+        released = true;
+      }
+    }
+  }
+}

@@ -1,0 +1,11 @@
+package io.coxswain.server.bbolt;
+
+import com.google.protobuf.ByteString;
+
+/// A key of a bucket with its value.
+public record BucketEntry(ByteString key, ByteString value) {
+  /// With a key that is text.
+  public static BucketEntry of(String key, ByteString value) {
+    return new BucketEntry(ByteString.copyFromUtf8(key), value);
+  }
+}

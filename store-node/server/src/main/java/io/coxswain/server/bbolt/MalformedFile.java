@@ -1,0 +1,14 @@
+package io.coxswain.server.bbolt;
+
+import java.io.IOException;
+
+/// A file that is damaged, or no database of etcd's. The message names the reason and the offset.
+public final class MalformedFile extends IOException {
+  private static final long serialVersionUID = 1L;
+
+  /// @param offset in bytes from the start of the file
+  /// @param reason a clause that fits after "because"
+  public MalformedFile(long offset, String reason) {
+    super("%s (offset %d)".formatted(reason, offset));
+  }
+}

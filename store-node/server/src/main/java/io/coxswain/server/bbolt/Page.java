@@ -1,0 +1,72 @@
+package io.coxswain.server.bbolt;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.List;
+
+/// A node of a bucket's B+ tree, as it is written. Numbers are little-endian (bbolt `internal/common/page.go`).
+///
+/// | part | layout |
+/// |---|---|
+/// | header | number u64, type u16, elements u16, overflow u32 (further pages that belong to it) |
+/// | branch element | position u32, key length u32, child u64 |
+/// | leaf element | flags u32, position u32, key length u32, value length u32 |
+///
+/// Keys and values follow the elements; a position counts from its own element.
+///
+/// @param entries of a branch: the first key of each child, with its number as the value
+/// @param pages that it takes, overflow included
+public record Page(long number, Kind kind, List<BucketEntry> entries, int pages) {
+  /// The size that is written; readers take any.
+  static final int BYTES = 4096;
+
+  static final int HEADER_BYTES = 16;
+  static final int ELEMENT_BYTES = 16;
+  static final short TYPE_BRANCH = 1;
+  static final short TYPE_LEAF = 2;
+  static final short TYPE_META = 4;
+
+  /// The flag of a leaf element whose value is a bucket: root page u64 (0: a leaf follows inline), sequence u64.
+  static final int FLAG_BUCKET = 1;
+
+  static final int BUCKET_BYTES = 16;
+
+  /// Which elements a page holds.
+  public enum Kind {
+    BRANCH,
+    LEAF,
+    /// A leaf whose values are buckets.
+    BUCKETS;
+
+    int bytesOf(BucketEntry entry) {
+      return ELEMENT_BYTES + entry.key().size() + (this == BRANCH ? 0 : entry.value().size());
+    }
+  }
+
+  static ByteBuffer buffer(int bytes) {
+    return ByteBuffer.allocate(bytes).order(ByteOrder.LITTLE_ENDIAN);
+  }
+
+  /// Its bytes in the file.
+  public ByteString encode() {
+    ByteBuffer page = buffer(pages * BYTES);
+    page.putLong(number).putShort(kind == Kind.BRANCH ? TYPE_BRANCH : TYPE_LEAF);
+    page.putShort((short) entries.size()).putInt(pages - 1);
+    ByteBuffer data = page.duplicate().position(HEADER_BYTES + entries.size() * ELEMENT_BYTES);
+    for (BucketEntry entry : entries) {
+      int position = data.position() - page.position();
+      entry.key().copyTo(data);
+      if (kind == Kind.BRANCH) {
+        page.putInt(position).putInt(entry.key().size());
+        entry.value().copyTo(page);
+      } else {
+        page.putInt(kind == Kind.BUCKETS ? FLAG_BUCKET : 0).putInt(position);
+        page.putInt(entry.key().size()).putInt(entry.value().size());
+        entry.value().copyTo(data);
+      }
+    }
+    return UnsafeByteOperations.unsafeWrap(page.clear());
+  }
+}

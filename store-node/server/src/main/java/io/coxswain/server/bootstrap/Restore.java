@@ -1,0 +1,125 @@
+package io.coxswain.server.bootstrap;
+
+import io.coxswain.raft.ConfChange;
+import io.coxswain.raft.ConfState;
+import io.coxswain.raft.Entry;
+import io.coxswain.raft.Payload;
+import io.coxswain.raft.Timing;
+import io.coxswain.server.apply.AppliedMetadata;
+import io.coxswain.server.apply.MetadataRecords;
+import io.coxswain.server.apply.ReplicatedState;
+import io.coxswain.server.backup.SnapshotFile;
+import io.coxswain.server.backup.SnapshotImport;
+import io.coxswain.server.config.NodeConfig;
+import io.coxswain.server.config.RestoreConfig;
+import io.coxswain.server.disk.DataLayout;
+import io.coxswain.server.fault.FaultCode;
+import io.coxswain.server.fault.StoreFault;
+import io.coxswain.server.membership.MemberList;
+import io.coxswain.server.memory.MemoryPlan;
+import io.coxswain.server.state.StateDirectory;
+import io.coxswain.server.wal.LogIdentity;
+import io.coxswain.server.wal.LogSnapshot;
+import io.coxswain.server.wal.WriteAheadLog;
+import io.coxswain.server.world.Disk;
+import io.coxswain.server.world.StateStore;
+import java.io.IOException;
+
+/// Makes the data directory of a founder from a snapshot file. Its state stands behind the entries that add the founders, and its log begins there, so that a
+/// member that joins later is sent the state.
+///
+/// The ids of cluster and members also follow from the file and the bump. A survivor of the old cluster, a founder with an empty directory and one that was given
+/// another file all belong to other clusters; in etcd they would share a log and differ in their data.
+public final class Restore {
+  private final Disk disk;
+  private final StateStore.Opener stores;
+  private final MemoryPlan memory;
+  private final Timing configured;
+
+  /// The member that the data directory belongs to now, and its data.
+  public record Restored(LogIdentity identity, SnapshotImport.Summary content) {}
+
+  public Restore(Disk disk, StateStore.Opener stores, MemoryPlan memory, Timing configured) {
+    this.disk = disk;
+    this.stores = stores;
+    this.memory = memory;
+    this.configured = configured;
+  }
+
+  /// All is durable when it returns. Cut off before, it leaves a directory that no member starts from, and may be run again.
+  ///
+  /// @throws StoreFault `RESTORE_REFUSED` if the directory holds a member
+  /// @throws IOException also if the file is malformed
+  public Restored run(Disk.File source, RestoreConfig config) throws IOException {
+    begin();
+    SnapshotFile file = SnapshotFile.open(source, config.skipHashCheck());
+    NodeConfig.Bootstrap bootstrap = config.member().bootstrap();
+    NewCluster cluster =
+        NewCluster.of(
+            bootstrap.cluster(),
+            "%s/%s/%d".formatted(bootstrap.token(), file.sha256(), config.bumpRevision()));
+    LogIdentity identity =
+        new LogIdentity(cluster.idOf(config.member().name()), cluster.clusterId());
+    SnapshotImport.Summary content;
+    try (StateStore store = stores.open(new StateDirectory(disk).current(0))) {
+      content = SnapshotImport.run(file, store, memory, config.bumpRevision());
+      writeLog(identity, cluster, found(store, cluster));
+    }
+    DirectoryIds directories = DirectoryIds.read(disk, Runnable::run);
+    for (NewCluster.FirstMember founder : cluster.members()) {
+      // Each may vote from now on, so none may come back with an empty directory.
+      directories.write(founder.id(), cluster.clusterId());
+    }
+    disk.delete(DataLayout.RESTORING);
+    disk.syncDirectory("");
+    return new Restored(identity, content);
+  }
+
+  private void begin() throws IOException {
+    if (disk.exists(DataLayout.MEMBER) && !disk.exists(DataLayout.RESTORING)) {
+      throw new StoreFault(
+          FaultCode.RESTORE_REFUSED,
+          "The snapshot is not restored",
+          "the data directory holds a member already",
+          "Nothing was changed. Move that directory aside, or name another by --data-dir.");
+    }
+    disk.createDirectories(DataLayout.RESTORING);
+    disk.syncDirectory("");
+    disk.delete(DataLayout.MEMBER);
+    DirectoryIds.prepare(disk);
+  }
+
+  /// Applies the first entries of the cluster to the store, and flushes it.
+  private ConfState found(StateStore store, NewCluster cluster) throws IOException {
+    AppliedMetadata empty = ReplicatedState.standingOf(store, configured);
+    ConfState conf = empty.conf();
+    MemberList members = empty.members();
+    for (Entry entry : cluster.entries()) {
+      if (entry.payload() instanceof Payload.Membership(ConfChange change)) {
+        members = members.after(conf, change, entry.index());
+        conf = conf.after(change, entry.index());
+      }
+    }
+    try (StateStore.Batch batch = store.newBatch()) {
+      MetadataRecords.put(
+          batch,
+          empty,
+          new AppliedMetadata(
+              conf.index(), cluster.hardState().term(), conf, empty.timing(), members));
+      store.write(batch);
+    }
+    store.flush();
+    return conf;
+  }
+
+  private void writeLog(LogIdentity identity, NewCluster cluster, ConfState conf)
+      throws IOException {
+    try (WriteAheadLog log = WriteAheadLog.create(disk, DataLayout.WAL, identity)) {
+      log.snapshot(
+          new LogSnapshot(
+              conf.index(), cluster.hardState().term(), conf.voters(), conf.learners()));
+      log.hardState(cluster.hardState());
+      log.sync();
+    }
+  }
+}

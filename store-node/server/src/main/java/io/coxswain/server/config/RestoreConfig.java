@@ -1,0 +1,83 @@
+package io.coxswain.server.config;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// The arguments of `coxswain-store restore`: those of `etcdutl snapshot restore`. The member is described as for its start, so also by variables or a file.
+///
+/// @param file the snapshot
+/// @param bumpRevision added to its revision, which is then marked compacted; 0: neither
+/// @param skipHashCheck whether a file without a right checksum is taken
+public record RestoreConfig(
+    String file, long bumpRevision, boolean skipHashCheck, NodeConfig member) {
+  private static final String FROM = "from";
+  private static final String BUMP = "bump-revision";
+  private static final String MARK = "mark-compacted";
+  private static final String SKIP = "skip-hash-check";
+  private static final Pattern OWN =
+      Pattern.compile("--?(%s|%s|%s|%s)(?:=(.*))?".formatted(FROM, BUMP, MARK, SKIP));
+
+  /// @param arguments those after `restore`; the first may be the file
+  /// @throws ConfigRefused if they make no sense
+  public static RestoreConfig read(
+      List<String> arguments, Map<String, String> environment, Machine machine) {
+    Map<String, String> own = new HashMap<>();
+    List<String> others = new ArrayList<>();
+    Deque<String> rest = new ArrayDeque<>(arguments);
+    if (!rest.isEmpty() && !rest.getFirst().startsWith("-")) {
+      own.put(FROM, rest.removeFirst());
+    }
+    while (!rest.isEmpty()) {
+      String argument = rest.removeFirst();
+      Matcher flag = OWN.matcher(argument);
+      if (!flag.matches()) {
+        others.add(argument);
+      } else if (flag.group(2) != null) {
+        own.put(flag.group(1), flag.group(2));
+      } else {
+        own.put(
+            flag.group(1),
+            Set.of(MARK, SKIP).contains(flag.group(1))
+                ? "true"
+                : Objects.requireNonNullElse(rest.pollFirst(), ""));
+      }
+    }
+    String file = own.getOrDefault(FROM, "");
+    if (file.isEmpty()) {
+      throw new ConfigRefused(
+          "restore needs --from FILE, a snapshot as etcdctl snapshot save writes it.");
+    }
+    NodeConfig member = NodeConfig.read(others, environment, machine);
+    var _ = member.bootstrap().cluster().requireMember(member.name());
+    return new RestoreConfig(file, bump(own), isTrue(own, SKIP), member);
+  }
+
+  private static long bump(Map<String, String> own) {
+    String text = own.getOrDefault(BUMP, "0");
+    if (!text.matches("\\d{1,16}")) {
+      throw new ConfigRefused(
+          "--bump-revision must be a number of at most 16 digits, such as 1000000000, was \"%s\"."
+              .formatted(text));
+    }
+    long bump = Long.parseLong(text);
+    if ((bump > 0) != isTrue(own, MARK)) {
+      throw new ConfigRefused(
+          "--bump-revision and --mark-compacted need each other: watchers have to learn that"
+              + " revisions were skipped.");
+    }
+    return bump;
+  }
+
+  private static boolean isTrue(Map<String, String> own, String flag) {
+    return GoText.parseBoolean(own.getOrDefault(flag, "false"))
+        .orElseThrow(() -> new ConfigRefused("--%s must be true or false.".formatted(flag)));
+  }
+}

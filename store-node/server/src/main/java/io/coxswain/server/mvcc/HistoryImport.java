@@ -1,0 +1,177 @@
+package io.coxswain.server.mvcc;
+
+import com.google.protobuf.ByteString;
+import io.coxswain.api.mvcc.KeyValue;
+import io.coxswain.server.memory.MemoryPlan;
+import io.coxswain.server.world.StateStore;
+import io.coxswain.server.world.StateStore.Family;
+import java.io.IOException;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.ObjLongConsumer;
+import org.jspecify.annotations.Nullable;
+
+/// Builds history, key index and counters of an empty store from the records of etcd's bucket `key`. Holds the keys that live in memory, as a member does.
+/// Records that a member could not run on are refused with [IllegalArgumentException].
+public final class HistoryImport {
+  /// Leaves room for any number of writes and bumps.
+  private static final long REVISION_MAX = 1L << 62;
+
+  private static final int SWEPT_AT_ONCE = 2000;
+  private static final byte[] NO_KEY = {};
+
+  private final KeyTreeEditor keys = new KeyTreeEditor(new KeyTreeBuilder().build());
+  private final IndexBytes index;
+  private final long bump;
+  private long compacted;
+  private long compactedBytes;
+  private Counters counters = Counters.FRESH;
+  private Revision last = Revision.NONE;
+  private @Nullable KeyMeta marker;
+
+  /// @param compacted the revision that the source was compacted at; -1: never
+  /// @param bump added to the last revision, which is then marked compacted; 0: neither
+  public HistoryImport(MemoryPlan memory, long compacted, long bump) {
+    this.index = new IndexBytes(memory);
+    this.compacted = compacted;
+    this.bump = bump;
+  }
+
+  /// The main revision in a key of etcd's.
+  public static long revisionOf(ByteString key) {
+    return decode(key).revision().main();
+  }
+
+  private static HistoryKey decode(ByteString key) {
+    byte[] encoded = key.toByteArray();
+    require(HistoryKey.isWellFormed(encoded), "a revision is malformed");
+    HistoryKey decoded = HistoryKey.decode(encoded);
+    require(decoded.revision().main() <= REVISION_MAX, "a revision is too large");
+    return decoded;
+  }
+
+  /// Adds the next record.
+  public void add(StateStore.Batch batch, ByteString revisionKey, KeyValue stored) {
+    HistoryKey at = decode(revisionKey);
+    long main = at.revision().main();
+    // etcdutl bumps a store without records from revision 0.
+    boolean isMarker = stored.getSerializedSize() == 0 && !at.tombstone() && main <= compacted;
+    require(
+        at.revision().compareTo(last) > 0 && (isMarker || main > Counters.FRESH.revision()),
+        "revisions are out of order");
+    require(
+        bump > 0 || main <= revision() + 1,
+        "revisions that were not compacted are missing; --bump-revision with --mark-compacted"
+            + " restores the keys without their history");
+    if (isMarker) {
+      addMarker(batch, at.revision());
+    } else {
+      addChange(batch, at, stored);
+    }
+    last = at.revision();
+    if (main <= compacted) {
+      compactedBytes = counters.supersededBytes();
+    }
+  }
+
+  private void addChange(StateStore.Batch batch, HistoryKey at, KeyValue stored) {
+    byte[] key = stored.getKey().toByteArray();
+    require(key.length > 0, "a record has no key");
+    KeyMeta before = keys.get(key);
+    KeyMeta meta = metaOf(at, stored);
+    counters = HistoryRecord.write(batch, counters, key, before, meta, stored);
+    if (!at.tombstone()) {
+      keys.put(key, meta);
+      if (before == null) {
+        index.add(key);
+      }
+    } else if (before != null) {
+      keys.remove(key);
+      index.remove(key);
+    }
+  }
+
+  private static KeyMeta metaOf(HistoryKey at, KeyValue stored) {
+    if (at.tombstone()) {
+      return KeyMeta.tombstone(at.revision(), stored.getSerializedSize());
+    }
+    long main = at.revision().main();
+    require(
+        stored.getModRevision() == main
+            && stored.getCreateRevision() <= main
+            && stored.getVersion() > 0
+            && stored.getVersion() <= REVISION_MAX,
+        "a record contradicts its revision");
+    return new KeyMeta(
+        stored.getCreateRevision(),
+        at.revision(),
+        stored.getVersion(),
+        stored.getLease(),
+        stored.getSerializedSize());
+  }
+
+  /// It replaces the marker before it as a key would, but nobody finds it.
+  private void addMarker(StateStore.Batch batch, Revision at) {
+    KeyMeta meta = new KeyMeta(at.main(), at, 1, 0, 0);
+    counters =
+        HistoryRecord.write(batch, counters, NO_KEY, marker, meta, KeyValue.getDefaultInstance());
+    batch.delete(Family.KEY_INDEX, IndexKey.encode(NO_KEY, at));
+    marker = meta;
+  }
+
+  /// The revision so far. The newest records may have been compacted away.
+  public long revision() {
+    return Math.max(Counters.FRESH.revision(), Math.max(last.main(), compacted));
+  }
+
+  /// How many keys live.
+  public long keys() {
+    return keys.current().size();
+  }
+
+  /// The memory that they take in a member, in bytes.
+  public long indexBytes() {
+    return index.taken();
+  }
+
+  /// Shows every key that lives under a lease, with the id of that.
+  public void visitLeased(ObjLongConsumer<ByteString> visitor) {
+    new KeysAt.OfTree(keys.current())
+        .visit(
+            KeySpan.ALL,
+            row -> {
+              if (row.meta().lease() != 0) {
+                visitor.accept(ByteString.copyFrom(row.key()), row.meta().lease());
+              }
+              return true;
+            });
+  }
+
+  /// Bumps the revision, removes what is compacted, and writes the counters. All batches must have been written.
+  public void finish(StateStore store) throws IOException {
+    try (StateStore.Batch batch = store.newBatch()) {
+      if (bump > 0) {
+        compacted = revision() + bump;
+        addMarker(batch, new Revision(compacted, 0));
+        compactedBytes = counters.supersededBytes();
+      }
+      store.write(batch);
+    }
+    Revision sweptTo = compactedBytes == 0 ? new Revision(compacted + 1, 0) : Revision.NONE;
+    counters = counters.at(revision()).compactedAt(compacted, compactedBytes).sweptTo(sweptTo);
+    do {
+      try (StateStore.Batch batch = store.newBatch()) {
+        if (!counters.isSwept()) {
+          counters = Compaction.step(store, batch, counters, SWEPT_AT_ONCE, new LongAdder());
+        }
+        batch.put(Family.META, Counters.key(), counters.encode());
+        store.write(batch);
+      }
+    } while (!counters.isSwept());
+  }
+
+  private static void require(boolean holds, String otherwise) {
+    if (!holds) {
+      throw new IllegalArgumentException(otherwise);
+    }
+  }
+}

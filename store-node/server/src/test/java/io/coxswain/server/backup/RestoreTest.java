@@ -1,0 +1,152 @@
+package io.coxswain.server.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.coxswain.server.bootstrap.Bootstrap;
+import io.coxswain.server.bootstrap.NewCluster;
+import io.coxswain.server.bootstrap.Restore;
+import io.coxswain.server.bootstrap.UrlComparison;
+import io.coxswain.server.config.ConfigRefused;
+import io.coxswain.server.config.NodeConfig;
+import io.coxswain.server.config.RestoreConfig;
+import io.coxswain.server.disk.DataLayout;
+import io.coxswain.server.memory.MemoryPlan;
+import io.coxswain.server.mvcc.HashAnswer;
+import io.coxswain.server.mvcc.MvccStore;
+import io.coxswain.server.sim.ModelStateStore;
+import io.coxswain.server.sim.PowerCut;
+import io.coxswain.server.sim.SeededRandomness;
+import io.coxswain.server.sim.SimulatedDisk;
+import io.coxswain.server.state.StateDirectory;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class RestoreTest {
+  private final ExportedStore source = new ExportedStore();
+  private final SeededRandomness random = new SeededRandomness(1);
+  private SimulatedDisk disk = new SimulatedDisk(random);
+
+  RestoreTest() throws IOException {
+    source.change(new Random(1), 60, 500);
+  }
+
+  @Test
+  void afterAPowerCutAtAnyMomentNoMemberStartsFromAPartAndItCanBeRunAgain() throws Exception {
+    byte[] snapshot = source.snapshot();
+    int repeated = 0;
+    boolean cut = true;
+    for (int changes = 0; cut; changes++) {
+      disk = new SimulatedDisk(random);
+      disk.trouble().cutPowerAfter(changes);
+      try {
+        restore(snapshot);
+        cut = false;
+      } catch (PowerCut _) {
+        // the disk is looked at below
+      }
+      disk.crash();
+      if (cut && disk.exists(DataLayout.RESTORING)) {
+        assertThatThrownBy(this::start).hasMessageContaining("RESTORE_UNFINISHED");
+        restore(snapshot);
+        repeated++;
+      } else if (cut && !disk.exists(DataLayout.MEMBER)) {
+        continue;
+      }
+      assertThat(start()).isEqualTo(source.kv.hash(0));
+    }
+    assertThat(repeated).isGreaterThan(10);
+  }
+
+  @Test
+  void aMemberIsNeverOverwritten() throws Exception {
+    restore(source.snapshot());
+    byte[] empty = new ExportedStore().snapshot();
+    assertThatThrownBy(() -> restore(empty)).hasMessageContaining("holds a member already");
+    assertThat(start()).isEqualTo(source.kv.hash(0));
+  }
+
+  @Test
+  void onlyMembersWithTheSameDataShareACluster() throws IOException {
+    byte[] snapshot = source.snapshot();
+    NodeConfig.Bootstrap flags = config().member().bootstrap();
+    assertThat(clusterOf(snapshot))
+        .isEqualTo(clusterOf(snapshot, "--name=b"))
+        .isNotEqualTo(clusterOf(snapshot, "--bump-revision", "5", "--mark-compacted"))
+        .isNotEqualTo(clusterOf(new ExportedStore().snapshot()))
+        .isNotEqualTo(NewCluster.of(flags.cluster(), flags.token()).clusterId());
+  }
+
+  @Test
+  void damageIsNamedWithItsOffset() {
+    byte[] good = source.snapshot();
+    byte[] flipped = good.clone();
+    flipped[2 * 4096] ^= 1;
+    assertThatThrownBy(() -> restore(new byte[0]))
+        .hasMessageContaining("does not begin as a snapshot");
+    assertThatThrownBy(() -> restore(Arrays.copyOf(good, 9000)))
+        .hasMessageContainingAll("cut off", "offset 9000");
+    assertThatThrownBy(() -> restore(Arrays.copyOf(good, good.length - 32)))
+        .hasMessageContaining("--skip-hash-check");
+    assertThatThrownBy(() -> restore(flipped)).hasMessageContaining("does not match its checksum");
+    assertThatThrownBy(() -> restore(flipped, "--skip-hash-check"))
+        .hasMessageContainingAll("number of another", "offset 8192");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "--mark-compacted,need each other",
+    "--bump-revision=5,need each other",
+    "--bump-revision=-1,must be a number",
+    "--from,needs --from FILE",
+    "--name=c,find local name"
+  })
+  void flagsThatMakeNoSenseAreRefused(String flag, String words) {
+    assertThatThrownBy(() -> config(flag))
+        .isInstanceOf(ConfigRefused.class)
+        .hasMessageContaining(words);
+  }
+
+  private long clusterOf(byte[] snapshot, String... flags) throws IOException {
+    disk = new SimulatedDisk(random);
+    return restore(snapshot, flags).identity().clusterId();
+  }
+
+  private Restore.Restored restore(byte[] snapshot, String... flags) throws IOException {
+    return new Restore(
+            disk, ModelStateStore.on(disk, random), MemoryPlan.DEFAULT, ExportedStore.TIMING)
+        .run(ExportedStore.fileOf(snapshot), config(flags));
+  }
+
+  private static RestoreConfig config(String... flags) {
+    Stream<String> usual =
+        Stream.of("file", "--name=a", "--initial-cluster=a=http://a:1,b=http://b:1");
+    return RestoreConfig.read(Stream.concat(usual, Stream.of(flags)).toList(), Map.of(), _ -> "");
+  }
+
+  /// The hash of the state that a member finds.
+  private HashAnswer start() throws IOException, InterruptedException {
+    Bootstrap bootstrap =
+        new Bootstrap(disk, config().member(), random, new UrlComparison(Optional::of));
+    long index =
+        bootstrap
+            .plan(_ -> {
+              throw new AssertionError("it knows its cluster");
+            })
+            .open()
+            .recovered()
+            .snapshot()
+            .index();
+    assertThat(index).isEqualTo(2);
+    return MvccStore.open(
+            ModelStateStore.on(disk, random).open(new StateDirectory(disk).current(index)))
+        .hash(0);
+  }
+}
