@@ -23,7 +23,9 @@ def tool(family):
 
 
 def binary(system):
-    """The program that serves: etcd's, or ours as `./mvnw package` left it."""
+    """The program that serves: etcd's, or ours as `./mvnw package` left it; a path stands for itself."""
+    if isinstance(system, pathlib.Path):
+        return system
     if system == "etcd":
         return tool("etcd") / "etcd"
     ours = ROOT / "store-node/server/target/coxswain-store/bin/coxswain-store"
@@ -147,7 +149,7 @@ class Cluster:
 
     def __init__(self, system, size, folder, heartbeat=100, election=1000, tls=False):
         self.system, self.heartbeat, self.election = system, heartbeat, election
-        self.folder = pathlib.Path(folder) / f"{system}-{os.getpid()}-{heartbeat}-{size}"
+        self.folder = pathlib.Path(folder) / f"{pathlib.Path(system).name}-{os.getpid()}-{heartbeat}-{size}"
         shutil.rmtree(self.folder, ignore_errors=True)
         self.folder.mkdir(parents=True)
         self.tls = certificate(self.folder) if tls else None
