@@ -1,20 +1,38 @@
 package io.coxswain.server.oracle;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Message;
 import io.coxswain.api.etcd.AuthGrpc;
 import io.coxswain.api.etcd.AuthenticateRequest;
+import io.coxswain.api.etcd.WatchCreateRequest;
+import io.coxswain.api.etcd.WatchGrpc;
+import io.coxswain.api.etcd.WatchRequest;
+import io.coxswain.api.etcd.WatchResponse;
 import io.coxswain.server.tls.TestAuthority;
+import io.grpc.CallOptions;
+import io.grpc.ClientCall;
 import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
 import io.grpc.StatusRuntimeException;
+import io.grpc.stub.ClientCalls;
+import java.io.IOException;
 import java.net.HttpURLConnection;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,6 +61,8 @@ class AuthOracleTest {
           "RoleGrantPermission name: 'a' perm: { permType: READWRITE key: 'a' }",
           "UserGrantRole user: 'ann' role: 'a'",
           "AuthEnable");
+
+  private static final String SIGNING_KEY = "0123456789abcdef".repeat(2);
 
   @TempDir Path directory;
 
@@ -101,34 +121,88 @@ class AuthOracleTest {
   @Test
   void nobodyIsAnsweredWhomEtcdRefuses() throws Exception {
     try (Sides sides = new Sides(directory, "--bcrypt-cost=4")) {
-      for (String line : ROOT_AND_ANN) {
-        RequestLines.ask(sides, line);
-      }
-      List<String> answered = new ArrayList<>();
+      turnOn(sides);
       for (String who : List.of("nobody", "somebody with a wrong token", "ann")) {
         speakAs(sides, who);
-        for (MethodDescriptor<Message, Message> method : RequestLines.unaryMethods()) {
-          if (isRefused(sides.theirs, method) && !isRefused(sides.ours, method)) {
-            answered.add(who + ": " + method.getFullMethodName());
-          }
-        }
-        for (String path : RequestLines.lines("/oracle/paths.txt")) {
-          if (sides.theirPost(path) != HttpURLConnection.HTTP_OK
-              && sides.ourPost(path) == HttpURLConnection.HTTP_OK) {
-            answered.add(who + ": " + path);
-          }
-        }
+        assertThat(answeredOnlyByUs(sides)).as(who).isEmpty();
       }
-      assertThat(answered).isEmpty();
     }
   }
 
+  @Test
+  void anExpiredTokenOfRootOpensNothing() throws Exception {
+    Path key = Files.writeString(directory.resolve("key"), SIGNING_KEY);
+    try (Sides sides =
+        new Sides(
+            directory, "--bcrypt-cost=4", "--auth-token=jwt,sign-method=HS256,priv-key=" + key)) {
+      turnOn(sides);
+      String valid = tokenOfRoot(Instant.now().plus(Duration.ofHours(1)));
+      sides.speakAs(valid, valid);
+      assertThat(List.of(sides.theirs, sides.ours))
+          .noneMatch(side -> isRefused(side, RequestLines.method("Snapshot")));
+      String expired = tokenOfRoot(Instant.now().minusSeconds(5));
+      sides.speakAs(expired, expired);
+      assertThat(isRefused(sides.theirs, RequestLines.method("Snapshot"))).isTrue();
+      assertThat(answeredOnlyByUs(sides)).isEmpty();
+    }
+  }
+
+  private static String tokenOfRoot(Instant end) throws GeneralSecurityException {
+    Base64.Encoder base64 = Base64.getUrlEncoder().withoutPadding();
+    String claims =
+        "{\"username\":\"root\",\"revision\":7,\"exp\":%d}".formatted(end.getEpochSecond());
+    String signed =
+        base64.encodeToString("{\"alg\":\"HS256\"}".getBytes(UTF_8))
+            + "."
+            + base64.encodeToString(claims.getBytes(UTF_8));
+    Mac mac = Mac.getInstance("HmacSHA256");
+    mac.init(new SecretKeySpec(SIGNING_KEY.getBytes(UTF_8), mac.getAlgorithm()));
+    return signed + "." + base64.encodeToString(mac.doFinal(signed.getBytes(UTF_8)));
+  }
+
+  private static void turnOn(Sides sides) throws IOException {
+    for (String line : ROOT_AND_ANN) {
+      RequestLines.ask(sides, line);
+    }
+  }
+
+  /// Of all methods and paths, those that etcd refuses to the present caller and we don't.
+  private static List<String> answeredOnlyByUs(Sides sides)
+      throws IOException, InterruptedException {
+    List<String> answered = new ArrayList<>();
+    for (MethodDescriptor<Message, Message> method : RequestLines.methods().toList()) {
+      if (isRefused(sides.theirs, method) && !isRefused(sides.ours, method)) {
+        answered.add(method.getFullMethodName());
+      }
+    }
+    for (String path : RequestLines.lines("/oracle/paths.txt")) {
+      if (sides.theirPost(path) != HttpURLConnection.HTTP_OK
+          && sides.ourPost(path) == HttpURLConnection.HTTP_OK) {
+        answered.add(path);
+      }
+    }
+    return answered;
+  }
+
   private static boolean isRefused(ManagedChannel side, MethodDescriptor<Message, Message> method) {
+    Message request =
+        method.equals(WatchGrpc.getWatchMethod())
+            ? WatchRequest.newBuilder()
+                .setCreateRequest(WatchCreateRequest.getDefaultInstance())
+                .build()
+            : RequestLines.empty(method);
+    ClientCall<Message, Message> call =
+        side.newCall(
+            method,
+            CallOptions.DEFAULT.withDeadlineAfter(Sides.PATIENCE_SECONDS, TimeUnit.SECONDS));
     try {
-      var _ = Sides.call(side, method, RequestLines.empty(method));
-      return false;
+      Iterator<Message> answers = ClientCalls.blockingServerStreamingCall(call, request);
+      return !answers.hasNext()
+          || (answers.next() instanceof WatchResponse watch && watch.getCanceled());
     } catch (StatusRuntimeException refused) {
       return true;
+    } finally {
+      call.cancel("the first answer decides", null);
     }
   }
 

@@ -113,15 +113,8 @@ final class RequestLines {
         .orElseThrow(() -> new IllegalArgumentException("no method is called " + name));
   }
 
-  /// Those that take one message and answer one.
-  static List<MethodDescriptor<Message, Message>> unaryMethods() {
-    return methods()
-        .filter(method -> method.getType() == MethodDescriptor.MethodType.UNARY)
-        .toList();
-  }
-
   @SuppressWarnings("unchecked") // every method of these services takes and answers messages
-  private static Stream<MethodDescriptor<Message, Message>> methods() {
+  static Stream<MethodDescriptor<Message, Message>> methods() {
     return Stream.of(
             KVGrpc.getServiceDescriptor(),
             WatchGrpc.getServiceDescriptor(),
