@@ -6,6 +6,7 @@ import io.coxswain.server.world.Disk;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -77,8 +78,7 @@ public final class DirectoryIds {
     return CompletableFuture.runAsync(() -> write(memberId, mark), writers);
   }
 
-  /// The same on the calling thread.
-  synchronized void write(long memberId, long mark) {
+  private synchronized void write(long memberId, long mark) {
     TreeMap<Long, Long> all = new TreeMap<>(markById);
     if (all.putIfAbsent(memberId, mark) != null) {
       return;
@@ -86,11 +86,9 @@ public final class DirectoryIds {
     if (all.size() > COUNT_MAX) {
       throw new IllegalStateException(COUNT_MAX + " births are noted already");
     }
-    StringBuilder lines = new StringBuilder();
-    all.forEach((id, noted) -> lines.append("%016x %016x\n".formatted(id, noted)));
+
     try {
-      prepare(disk);
-      file.replace(lines.toString());
+      store(all);
     } catch (IOException failure) {
       LOG.warn(
           "the data directory of member {} could not be registered",
@@ -100,5 +98,19 @@ public final class DirectoryIds {
     }
     markById.put(memberId, mark);
     LOG.info("the data directory of member {} is registered", Long.toHexString(memberId));
+  }
+
+  /// Makes the first register of a restored member: every founder may vote from the start, so none may come back with an empty directory.
+  static void registerFounders(Disk disk, NewCluster cluster) throws IOException {
+    TreeMap<Long, Long> all = new TreeMap<>();
+    cluster.members().forEach(founder -> all.put(founder.id(), cluster.clusterId()));
+    new DirectoryIds(disk, Runnable::run).store(all);
+  }
+
+  private void store(SortedMap<Long, Long> all) throws IOException {
+    StringBuilder lines = new StringBuilder();
+    all.forEach((id, noted) -> lines.append("%016x %016x\n".formatted(id, noted)));
+    prepare(disk);
+    file.replace(lines.toString());
   }
 }

@@ -65,11 +65,7 @@ public final class Restore {
       content = SnapshotImport.run(file, store, memory, config.bumpRevision());
       writeLog(identity, cluster, found(store, cluster));
     }
-    DirectoryIds directories = DirectoryIds.read(disk, Runnable::run);
-    for (NewCluster.FirstMember founder : cluster.members()) {
-      // Each may vote from now on, so none may come back with an empty directory.
-      directories.write(founder.id(), cluster.clusterId());
-    }
+    DirectoryIds.registerFounders(disk, cluster);
     disk.delete(DataLayout.RESTORING);
     disk.syncDirectory("");
     return new Restored(identity, content);
