@@ -1,5 +1,6 @@
 package io.coxswain.server.backup;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.coxswain.api.auth.Role;
 import io.coxswain.api.auth.User;
@@ -69,8 +70,8 @@ public final class SnapshotImport {
   private Summary readAll(long bump) throws IOException {
     read(EtcdSchema.META, this::takeMeta);
     read(EtcdSchema.AUTH, this::takeAuth);
-    read(EtcdSchema.ROLES, entry -> auth.restore(batch, Role.parseFrom(entry.value())));
-    read(EtcdSchema.USERS, entry -> auth.restore(batch, User.parseFrom(entry.value())));
+    read(EtcdSchema.ROLES, this::takeRole);
+    read(EtcdSchema.USERS, this::takeUser);
     read(EtcdSchema.LEASE, this::takeLease);
     HistoryImport history = new HistoryImport(memory, compacted, bump);
     read(
@@ -143,6 +144,25 @@ public final class SnapshotImport {
       }
       StoredAuth.restoreRevision(
           batch, entry.value().asReadOnlyByteBuffer().order(ByteOrder.BIG_ENDIAN).getLong());
+    }
+  }
+
+  private void takeRole(BucketEntry entry) throws InvalidProtocolBufferException {
+    Role role = Role.parseFrom(entry.value());
+    requireName(entry, role.getName());
+    auth.restore(batch, role);
+  }
+
+  private void takeUser(BucketEntry entry) throws InvalidProtocolBufferException {
+    User user = User.parseFrom(entry.value());
+    requireName(entry, user.getName());
+    auth.restore(batch, user);
+  }
+
+  /// The name becomes a key again in the next snapshot, which an empty one would make unreadable.
+  private static void requireName(BucketEntry entry, ByteString name) {
+    if (!name.equals(entry.key())) {
+      throw new IllegalArgumentException("a name differs from the key that it is stored under");
     }
   }
 

@@ -43,9 +43,11 @@ class FuzzTest {
 
   /// Inputs that once broke a promise.
   @ParameterizedTest
-  @CsvSource(
-      "CALLS,"
-          + "ZXRjZHNlcnZlcnBiLkNsdXN0ZXIvTWVtYmVyQWRkCgoSaHR0cDovLzEyNy4wLjAuMTpwOi8vMTI3LjAuMC4xOjEQAQ==")
+  @CsvSource({
+    "SNAPSHOT,HAAcABQU",
+    "CALLS,"
+        + "ZXRjZHNlcnZlcnBiLkNsdXN0ZXIvTWVtYmVyQWRkCgoSaHR0cDovLzEyNy4wLjAuMTpwOi8vMTI3LjAuMC4xOjEQAQ=="
+  })
   void whatWasFoundStaysMended(Targets name, String base64, @TempDir Path directory)
       throws Exception {
     try (FuzzTarget target = name.open(directory)) {
