@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import javax.security.auth.x500.X500Principal;
+import org.bouncycastle.asn1.ASN1ObjectIdentifier;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 
 /// What a certificate is to say.
@@ -29,6 +30,10 @@ public record CertificateTemplate(
 
     Usage(KeyPurposeId purpose) {
       this.oid = purpose.getId();
+    }
+
+    KeyPurposeId purpose() {
+      return KeyPurposeId.getInstance(new ASN1ObjectIdentifier(oid));
     }
 
     /// Whether a certificate may be used so: it says so, or has no extended key usage (RFC 5280, 4.2.1.12).

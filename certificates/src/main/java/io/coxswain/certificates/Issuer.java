@@ -93,13 +93,7 @@ public final class Issuer {
           Extension.extendedKeyUsage,
           false,
           new ExtendedKeyUsage(
-              wanted.usages().stream()
-                  .sorted()
-                  .map(usage ->
-                      usage == Usage.SERVER
-                          ? KeyPurposeId.id_kp_serverAuth
-                          : KeyPurposeId.id_kp_clientAuth)
-                  .toArray(KeyPurposeId[]::new)));
+              wanted.usages().stream().sorted().map(Usage::purpose).toArray(KeyPurposeId[]::new)));
     }
     if (!wanted.hosts().isEmpty()) {
       builder.addExtension(

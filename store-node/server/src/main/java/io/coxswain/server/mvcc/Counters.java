@@ -1,5 +1,7 @@
 package io.coxswain.server.mvcc;
 
+import org.jspecify.annotations.Nullable;
+
 /// Counters of the store: one entry of the `META` family, in every batch that changed something.
 ///
 /// @param revision the current one; 1 = nothing was ever written, as in etcd
@@ -37,7 +39,11 @@ record Counters(
         .toBytes();
   }
 
-  static Counters decode(byte[] encoded) {
+  /// @param encoded null: the store has none yet
+  static Counters decode(byte @Nullable [] encoded) {
+    if (encoded == null) {
+      return FRESH;
+    }
     Varints.Reader in = new Varints.Reader(encoded, 0);
     return new Counters(
         in.number(),

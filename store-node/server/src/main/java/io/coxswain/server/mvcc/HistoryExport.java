@@ -12,9 +12,8 @@ public final class HistoryExport {
   private final Counters counters;
 
   public HistoryExport(StateStore.View view) throws IOException {
-    byte[] encoded = view.get(Family.META, Counters.key());
     this.view = view;
-    this.counters = encoded == null ? Counters.FRESH : Counters.decode(encoded);
+    this.counters = Counters.decode(view.get(Family.META, Counters.key()));
   }
 
   /// The revision that the view stands at.

@@ -66,8 +66,7 @@ public final class MvccStore implements KvReads, KvWrites {
   /// @param memory that keys and the cache of values take a part of; RocksDB caches blocks beside it
   public static MvccStore open(StateStore store, StoreStats tally, MemoryPlan memory)
       throws IOException {
-    byte[] encoded = store.get(Family.META, Counters.key());
-    Counters counters = encoded == null ? Counters.FRESH : Counters.decode(encoded);
+    Counters counters = Counters.decode(store.get(Family.META, Counters.key()));
     UnfinishedTxn.remove(store, counters.revision());
     IndexBytes index = new IndexBytes(memory);
     long cacheBytes = memory.cacheBytes() / 2;
