@@ -25,6 +25,8 @@
     <!-- Versions that resolve together; one place for all of them. -->
     <archunit.version>1.5.0</archunit.version>
     <assertj.version>3.27.7</assertj.version>
+    <awssdk.version>2.59.7</awssdk.version>
+    <cronutils.version>9.2.1</cronutils.version>
     <errorprone.version>2.50.0</errorprone.version>
     <fabric8.version>7.5.2</fabric8.version>
     <grpc.version>1.85.1</grpc.version>
@@ -45,12 +47,15 @@
     <tcnative.version>2.0.81.Final</tcnative.version>
     <netty.version>4.2.17.Final</netty.version>
     <nullaway.version>0.14.3</nullaway.version>
+    <picocli.version>4.7.7</picocli.version>
     <prometheus.version>1.7.0</prometheus.version>
     <protobuf.version>4.36.2</protobuf.version>
     <rocksdb.version>11.8.1</rocksdb.version>
+    <s3proxy.version>4.1.0</s3proxy.version>
     <slf4j.version>2.0.20</slf4j.version>
     <snakeyaml.version>2.5</snakeyaml.version>
     <testcontainers.version>2.0.5</testcontainers.version>
+    <tink.version>1.24.0</tink.version>
 
     <!-- The api module turns these off for generated sources. -->
     <coxswain.lint>-Xlint:all,-processing,-serial,-classfile</coxswain.lint>
@@ -253,6 +258,33 @@
         <groupId>org.openjdk.jmh</groupId>
         <artifactId>jmh-generator-annprocess</artifactId>
         <version>${jmh.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>software.amazon.awssdk</groupId>
+        <artifactId>bom</artifactId>
+        <version>${awssdk.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>com.google.crypto.tink</groupId>
+        <artifactId>tink</artifactId>
+        <version>${tink.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.cronutils</groupId>
+        <artifactId>cron-utils</artifactId>
+        <version>${cronutils.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>info.picocli</groupId>
+        <artifactId>picocli</artifactId>
+        <version>${picocli.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.coxswain</groupId>
+        <artifactId>coxswain-backup</artifactId>
+        <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>io.coxswain</groupId>

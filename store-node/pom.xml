@@ -15,6 +15,7 @@
     <module>raft</module>
     <module>tempo</module>
     <module>history</module>
+    <module>backup</module>
     <module>server</module>
     <module>mutants</module>
     <module>trials</module>

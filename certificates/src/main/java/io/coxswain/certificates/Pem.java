@@ -6,6 +6,8 @@ import java.io.StringReader;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.cert.CertificateException;
@@ -15,6 +17,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509TrustManager;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 import org.bouncycastle.cert.X509CertificateHolder;
@@ -151,5 +157,43 @@ public record Pem(String source, String text) {
   @Override
   public String toString() {
     return source;
+  }
+
+  /// Accepts the chains that one of its certificates has signed.
+  public X509TrustManager trustManager() throws IOException {
+    try {
+      KeyStore authorities = emptyStore();
+      for (X509Certificate certificate : certificates()) {
+        authorities.setCertificateEntry("ca-" + authorities.size(), certificate);
+      }
+      TrustManagerFactory factory =
+          TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+      factory.init(authorities);
+      return (X509TrustManager) factory.getTrustManagers()[0];
+    } catch (GeneralSecurityException unusable) {
+      throw new IOException(source + " can't be used as an authority", unusable);
+    }
+  }
+
+  /// Shows its certificates as a chain.
+  public KeyManager keyManager(Pem key) throws IOException {
+    try {
+      char[] noPassword = {};
+      KeyStore keys = emptyStore();
+      keys.setKeyEntry(
+          "own", key.privateKey(), noPassword, certificates().toArray(X509Certificate[]::new));
+      KeyManagerFactory factory =
+          KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+      factory.init(keys, noPassword);
+      return factory.getKeyManagers()[0];
+    } catch (GeneralSecurityException unusable) {
+      throw new IOException(source + " can't be used", unusable);
+    }
+  }
+
+  private static KeyStore emptyStore() throws GeneralSecurityException, IOException {
+    KeyStore store = KeyStore.getInstance("PKCS12");
+    store.load(null, null);
+    return store;
   }
 }

@@ -1,0 +1,81 @@
+package io.coxswain.backup.client;
+
+import io.coxswain.api.etcd.MaintenanceGrpc;
+import io.coxswain.api.etcd.SnapshotRequest;
+import io.coxswain.api.etcd.SnapshotResponse;
+import io.coxswain.backup.process.Failures;
+import io.grpc.Channel;
+import io.grpc.ManagedChannel;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import org.jspecify.annotations.Nullable;
+
+/// One member at a time: after a failure the next. For one thread.
+public final class Connection implements AutoCloseable {
+  private final String name;
+  private final Endpoints endpoints;
+  private volatile @Nullable ManagedChannel channel;
+  private int turn;
+
+  /// Calls that go to the same member.
+  public interface Calls<T> {
+    T on(Channel member) throws IOException;
+  }
+
+  /// @param name the cluster, as errors call it
+  public Connection(String name, Endpoints endpoints) {
+    this.name = name;
+    this.endpoints = endpoints;
+  }
+
+  public <T> T call(Calls<T> calls) throws IOException {
+    try {
+      ManagedChannel member = channel;
+      if (member == null) {
+        List<ManagedChannel> all = endpoints.connect();
+        member = all.remove(Math.floorMod(turn++, all.size()));
+        all.forEach(ManagedChannel::shutdownNow);
+        channel = member;
+      }
+      return calls.on(member);
+    } catch (StatusRuntimeException failed) {
+      close();
+      throw new IOException(name + ": " + Failures.words(failed), failed);
+    }
+  }
+
+  /// The answer of a call, or its failure as a blocking one would throw it.
+  public static <T> T await(Future<T> call) throws IOException {
+    try {
+      return call.get();
+    } catch (ExecutionException failed) {
+      throw Status.fromThrowable(failed).asRuntimeException();
+    } catch (InterruptedException stopped) {
+      Thread.currentThread().interrupt();
+      throw new IOException("stopped", stopped);
+    }
+  }
+
+  /// As `etcdctl snapshot save` does.
+  public static void saveSnapshot(Channel member, OutputStream file) throws IOException {
+    Iterator<SnapshotResponse> blobs =
+        MaintenanceGrpc.newBlockingStub(member).snapshot(SnapshotRequest.getDefaultInstance());
+    while (blobs.hasNext()) {
+      blobs.next().getBlob().writeTo(file);
+    }
+  }
+
+  /// Any thread.
+  @Override
+  public void close() {
+    Optional.ofNullable(channel).ifPresent(ManagedChannel::shutdownNow);
+    channel = null;
+  }
+}

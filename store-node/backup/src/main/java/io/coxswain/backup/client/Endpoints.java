@@ -1,0 +1,79 @@
+package io.coxswain.backup.client;
+
+import io.grpc.ChannelCredentials;
+import io.grpc.InsecureChannelCredentials;
+import io.grpc.ManagedChannel;
+import io.grpc.Status;
+import io.grpc.TlsChannelCredentials;
+import io.grpc.netty.NettyChannelBuilder;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.UnknownHostException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/// Connections to the members of a cluster. Names are resolved, and certificates read, for every new one.
+///
+/// @param urls a host name may stand for several members
+/// @param serverName the name that their certificates must have; null: the URL's host
+public record Endpoints(List<URI> urls, CredentialFiles credentials, @Nullable String serverName) {
+  private static final int CLIENT_PORT = 2379;
+
+  /// Members take a ping every 5 s.
+  private static final long PING_SECONDS = 20;
+
+  public Endpoints {
+    for (URI url : urls) {
+      if (url.getHost() == null || !String.valueOf(url.getScheme()).matches("https?")) {
+        throw new IllegalArgumentException(url + " is no URL such as https://host:2379");
+      }
+    }
+  }
+
+  /// One channel for each address; the caller closes them.
+  public List<ManagedChannel> connect() throws IOException {
+    List<ManagedChannel> channels = new ArrayList<>();
+    for (URI url : urls) {
+      for (InetAddress address : resolve(url)) {
+        channels.add(
+            NettyChannelBuilder.forAddress(
+                    new InetSocketAddress(address, url.getPort() < 0 ? CLIENT_PORT : url.getPort()),
+                    security(url))
+                .intercept(Login.of(credentials))
+                .overrideAuthority(Objects.requireNonNullElse(serverName, url.getHost()))
+                .keepAliveTime(PING_SECONDS, TimeUnit.SECONDS)
+                .maxInboundMessageSize(Integer.MAX_VALUE)
+                .build());
+      }
+    }
+    if (channels.isEmpty()) {
+      throw Status.UNAVAILABLE
+          .withDescription("no address is known for " + urls)
+          .asRuntimeException();
+    }
+    return channels;
+  }
+
+  private static InetAddress[] resolve(URI url) {
+    try {
+      return InetAddress.getAllByName(url.getHost());
+    } catch (UnknownHostException othersMayDo) {
+      return new InetAddress[0];
+    }
+  }
+
+  private ChannelCredentials security(URI url) throws IOException {
+    if (!url.getScheme().equals("https")) {
+      return InsecureChannelCredentials.create();
+    }
+    TlsChannelCredentials.Builder tls = TlsChannelCredentials.newBuilder();
+    credentials.trust().ifPresent(tls::trustManager);
+    credentials.identity().ifPresent(tls::keyManager);
+    return tls.build();
+  }
+}

@@ -1,0 +1,64 @@
+package io.coxswain.backup.client;
+
+import io.coxswain.api.error.WireError;
+import io.coxswain.api.etcd.AuthGrpc;
+import io.coxswain.api.etcd.AuthenticateRequest;
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.ClientCall;
+import io.grpc.ClientInterceptor;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.StatusRuntimeException;
+import io.grpc.stub.MetadataUtils;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Logs in before the first call of a channel. When the token is no longer taken, whoever uses the channel makes another.
+final class Login implements ClientInterceptor {
+  private static final Metadata.Key<String> TOKEN =
+      Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
+  private static final Duration LOGIN_MAX = Duration.ofSeconds(10);
+
+  private final AuthenticateRequest request;
+  private @Nullable ClientInterceptor withToken;
+
+  private Login(AuthenticateRequest request) {
+    this.request = request;
+  }
+
+  /// None without a username.
+  static List<ClientInterceptor> of(CredentialFiles credentials) throws IOException {
+    String password = credentials.read("password").orElse("");
+    return credentials
+        .read("username")
+        .<ClientInterceptor>map(name ->
+            new Login(AuthenticateRequest.newBuilder().setName(name).setPassword(password).build()))
+        .stream()
+        .toList();
+  }
+
+  @Override
+  public synchronized <Q, R> ClientCall<Q, R> interceptCall(
+      MethodDescriptor<Q, R> method, CallOptions options, Channel next) {
+    if (withToken == null) {
+      Metadata headers = new Metadata();
+      try {
+        headers.put(
+            TOKEN,
+            AuthGrpc.newBlockingStub(next)
+                .withDeadlineAfter(LOGIN_MAX)
+                .authenticate(request)
+                .getToken());
+      } catch (StatusRuntimeException refused) {
+        if (!WireError.AUTH_NOT_ENABLED.text().equals(refused.getStatus().getDescription())) {
+          throw refused;
+        }
+      }
+      withToken = MetadataUtils.newAttachHeadersInterceptor(headers);
+    }
+    return withToken.interceptCall(method, options, next);
+  }
+}

@@ -1,0 +1,25 @@
+package io.coxswain.backup.process;
+
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import java.nio.file.FileSystemException;
+import java.nio.file.NoSuchFileException;
+import java.util.Objects;
+
+/// Exceptions in words for people.
+public final class Failures {
+  private Failures() {}
+
+  /// The same from attempt to attempt, as far as can be.
+  public static String words(Throwable failed) {
+    return switch (failed) {
+      case StatusRuntimeException late
+          when late.getStatus().getCode() == Status.Code.DEADLINE_EXCEEDED ->
+          "no answer in time";
+      case StatusRuntimeException call when call.getCause() != null -> words(call.getCause());
+      case NoSuchFileException missing -> "there is no file " + missing.getFile();
+      case FileSystemException _ -> failed.toString();
+      default -> Objects.requireNonNullElse(failed.getMessage(), failed.toString());
+    };
+  }
+}
