@@ -58,9 +58,14 @@ podSecurityContext:
 # text: for people. json: for log collectors; resource.namespace and resource.name say which StoreCluster a line is about.
 logFormat: text
 
-# Lets the Prometheus Operator scrape /metrics. Its own selector may want a label, such as release: prometheus.
+# Lets the Prometheus Operator scrape /metrics, also that of backup agents. Its own selector may want a label, such as release: prometheus.
 # Where Prometheus goes by annotations, set podAnnotations: {prometheus.io/scrape: "true", prometheus.io/port: "8080"}.
 podMonitor:
+  enabled: false
+  labels: {}
+
+# Alerts on backups, for the Prometheus Operator. They need the scrapes above.
+prometheusRule:
   enabled: false
   labels: {}
 

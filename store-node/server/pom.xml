@@ -28,6 +28,10 @@
       <artifactId>coxswain-tempo</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.coxswain</groupId>
+      <artifactId>coxswain-backup</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.grpc</groupId>
       <artifactId>grpc-netty</artifactId>
     </dependency>

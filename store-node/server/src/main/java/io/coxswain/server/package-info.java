@@ -7,13 +7,13 @@
 /// | `monitor` | periodic jobs that look and propose: disk space, corruption, cluster, compaction | forward consensus state apply lease membership contract mvcc disk lane config fault world |
 /// | `forward` | requests that only another member can answer | consensus lease membership peer contract mvcc |
 /// | `consensus` | the only caller of `RaftNode`; proposals, reads and transfers on their way | state apply lease membership contract timing wal disk lane world |
-/// | `bootstrap` | new, joining, restarting, recovering, restoring | backup state apply membership peer contract wal disk config memory fault world |
-/// | `backup` | the state as etcd's snapshot file, and back | apply lease auth membership contract mvcc bbolt lane memory fault world |
-/// | `state` | the applied state on disk: apply lane, flushes, snapshots in and out | apply lease auth membership peer contract watch wal mvcc disk lane memory fault world |
+/// | `bootstrap` | new, joining, restarting, recovering, restoring | backup state apply auth membership peer contract wal disk config memory fault world |
+/// | `backup` | the state as etcd's snapshot file, and back | apply lease auth membership contract mvcc watch bbolt lane memory fault wire world |
+/// | `state` | the applied state on disk: apply lane, flushes, snapshots in and out | apply lease auth membership peer contract watch wal mvcc disk lane memory fault wire world |
 /// | `gateway` | one port for gRPC, HTTP/1.1 and JSON | concurrency api auth contract mvcc tls platform memory metrics world |
 /// | `concurrency` | etcd's Lock and Election services | api |
 /// | `api` | etcd's gRPC services | txn lease auth contract watch mvcc tls memory metrics world |
-/// | `admin` | `coxswain.admin.v1` | auth contract timing config world |
+/// | `admin` | our services beside etcd's | apply auth contract timing config world |
 /// | `apply` | from a committed entry to state and an answer | txn lease auth membership contract watch mvcc metrics fault world |
 /// | `txn` | all operations on keys, inside and outside of a transaction | lease contract mvcc |
 /// | `lease` | keys that live as long as somebody renews them | contract lane memory world |

@@ -21,11 +21,8 @@ import io.coxswain.raft.RaftStatus;
 import io.coxswain.raft.RoleKind;
 import io.coxswain.raft.Timing;
 import io.coxswain.server.config.SpaceSettings;
-import io.coxswain.server.contract.Causes;
-import io.coxswain.server.contract.Faults;
 import io.coxswain.server.contract.LeaderFeed;
 import io.coxswain.server.contract.Membership.Change;
-import io.coxswain.server.contract.MembershipMoved;
 import io.coxswain.server.contract.RequestFailed;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -50,20 +47,20 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
 
   @Override
   public void describe(DescribeRequest request, StreamObserver<DescribeResponse> client) {
-    answer(client, rooms.raft().get().thenApply(description::of));
+    Answers.send(client, rooms.raft().get().thenApply(description::of));
   }
 
   @Override
   public void describeAuth(
       DescribeAuthRequest request, StreamObserver<DescribeAuthResponse> client) {
-    answer(
+    Answers.send(
         client,
         CompletableFuture.completedFuture(rooms.auth().get()).thenApply(AuthDescription::of));
   }
 
   @Override
   public void setTiming(SetTimingRequest request, StreamObserver<SetTimingResponse> client) {
-    answer(client, rooms.raft().get().thenCompose(status -> setTiming(request, status)));
+    Answers.send(client, rooms.raft().get().thenCompose(status -> setTiming(request, status)));
   }
 
   private CompletableFuture<SetTimingResponse> setTiming(
@@ -120,7 +117,7 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
   @Override
   public void changeMembership(
       ChangeMembershipRequest request, StreamObserver<ChangeMembershipResponse> client) {
-    answer(
+    Answers.send(
         client,
         asLeader()
             .thenCompose(_ ->
@@ -154,7 +151,7 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
   @Override
   public void transferLeadership(
       TransferLeadershipRequest request, StreamObserver<TransferLeadershipResponse> client) {
-    answer(
+    Answers.send(
         client,
         asLeader()
             .thenCompose(status -> {
@@ -178,7 +175,7 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
   @Override
   public void configureSpace(
       ConfigureSpaceRequest request, StreamObserver<ConfigureSpaceResponse> client) {
-    answer(
+    Answers.send(
         client,
         CompletableFuture.completedFuture(request)
             .thenApply(AdminService::wanted)
@@ -219,28 +216,5 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
 
   private static <T> CompletableFuture<T> failed(Status status, String why) {
     return CompletableFuture.failedFuture(status.withDescription(why).asRuntimeException());
-  }
-
-  private static <T> void answer(StreamObserver<T> client, CompletableFuture<T> future) {
-    ServerCallStreamObserver<T> call = (ServerCallStreamObserver<T>) client;
-    call.setOnCancelHandler(() -> {});
-    var _ =
-        future.whenComplete((value, failure) -> {
-          if (call.isCancelled()) {
-            return;
-          }
-          if (failure != null) {
-            call.onError(toStatus(failure).asRuntimeException());
-          } else {
-            call.onNext(value);
-            call.onCompleted();
-          }
-        });
-  }
-
-  private static Status toStatus(Throwable failure) {
-    return Causes.of(failure) instanceof MembershipMoved moved
-        ? Status.ABORTED.withDescription(moved.getMessage())
-        : Faults.toStatus(failure);
   }
 }

@@ -70,7 +70,7 @@ final class AlarmStore {
       case ACTIVATE -> {
         if (request.getAlarm() != AlarmType.NONE) {
           alarms.add(named);
-          batch.put(Family.ALARM, keyOf(named), NOTHING);
+          put(batch, named);
           answer.add(named);
         }
       }
@@ -84,6 +84,10 @@ final class AlarmStore {
     }
     raised = List.copyOf(alarms);
     return AlarmResponse.newBuilder().addAllAlarms(answer).build();
+  }
+
+  static void put(StateStore.Batch batch, AlarmMember alarm) {
+    batch.put(Family.ALARM, keyOf(alarm), NOTHING);
   }
 
   private static AlarmMember alarm(long memberId, AlarmType type) {

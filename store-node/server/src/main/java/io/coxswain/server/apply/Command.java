@@ -11,7 +11,9 @@ import io.coxswain.api.etcd.PutRequest;
 import io.coxswain.api.etcd.TxnRequest;
 import io.coxswain.api.membership.ClusterMemberAttrSetRequest;
 import io.coxswain.api.membership.ClusterVersionSetRequest;
+import io.coxswain.api.migration.ImportRequest;
 import io.coxswain.server.contract.RequestKind;
+import java.util.List;
 
 /// A command to the state, decoded from an entry. A new kind must be decided wherever this is switched over, and may
 /// be proposed only when every member knows it.
@@ -31,6 +33,7 @@ sealed interface Command {
       case SetClusterVersion _ -> RequestKind.CLUSTER_VERSION_SET;
       case PublishMember _ -> RequestKind.CLUSTER_MEMBER_ATTR_SET;
       case ChangeAuth(var kind, _) -> kind;
+      case Import _ -> RequestKind.IMPORT;
     };
   }
 
@@ -62,4 +65,9 @@ sealed interface Command {
 
   /// A member says its name and where clients reach it.
   record PublishMember(ClusterMemberAttrSetRequest request) implements Command {}
+
+  /// Changes of the etcd that this cluster takes over from.
+  ///
+  /// @param changes the requests in it, decoded
+  record Import(ImportRequest request, List<Request> changes) implements Command {}
 }

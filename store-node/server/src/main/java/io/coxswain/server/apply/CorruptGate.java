@@ -2,16 +2,17 @@ package io.coxswain.server.apply;
 
 import io.coxswain.api.error.WireError;
 import io.coxswain.api.etcd.AlarmType;
+import java.util.function.Predicate;
 
 /// While a CORRUPT alarm is raised nothing is read or written through the log: members are known to
 /// differ, and every write would hide it deeper. Alarms and membership still work.
 ///
 /// Source: etcd `server/etcdserver/apply/corrupt.go`.
-record CorruptGate(AlarmStore alarms, Executor next) implements Executor {
+record CorruptGate(Predicate<AlarmType> raised, Executor next) implements Executor {
   @Override
   public Result execute(Command command, Group group) {
     boolean refused =
-        alarms.isRaised(AlarmType.CORRUPT)
+        raised.test(AlarmType.CORRUPT)
             && switch (command) {
               case Command.Put _,
                   Command.DeleteRange _,
@@ -20,6 +21,8 @@ record CorruptGate(AlarmStore alarms, Executor next) implements Executor {
                   Command.GrantLease _,
                   Command.RevokeLease _ ->
                   true;
+              case Command.Import(var request, var changes) ->
+                  request.getOpen() || !changes.isEmpty();
               case Command.CheckpointLeases _,
                   Command.Alarm _,
                   Command.SetClusterVersion _,

@@ -24,6 +24,8 @@ final class LargeRequests {
       case Command.DeleteRange(var request) -> isLarge(deletionBytes(request));
       case Command.Txn(var request) -> isLarge(deletionBytes(request));
       case Command.RevokeLease(var request) -> isLarge(deletionBytes(request.getID()));
+      case Command.Import(_, var changes) ->
+          changes.stream().anyMatch(change -> contain(change.command()));
       case Command.Put _,
           Command.Compact _,
           Command.GrantLease _,

@@ -5,31 +5,36 @@ import io.coxswain.api.etcd.AlarmType;
 import io.coxswain.api.etcd.RequestOp;
 import io.coxswain.api.etcd.TxnRequest;
 import java.util.List;
+import java.util.function.Predicate;
 
 /// While a NOSPACE alarm is raised nothing that takes space is accepted: no put, no transaction that holds
 /// one in any branch, no lease. Deleting, reading and compacting go on: they are the way out.
 ///
 /// The alarm is replicated, so all members refuse the same entries; whether the quota is exceeded is a
 /// member's own finding and decides nothing here. Source: etcd `server/etcdserver/apply/capped.go`.
-record NoSpaceGate(AlarmStore alarms, Executor next) implements Executor {
+record NoSpaceGate(Predicate<AlarmType> raised, Executor next) implements Executor {
   @Override
   public Result execute(Command command, Group group) {
-    boolean refused =
-        alarms.isRaised(AlarmType.NOSPACE)
-            && switch (command) {
-              case Command.Put _, Command.GrantLease _ -> true;
-              case Command.Txn(TxnRequest request) -> holdsPut(request);
-              case Command.DeleteRange _,
-                  Command.Compact _,
-                  Command.RevokeLease _,
-                  Command.CheckpointLeases _,
-                  Command.Alarm _,
-                  Command.SetClusterVersion _,
-                  Command.PublishMember _,
-                  Command.ChangeAuth _ ->
-                  false;
-            };
+    boolean refused = raised.test(AlarmType.NOSPACE) && takesSpace(command);
     return refused ? new Result.Refused(WireError.NO_SPACE) : next.execute(command, group);
+  }
+
+  private static boolean takesSpace(Command command) {
+    return switch (command) {
+      case Command.Put _, Command.GrantLease _ -> true;
+      case Command.Txn(TxnRequest request) -> holdsPut(request);
+      case Command.Import(_, var changes) ->
+          changes.stream().anyMatch(change -> takesSpace(change.command()));
+      case Command.DeleteRange _,
+          Command.Compact _,
+          Command.RevokeLease _,
+          Command.CheckpointLeases _,
+          Command.Alarm _,
+          Command.SetClusterVersion _,
+          Command.PublishMember _,
+          Command.ChangeAuth _ ->
+          false;
+    };
   }
 
   private static boolean holdsPut(TxnRequest request) {

@@ -6,6 +6,7 @@ import io.coxswain.api.error.WireError;
 import io.coxswain.api.etcd.AlarmMember;
 import io.coxswain.api.etcd.EmptyResponse;
 import io.coxswain.api.membership.ClusterMemberAttrSetRequest;
+import io.coxswain.api.migration.ImportState;
 import io.coxswain.raft.Bytes;
 import io.coxswain.raft.ConfChange;
 import io.coxswain.raft.Entry;
@@ -55,6 +56,7 @@ public final class ReplicatedState implements StateMachine {
   private final AlarmStore alarms;
   private final AuthStore auth;
   private final Executor executor;
+  private final ImportGate imports;
   private final KeyCommands keys;
   private final LeaseCommands leaseCommands;
   private final LargeRequests largeRequests;
@@ -77,13 +79,14 @@ public final class ReplicatedState implements StateMachine {
     this.leaseCommands = new LeaseCommands(leases, keys);
     this.largeRequests = new LargeRequests(kv, leases);
     // The order in which a command is judged.
-    this.executor =
-        new CorruptGate(
-            alarms,
-            new NoSpaceGate(
-                alarms,
-                new AuthGate(
-                    new AccessRules(loaded.auth(), neighbours.leases()::keysOf), this::carryOut)));
+    this.imports =
+        new ImportGate(
+            loaded.imports(),
+            leases,
+            keys,
+            new AuthGate(
+                new AccessRules(loaded.auth(), neighbours.leases()::keysOf), this::carryOut));
+    this.executor = new CorruptGate(alarms::isRaised, new NoSpaceGate(alarms::isRaised, imports));
     this.standing = loaded.standing();
     this.working = loaded.standing();
     this.clusterVersion = loaded.clusterVersion();
@@ -110,6 +113,7 @@ public final class ReplicatedState implements StateMachine {
               MetadataRecords.load(view, configured),
               AlarmStore.load(view),
               AuthStore.load(view),
+              ImportGate.load(view),
               MetadataRecords.loadVersion(view));
       neighbours.leases().load(view);
       return new ReplicatedState(store, kv, neighbours, loaded);
@@ -133,6 +137,11 @@ public final class ReplicatedState implements StateMachine {
   /// The alarms that are raised. Thread-safe.
   public List<AlarmMember> alarms() {
     return alarms.raised();
+  }
+
+  /// Whether it follows an etcd, and takes no writes of its own. Thread-safe.
+  public boolean isImporting() {
+    return imports.isFollowing();
   }
 
   /// The users and roles. Thread-safe.
@@ -268,6 +277,7 @@ public final class ReplicatedState implements StateMachine {
       }
       case Command.PublishMember(var request) -> publish(request, group);
       case Command.ChangeAuth(_, var request) -> changeAuth(request, group);
+      case Command.Import changes -> imports.carryOut(changes, group);
     };
   }
 
@@ -312,21 +322,19 @@ public final class ReplicatedState implements StateMachine {
     return new Outcome.Answered(
         origin.proposer(),
         origin.requestId(),
-        new Applied(keys.revision(group), entry.term(), inForce(history.current())));
-  }
-
-  private static SetTimingResponse inForce(Timing timing) {
-    return SetTimingResponse.newBuilder()
-        .setTiming(
-            io.coxswain.api.admin.Timing.newBuilder()
-                .setEpoch(timing.epoch())
-                .setHeartbeatNanos(timing.heartbeatNanos())
-                .setElectionNanos(timing.electionNanos())
-                .setJitterNanos(timing.jitterNanos()))
-        .build();
+        new Applied(
+            keys.revision(group),
+            entry.term(),
+            SetTimingResponse.newBuilder()
+                .setTiming(ReplayStarts.toWire(history.current()))
+                .build()));
   }
 
   /// What a store held when it was opened.
   private record Loaded(
-      AppliedMetadata standing, AlarmStore alarms, AuthStore auth, String clusterVersion) {}
+      AppliedMetadata standing,
+      AlarmStore alarms,
+      AuthStore auth,
+      ImportState imports,
+      String clusterVersion) {}
 }

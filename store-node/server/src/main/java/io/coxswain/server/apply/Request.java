@@ -6,6 +6,8 @@ import com.google.protobuf.MessageLite;
 import com.google.protobuf.UnsafeByteOperations;
 import io.coxswain.api.etcd.InternalRaftRequest;
 import io.coxswain.api.etcd.RequestHeader;
+import io.coxswain.api.migration.ImportRequest;
+import io.coxswain.api.migration.ImportedChange;
 import io.coxswain.raft.Bytes;
 import io.coxswain.server.contract.Caller;
 import io.coxswain.server.contract.RequestKind;
@@ -13,6 +15,7 @@ import io.coxswain.server.fault.FaultCode;
 import io.coxswain.server.fault.StoreFault;
 import java.io.IOException;
 import java.util.EnumSet;
+import java.util.Optional;
 import java.util.Set;
 
 /// A command and who waits for its result.
@@ -35,6 +38,13 @@ record Request(long proposer, long requestId, Caller caller, Command command) {
     InternalRaftRequest message = parse(bytes, index);
     return new Request(
         proposerOf(message), requestIdOf(message), callerOf(message), commandOf(message, index));
+  }
+
+  /// Empty: the change holds none.
+  static Optional<Request> of(ImportedChange change, long index) {
+    return Optional.of(change.getRequest())
+        .filter(bytes -> !bytes.isEmpty())
+        .map(bytes -> decode(Bytes.wrap(bytes.toByteArray()), index));
   }
 
   /// Who waits for an entry whose command lies elsewhere.
@@ -102,6 +112,11 @@ record Request(long proposer, long requestId, Caller caller, Command command) {
       return new Command.SetClusterVersion(message.getClusterVersionSet());
     } else if (message.hasClusterMemberAttrSet()) {
       return new Command.PublishMember(message.getClusterMemberAttrSet());
+    } else if (message.hasCoxswainImport()) {
+      ImportRequest request = message.getCoxswainImport();
+      return new Command.Import(
+          request,
+          request.getChangesList().stream().flatMap(change -> of(change, index).stream()).toList());
     }
     for (RequestKind kind : AUTH_CHANGES) {
       FieldDescriptor field =

@@ -63,7 +63,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Refusals, their order, and what raises the revision are etcd's (`server/auth/store.go`).
 public final class AuthStore implements AuthReads {
-  private static final String ROOT = "root";
+  static final String ROOT = "root";
   static final byte[] ENABLED = {'e', 'n', 'a', 'b', 'l', 'e', 'd'};
   static final byte[] REVISION = {'r', 'e', 'v', 'i', 's', 'i', 'o', 'n'};
   private static final ByteString TO_THE_END = ByteString.copyFrom(new byte[1]);

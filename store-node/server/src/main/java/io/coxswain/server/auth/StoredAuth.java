@@ -1,12 +1,18 @@
 package io.coxswain.server.auth;
 
+import com.google.protobuf.ByteString;
 import io.coxswain.api.auth.Role;
 import io.coxswain.api.auth.User;
+import io.coxswain.api.auth.UserAddOptions;
+import io.coxswain.api.etcd.AuthDisableRequest;
+import io.coxswain.api.etcd.AuthEnableRequest;
 import io.coxswain.server.world.StateStore;
 import io.coxswain.server.world.StateStore.Family;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
 
 /// Users and roles as they are stored, password hashes included: for snapshot files.
 public final class StoredAuth {
@@ -45,6 +51,35 @@ public final class StoredAuth {
   /// @throws RequestFailed if roles take more memory than a member gives them
   public void restore(StateStore.Batch batch, Role role) {
     store.roles.put(batch, role.getName(), role);
+  }
+
+  /// Takes all roles from everybody, and leaves `root` to whoever has its certificate.
+  ///
+  /// @return those who had any, each with them
+  public List<String> lock(StateStore.Batch batch, boolean enabled) {
+    List<String> locked = new ArrayList<>();
+    for (User user : List.copyOf(users())) {
+      if (user.getRolesCount() > 0 && !user.getName().toStringUtf8().equals(AuthStore.ROOT)) {
+        locked.add(user.getName().toStringUtf8() + " " + user.getRolesList());
+      }
+      restore(batch, user.toBuilder().clearRoles().build());
+    }
+    restore(
+        batch,
+        User.newBuilder()
+            .setName(ByteString.copyFromUtf8(AuthStore.ROOT))
+            .addRoles(AuthStore.ROOT)
+            .setOptions(UserAddOptions.newBuilder().setNoPassword(true))
+            .build());
+    restoreRevision(batch, store.revision() + 1);
+    var _ =
+        store.carryOut(
+            enabled
+                ? AuthEnableRequest.getDefaultInstance()
+                : AuthDisableRequest.getDefaultInstance(),
+            0,
+            batch);
+    return locked;
   }
 
   /// Writes that authentication is on.

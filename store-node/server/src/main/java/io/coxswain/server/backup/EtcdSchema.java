@@ -35,6 +35,9 @@ final class EtcdSchema {
   static final String STORAGE_VERSION = "storageVersion";
   static final String TERM = "term";
 
+  /// Ours, a `ReplayStart`; etcd carries it along unread.
+  static final String REPLAY_START = "coxswain";
+
   private EtcdSchema() {}
 
   static ByteString number(long value) {

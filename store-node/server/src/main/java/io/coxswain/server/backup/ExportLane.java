@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,6 +36,7 @@ public final class ExportLane implements Lane<Runnable>, Exports {
   private final Source source;
   private final Timing configured;
   private final Clock clock;
+  private final Pacer pacer;
   private final List<Job> running = new ArrayList<>();
 
   /// The state that is exported.
@@ -67,11 +69,17 @@ public final class ExportLane implements Lane<Runnable>, Exports {
   }
 
   /// @param configured the timing of a state in which none was ever replicated
-  public ExportLane(Mailbox<Runnable> own, Source source, Timing configured, Clock clock) {
+  public ExportLane(
+      Mailbox<Runnable> own,
+      Source source,
+      LongSupplier appliedIndex,
+      Timing configured,
+      Clock clock) {
     this.own = own;
     this.source = source;
     this.configured = configured;
     this.clock = clock;
+    this.pacer = new Pacer(appliedIndex, clock.nanoTime());
   }
 
   @Override
@@ -117,8 +125,12 @@ public final class ExportLane implements Lane<Runnable>, Exports {
   @Override
   public void endOfTurn() {
     running.removeIf(this::dropIfOver);
+    if (pacer.rests(clock.nanoTime())) {
+      return;
+    }
     for (Job job : running) {
       if (!job.ended && job.receiver.isReady()) {
+        long began = clock.nanoTime();
         advance(job)
             .ifPresent(status -> {
               job.ended = true;
@@ -126,6 +138,7 @@ public final class ExportLane implements Lane<Runnable>, Exports {
               job.receiver.end(status);
             });
         job.movedNanos = clock.nanoTime();
+        pacer.worked(began, job.movedNanos);
         wake();
       }
     }
@@ -161,6 +174,9 @@ public final class ExportLane implements Lane<Runnable>, Exports {
 
   @Override
   public long nextDeadlineNanos() {
+    if (pacer.restsUntilNanos() != Long.MAX_VALUE) {
+      return pacer.restsUntilNanos();
+    }
     return running.stream()
         .mapToLong(job -> job.movedNanos + STALLED_MAX.toNanos())
         .reduce((one, other) -> one - other < 0 ? one : other)

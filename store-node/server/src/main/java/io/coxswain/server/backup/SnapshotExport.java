@@ -1,7 +1,6 @@
 package io.coxswain.server.backup;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.UnsafeByteOperations;
 import io.coxswain.api.etcd.SnapshotResponse;
 import io.coxswain.server.bbolt.BoltWriter;
 import io.coxswain.server.bbolt.MetaPage;
@@ -9,13 +8,15 @@ import io.coxswain.server.config.ApiVersion;
 import java.io.IOException;
 import java.security.MessageDigest;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.List;
 import java.util.function.Consumer;
 
 /// Makes the messages of one `Maintenance.Snapshot`. The state is packed twice, first only for the head of the file, so no copy of it lies on disk.
 final class SnapshotExport implements ExportLane.Work {
-  /// As in etcd.
-  private static final int BLOB_BYTES = 32 << 10;
+  /// Four times etcd's: each message costs both ends a switch of threads.
+  private static final int BLOB_BYTES = 128 << 10;
 
   private final Consumer<SnapshotResponse> out;
   private final MessageDigest digest = EtcdSchema.sha256();
@@ -37,10 +38,10 @@ final class SnapshotExport implements ExportLane.Work {
       return false;
     }
     remainingBytes -= blobBytes;
-    byte[] blob = blobBytes == 0 ? digest.digest() : take(blobBytes);
+    ByteString blob = blobBytes == 0 ? ByteString.copyFrom(digest.digest()) : take(blobBytes);
     out.accept(
         SnapshotResponse.newBuilder()
-            .setBlob(UnsafeByteOperations.unsafeWrap(blob))
+            .setBlob(blob)
             .setRemainingBytes(remainingBytes)
             .setVersion(ApiVersion.SNAPSHOT)
             .build());
@@ -48,7 +49,7 @@ final class SnapshotExport implements ExportLane.Work {
   }
 
   private void pack(StateScan scan) throws IOException {
-    if (!scan.step(new StateScan.Sink(writer::add, writer::endBucket))) {
+    if (!scan.step(new StateScan.Sink(writer::add, writer::endBucket, !measured))) {
       return;
     }
     MetaPage head = writer.finish();
@@ -67,19 +68,20 @@ final class SnapshotExport implements ExportLane.Work {
     unsentBytes += bytes.size();
   }
 
-  private byte[] take(int bytes) {
-    byte[] blob = new byte[bytes];
+  private ByteString take(int bytes) {
+    List<ByteString> pieces = new ArrayList<>();
     for (int filled = 0; filled < bytes; ) {
       ByteString next = unsent.removeFirst();
       int taken = Math.min(next.size(), bytes - filled);
-      next.substring(0, taken).copyTo(blob, filled);
+      pieces.add(next.substring(0, taken));
       filled += taken;
       if (taken < next.size()) {
         unsent.addFirst(next.substring(taken));
       }
     }
     unsentBytes -= bytes;
-    digest.update(blob);
+    ByteString blob = ByteString.copyFrom(pieces);
+    blob.asReadOnlyByteBufferList().forEach(digest::update);
     return blob;
   }
 }

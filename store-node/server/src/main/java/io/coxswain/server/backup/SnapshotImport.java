@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.coxswain.api.auth.Role;
 import io.coxswain.api.auth.User;
+import io.coxswain.api.backup.ReplayStart;
 import io.coxswain.api.leasepb.Lease;
 import io.coxswain.api.mvcc.KeyValue;
 import io.coxswain.server.auth.StoredAuth;
@@ -38,9 +39,21 @@ public final class SnapshotImport {
   private long batchBytes;
   private long compacted = -1;
   private boolean authEnabled;
+  private long appliedIndex;
+  private ReplayStart start = ReplayStart.getDefaultInstance();
 
   /// The content of a store after an import.
-  public record Summary(long revision, long keys, int leases, int users, boolean authEnabled) {}
+  ///
+  /// @param appliedIndex where the member stood that the file is from; 0: unknown
+  /// @param start empty unless that was one of ours
+  public record Summary(
+      long revision,
+      long keys,
+      int leases,
+      int users,
+      boolean authEnabled,
+      long appliedIndex,
+      ReplayStart start) {}
 
   private SnapshotImport(SnapshotFile file, StateStore store, MemoryPlan memory) {
     this.buckets = file.buckets();
@@ -91,7 +104,13 @@ public final class SnapshotImport {
     store.write(batch);
     history.finish(store);
     return new Summary(
-        history.revision(), history.keys(), leases.size(), auth.users().size(), authEnabled);
+        history.revision(),
+        history.keys(),
+        leases.size(),
+        auth.users().size(),
+        authEnabled,
+        appliedIndex,
+        start);
   }
 
   private interface EntryReader {
@@ -117,7 +136,7 @@ public final class SnapshotImport {
         });
   }
 
-  private void takeMeta(BucketEntry entry) {
+  private void takeMeta(BucketEntry entry) throws InvalidProtocolBufferException {
     switch (entry.key().toStringUtf8()) {
       case EtcdSchema.SCHEDULED_COMPACTION, EtcdSchema.FINISHED_COMPACTION ->
           compacted = Math.max(compacted, HistoryImport.revisionOf(entry.value()));
@@ -128,7 +147,9 @@ public final class SnapshotImport {
               "it is from etcd %.20s, and only 3.4 to 3.7 are known".formatted(version));
         }
       }
-      default -> {} // where the old member stood
+      case EtcdSchema.APPLIED_INDEX -> appliedIndex = number(entry);
+      case EtcdSchema.REPLAY_START -> start = ReplayStart.parseFrom(entry.value());
+      default -> {} // about the old member
     }
   }
 
@@ -139,12 +160,15 @@ public final class SnapshotImport {
       authEnabled = true;
       StoredAuth.restoreEnabled(batch);
     } else if (key.equals(EtcdSchema.AUTH_REVISION)) {
-      if (entry.value().size() != Long.BYTES) {
-        throw new IllegalArgumentException("the revision of users and roles is no number");
-      }
-      StoredAuth.restoreRevision(
-          batch, entry.value().asReadOnlyByteBuffer().order(ByteOrder.BIG_ENDIAN).getLong());
+      StoredAuth.restoreRevision(batch, number(entry));
     }
+  }
+
+  private static long number(BucketEntry entry) {
+    if (entry.value().size() != Long.BYTES) {
+      throw new IllegalArgumentException(entry.key().toStringUtf8() + " is no number");
+    }
+    return entry.value().asReadOnlyByteBuffer().order(ByteOrder.BIG_ENDIAN).getLong();
   }
 
   private void takeRole(BucketEntry entry) throws InvalidProtocolBufferException {

@@ -21,7 +21,7 @@ final class StateHash implements ExportLane.Work {
 
   @Override
   public boolean step(StateScan scan) throws IOException {
-    boolean done = scan.step(new StateScan.Sink(this::add, this::endBucket));
+    boolean done = scan.step(new StateScan.Sink(this::add, this::endBucket, false));
     if (done) {
       out.accept(
           HashResponse.newBuilder()

@@ -7,6 +7,7 @@ import com.google.protobuf.UnsafeByteOperations;
 import io.coxswain.raft.Timing;
 import io.coxswain.server.apply.AppliedMetadata;
 import io.coxswain.server.apply.MetadataRecords;
+import io.coxswain.server.apply.ReplayStarts;
 import io.coxswain.server.auth.StoredAuth;
 import io.coxswain.server.bbolt.BucketEntry;
 import io.coxswain.server.config.ApiVersion;
@@ -38,13 +39,15 @@ final class StateScan implements Scan {
   private volatile boolean closed;
   private volatile boolean released;
   private StateStore.@Nullable Cursor cursor;
+  private ByteString zeros = ByteString.EMPTY;
   private boolean inLeases;
   private long revision;
 
   /// Takes buckets in the order of their names, and their entries in the order of keys.
   ///
   /// @param endBucket told the name after the entries
-  record Sink(Consumer<BucketEntry> entries, Consumer<String> endBucket) {}
+  /// @param measures whether the lengths of values are all that it needs
+  record Sink(Consumer<BucketEntry> entries, Consumer<String> endBucket, boolean measures) {}
 
   StateScan(StateStore.View view, Timing configured) {
     this.view = view;
@@ -95,14 +98,27 @@ final class StateScan implements Scan {
         return false;
       }
       byte[] key = records.key();
-      byte[] stored = records.value();
-      bytes += key.length + stored.length;
       Optional<ByteString> value =
-          inLeases ? LeaseRecords.export(key, stored) : Optional.of(HistoryExport.message(stored));
+          inLeases
+              ? LeaseRecords.export(key, records.value())
+              : Optional.of(message(records, sink));
+      bytes += key.length + value.orElse(ByteString.EMPTY).size();
       value.ifPresent(found ->
           sink.entries.accept(new BucketEntry(UnsafeByteOperations.unsafeWrap(key), found)));
     }
     return true;
+  }
+
+  /// Garbage is what makes writes wait meanwhile.
+  private ByteString message(StateStore.Cursor record, Sink sink) {
+    if (!sink.measures) {
+      return HistoryExport.message(record.value());
+    }
+    int bytes = HistoryExport.messageBytes(record);
+    if (zeros.size() < bytes) {
+      zeros = UnsafeByteOperations.unsafeWrap(new byte[bytes]);
+    }
+    return zeros.substring(0, bytes);
   }
 
   private void showAuth(Sink sink) throws IOException {
@@ -140,6 +156,7 @@ final class StateScan implements Scan {
     HistoryExport history = new HistoryExport(view);
     Map<String, ByteString> meta = new HashMap<>();
     meta.put(EtcdSchema.APPLIED_INDEX, EtcdSchema.number(applied.index()));
+    meta.put(EtcdSchema.REPLAY_START, ReplayStarts.of(view, applied).toByteString());
     meta.put(EtcdSchema.TERM, EtcdSchema.number(applied.term()));
     meta.put(EtcdSchema.STORAGE_VERSION, ByteString.copyFromUtf8(ApiVersion.SNAPSHOT));
     history.scheduledCompaction().ifPresent(at -> meta.put(EtcdSchema.SCHEDULED_COMPACTION, at));

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.ArrayList;
 import java.util.List;
 
 /// A node of a bucket's B+ tree, as it is written. Numbers are little-endian (bbolt `internal/common/page.go`).
@@ -33,6 +34,9 @@ public record Page(long number, Kind kind, List<BucketEntry> entries, int pages)
 
   static final int BUCKET_BYTES = 16;
 
+  /// Values from this size on are referred to instead of copied.
+  private static final int SHARED_BYTES_MIN = 2048;
+
   /// Which elements a page holds.
   public enum Kind {
     BRANCH,
@@ -51,12 +55,20 @@ public record Page(long number, Kind kind, List<BucketEntry> entries, int pages)
 
   /// Its bytes in the file.
   public ByteString encode() {
-    ByteBuffer page = buffer(pages * BYTES);
+    int shared =
+        entries.stream()
+            .mapToInt(entry -> entry.value().size())
+            .filter(bytes -> bytes >= SHARED_BYTES_MIN)
+            .sum();
+    ByteBuffer page = buffer(pages * BYTES - shared);
+    List<ByteString> pieces = new ArrayList<>();
+    int cut = 0;
+    int skipped = 0;
     page.putLong(number).putShort(kind == Kind.BRANCH ? TYPE_BRANCH : TYPE_LEAF);
     page.putShort((short) entries.size()).putInt(pages - 1);
     ByteBuffer data = page.duplicate().position(HEADER_BYTES + entries.size() * ELEMENT_BYTES);
     for (BucketEntry entry : entries) {
-      int position = data.position() - page.position();
+      int position = data.position() + skipped - page.position();
       entry.key().copyTo(data);
       if (kind == Kind.BRANCH) {
         page.putInt(position).putInt(entry.key().size());
@@ -64,9 +76,17 @@ public record Page(long number, Kind kind, List<BucketEntry> entries, int pages)
       } else {
         page.putInt(kind == Kind.BUCKETS ? FLAG_BUCKET : 0).putInt(position);
         page.putInt(entry.key().size()).putInt(entry.value().size());
-        entry.value().copyTo(data);
+        if (entry.value().size() < SHARED_BYTES_MIN) {
+          entry.value().copyTo(data);
+        } else {
+          pieces.add(UnsafeByteOperations.unsafeWrap(page.slice(cut, data.position() - cut)));
+          pieces.add(entry.value());
+          cut = data.position();
+          skipped += entry.value().size();
+        }
       }
     }
-    return UnsafeByteOperations.unsafeWrap(page.clear());
+    pieces.add(UnsafeByteOperations.unsafeWrap(page.position(cut)));
+    return ByteString.copyFrom(pieces);
   }
 }

@@ -6,8 +6,10 @@ import io.coxswain.raft.Entry;
 import io.coxswain.raft.Payload;
 import io.coxswain.raft.Timing;
 import io.coxswain.server.apply.AppliedMetadata;
+import io.coxswain.server.apply.ImportGate;
 import io.coxswain.server.apply.MetadataRecords;
 import io.coxswain.server.apply.ReplicatedState;
+import io.coxswain.server.auth.StoredAuth;
 import io.coxswain.server.backup.SnapshotFile;
 import io.coxswain.server.backup.SnapshotImport;
 import io.coxswain.server.config.NodeConfig;
@@ -24,11 +26,12 @@ import io.coxswain.server.wal.WriteAheadLog;
 import io.coxswain.server.world.Disk;
 import io.coxswain.server.world.StateStore;
 import java.io.IOException;
+import java.util.List;
 
 /// Makes the data directory of a founder from a snapshot file. Its state stands behind the entries that add the founders, and its log begins there, so that a
 /// member that joins later is sent the state.
 ///
-/// The ids of cluster and members also follow from the file and the bump. A survivor of the old cluster, a founder with an empty directory and one that was given
+/// The ids of cluster and members also follow from the file and from what is made of it. A survivor of the old cluster, a founder with an empty directory and one that was given
 /// another file all belong to other clusters; in etcd they would share a log and differ in their data.
 public final class Restore {
   private final Disk disk;
@@ -37,7 +40,10 @@ public final class Restore {
   private final Timing configured;
 
   /// The member that the data directory belongs to now, and its data.
-  public record Restored(LogIdentity identity, SnapshotImport.Summary content) {}
+  ///
+  /// @param locked the users who have lost their roles
+  public record Restored(
+      LogIdentity identity, SnapshotImport.Summary content, List<String> locked) {}
 
   public Restore(Disk disk, StateStore.Opener stores, MemoryPlan memory, Timing configured) {
     this.disk = disk;
@@ -57,18 +63,48 @@ public final class Restore {
     NewCluster cluster =
         NewCluster.of(
             bootstrap.cluster(),
-            "%s/%s/%d".formatted(bootstrap.token(), file.sha256(), config.bumpRevision()));
+            "%s/%s/%d/%s/%b"
+                .formatted(
+                    bootstrap.token(),
+                    file.sha256(),
+                    config.bumpRevision(),
+                    config.users(),
+                    config.importing()));
     LogIdentity identity =
         new LogIdentity(cluster.idOf(config.member().name()), cluster.clusterId());
     SnapshotImport.Summary content;
+    List<String> locked;
     try (StateStore store = stores.open(new StateDirectory(disk).current(0))) {
       content = SnapshotImport.run(file, store, memory, config.bumpRevision());
+      try (StateStore.View view = store.view();
+          StateStore.Batch batch = store.newBatch()) {
+        locked = resetUsers(new StoredAuth(view), batch, config.users());
+        if (config.importing()) {
+          ImportGate.close(batch, content.appliedIndex());
+        }
+        store.write(batch);
+      }
       writeLog(identity, cluster, found(store, cluster));
     }
     DirectoryIds.registerFounders(disk, cluster);
     disk.delete(DataLayout.RESTORING);
     disk.syncDirectory("");
-    return new Restored(identity, content);
+    return new Restored(identity, content, locked);
+  }
+
+  private static List<String> resetUsers(
+      StoredAuth auth, StateStore.Batch batch, RestoreConfig.Users wanted) {
+    if (wanted == RestoreConfig.Users.KEEP_IF_OFF && auth.status().isEnabled()) {
+      throw new StoreFault(
+          FaultCode.RESTORE_REFUSED,
+          "The snapshot is not restored",
+          "it has authentication on, and the new cluster is not set up for that",
+          "Give the StoreCluster spec.tls and spec.auth.");
+    }
+    return switch (wanted) {
+      case KEEP, KEEP_IF_OFF -> List.of();
+      case LOCK, LOCK_AND_OFF -> auth.lock(batch, wanted == RestoreConfig.Users.LOCK);
+    };
   }
 
   private void begin() throws IOException {

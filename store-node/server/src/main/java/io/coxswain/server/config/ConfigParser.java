@@ -98,7 +98,8 @@ final class ConfigParser {
         NodeConfig.Bootstrap.State.valueOf(state.toUpperCase(Locale.ROOT)),
         settings.get(INITIAL_CLUSTER_TOKEN),
         recovery(),
-        QuorumSurvivors.read(settings.get(QUORUM_SURVIVORS)));
+        QuorumSurvivors.read(settings.get(QUORUM_SURVIVORS)),
+        RestoreConfig.stageName(settings.get(Flag.TAKE_STAGED)));
   }
 
   private NodeConfig.Bootstrap.Recovery recovery() {

@@ -150,6 +150,11 @@ enum Flag {
       Kind.BOOLEAN,
       "false",
       "Once, on one survivor of a lost quorum: a cluster of one under a new cluster ID."),
+  TAKE_STAGED(
+      Group.COXSWAIN,
+      Kind.TEXT,
+      "",
+      "Starts from what restore --stage has left under this name, once; the data before are kept."),
   QUORUM_SURVIVORS(
       Group.COXSWAIN,
       Kind.TEXT,

@@ -20,6 +20,14 @@ public final class HelpText {
               coxswain-store restore --from FILE [--bump-revision N --mark-compacted] [--skip-hash-check] [flags]
                 Make the data directory of a new cluster's member from a snapshot, etcd's or ours.
                 Of the flags, --data-dir, --name, --initial-cluster and --initial-cluster-token count.
+                --importing, --users and --stage: see docs/backup.md.
+
+              coxswain-store backup run | list | export | restore
+                Backups in an object store, to any point in time. Each has --help.
+
+              coxswain-store import
+                Follow a running etcd, and switch over from it. It has --help.
+
               coxswain-store --version
               coxswain-store -h | --help
             """);

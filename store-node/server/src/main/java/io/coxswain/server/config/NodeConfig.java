@@ -63,12 +63,14 @@ public record NodeConfig(
   ///
   /// @param recovery what to make of the data of a cluster that lost its quorum
   /// @param survivors the same, as all members are told it
+  /// @param stagedRestore the name of one to start from; empty: none
   public record Bootstrap(
       InitialCluster cluster,
       State state,
       String token,
       Recovery recovery,
-      QuorumSurvivors survivors) {
+      QuorumSurvivors survivors,
+      String stagedRestore) {
 
     /// etcd's `--initial-cluster-state`.
     public enum State {

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -16,14 +17,40 @@ import java.util.regex.Pattern;
 /// @param file the snapshot
 /// @param bumpRevision added to its revision, which is then marked compacted; 0: neither
 /// @param skipHashCheck whether a file without a right checksum is taken
+/// @param users what becomes of them
+/// @param importing whether the cluster is to follow the etcd that the file is from, and to take no writes until it is opened
+/// @param stage restores beside the member that is there, under this name; empty: into the data directory itself
 public record RestoreConfig(
-    String file, long bumpRevision, boolean skipHashCheck, NodeConfig member) {
+    String file,
+    long bumpRevision,
+    boolean skipHashCheck,
+    Users users,
+    boolean importing,
+    String stage,
+    NodeConfig member) {
+  /// Values of `--users`.
+  public enum Users {
+    /// As in the file.
+    KEEP,
+    /// The same, but a file with authentication on is refused.
+    KEEP_IF_OFF,
+    /// Everybody loses all roles; `root` has no password, and is known by a certificate. Authentication is on.
+    LOCK,
+    /// The same with authentication off.
+    LOCK_AND_OFF
+  }
+
+  private static final String USERS = "users";
+  private static final String IMPORTING = "importing";
+  private static final String STAGE = "stage";
   private static final String FROM = "from";
   private static final String BUMP = "bump-revision";
   private static final String MARK = "mark-compacted";
   private static final String SKIP = "skip-hash-check";
   private static final Pattern OWN =
-      Pattern.compile("--?(%s|%s|%s|%s)(?:=(.*))?".formatted(FROM, BUMP, MARK, SKIP));
+      Pattern.compile(
+          "--?(%s)(?:=(.*))?"
+              .formatted(String.join("|", FROM, BUMP, MARK, SKIP, USERS, IMPORTING, STAGE)));
 
   /// @param arguments those after `restore`; the first may be the file
   /// @throws ConfigRefused if they make no sense
@@ -45,7 +72,7 @@ public record RestoreConfig(
       } else {
         own.put(
             flag.group(1),
-            Set.of(MARK, SKIP).contains(flag.group(1))
+            Set.of(MARK, SKIP, IMPORTING).contains(flag.group(1))
                 ? "true"
                 : Objects.requireNonNullElse(rest.pollFirst(), ""));
       }
@@ -57,7 +84,32 @@ public record RestoreConfig(
     }
     NodeConfig member = NodeConfig.read(others, environment, machine);
     var _ = member.bootstrap().cluster().requireMember(member.name());
-    return new RestoreConfig(file, bump(own), isTrue(own, SKIP), member);
+    return new RestoreConfig(
+        file,
+        bump(own),
+        isTrue(own, SKIP),
+        users(own),
+        isTrue(own, IMPORTING),
+        stageName(own.getOrDefault(STAGE, "")),
+        member);
+  }
+
+  private static Users users(Map<String, String> own) {
+    try {
+      return Users.valueOf(
+          own.getOrDefault(USERS, "keep").toUpperCase(Locale.ROOT).replace('-', '_'));
+    } catch (IllegalArgumentException _) {
+      throw new ConfigRefused("--users must be keep, keep-if-off, lock or lock-and-off.");
+    }
+  }
+
+  static String stageName(String text) {
+    if (!text.matches("[\\w-]{0,64}")) {
+      throw new ConfigRefused(
+          "the name of a staged restore has at most 64 letters, digits and dashes, was \"%s\"."
+              .formatted(text));
+    }
+    return text;
   }
 
   private static long bump(Map<String, String> own) {
@@ -72,6 +124,10 @@ public record RestoreConfig(
       throw new ConfigRefused(
           "--bump-revision and --mark-compacted need each other: watchers have to learn that"
               + " revisions were skipped.");
+    }
+    if (bump > 0 && isTrue(own, IMPORTING)) {
+      throw new ConfigRefused(
+          "--importing keeps the revisions of etcd: leave out --bump-revision.");
     }
     return bump;
   }

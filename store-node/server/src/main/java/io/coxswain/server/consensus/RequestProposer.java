@@ -66,8 +66,10 @@ public final class RequestProposer implements Proposals, Reads {
     long id = ids.next();
     Bytes bytes = RequestEncoder.encode(id, memberId, caller, kind, request);
     // A member's word of itself is none of its clients' requests: it can't serve before it is
-    // through.
-    if (bytes.size() > requestBytesMax && kind != RequestKind.CLUSTER_MEMBER_ATTR_SET) {
+    // through. An import wraps requests of the largest size; gRPC bounds it.
+    if (bytes.size() > requestBytesMax
+        && kind != RequestKind.CLUSTER_MEMBER_ATTR_SET
+        && kind != RequestKind.IMPORT) {
       return failed(WireError.REQUEST_TOO_LARGE);
     }
     return hand(id, new Payload.Command(bytes));

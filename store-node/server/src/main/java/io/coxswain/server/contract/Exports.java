@@ -6,7 +6,7 @@ import io.grpc.Status;
 
 /// Reads of the whole state of this member, in the background. A few run at once; more fail with `TOO_MANY_REQUESTS`.
 public interface Exports {
-  /// Sends the state as etcd's snapshot file: blobs of at most 32 KiB, then their SHA-256.
+  /// Sends the state as etcd's snapshot file: blobs of at most 128 KiB, then their SHA-256.
   void snapshot(Receiver<SnapshotResponse> receiver);
 
   /// Sends one checksum over keys, leases, users, roles and members. Its header holds the revision alone.

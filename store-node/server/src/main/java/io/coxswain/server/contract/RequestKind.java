@@ -28,7 +28,9 @@ public enum RequestKind {
   CLUSTER_VERSION_SET(1300),
   CLUSTER_MEMBER_ATTR_SET(1301),
   /// Ours: heartbeat interval and election timeout of the whole cluster, compare-and-set on the epoch.
-  TIMING(20000);
+  TIMING(20000),
+  /// Ours: changes of the etcd that this cluster takes over from.
+  IMPORT(20001);
 
   private final int fieldNumber;
 

@@ -4,6 +4,8 @@ package io.coxswain.server.disk;
 ///
 /// ```
 /// restoring/                there while `member` is made from a snapshot file
+/// staged/NAME/              a restored data directory that waits for --take-staged
+/// replaced/NAME/            the data directory that it has replaced; never removed
 /// member/
 ///   wal/                    the log, in etcd's format
 ///   wal.recovering/         a log that is being written anew after a lost quorum
@@ -19,6 +21,8 @@ package io.coxswain.server.disk;
 /// ```
 public final class DataLayout {
   public static final String RESTORING = "restoring";
+  public static final String STAGED = "staged";
+  public static final String REPLACED = "replaced";
   public static final String MEMBER = "member";
   public static final String WAL = MEMBER + "/wal";
   public static final String WAL_RECOVERING = WAL + ".recovering";

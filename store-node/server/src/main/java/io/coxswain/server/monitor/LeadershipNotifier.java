@@ -5,6 +5,7 @@ import io.coxswain.server.apply.AppliedMetadata;
 import io.coxswain.server.consensus.ConsensusView;
 import io.coxswain.server.lane.Mailbox;
 import io.coxswain.server.lease.Lessor;
+import java.util.function.BooleanSupplier;
 
 /// Tells the lessor and the cluster monitor when this member begins and ceases to act as the leader. It begins
 /// only when everything of earlier terms is applied here: when an entry of its own term is.
@@ -13,10 +14,17 @@ import io.coxswain.server.lease.Lessor;
 public final class LeadershipNotifier {
   private final Mailbox<Lessor.Event> lessor;
   private final Mailbox<ClusterMonitor.Event> monitor;
+  private final BooleanSupplier importing;
   private long leadingTerm;
   private long actingTerm;
+  private long leasingTerm;
 
-  public LeadershipNotifier(Mailbox<Lessor.Event> lessor, Mailbox<ClusterMonitor.Event> monitor) {
+  /// @param importing while it holds, leases are those of an etcd, and their time does not run here
+  public LeadershipNotifier(
+      Mailbox<Lessor.Event> lessor,
+      Mailbox<ClusterMonitor.Event> monitor,
+      BooleanSupplier importing) {
+    this.importing = importing;
     this.lessor = lessor;
     this.monitor = monitor;
   }
@@ -35,9 +43,12 @@ public final class LeadershipNotifier {
   public synchronized void onApplied(AppliedMetadata standing) {
     if (leadingTerm != 0 && standing.term() == leadingTerm && actingTerm != leadingTerm) {
       actingTerm = leadingTerm;
+      monitor.offerUrgent(new ClusterMonitor.Event.Led(actingTerm));
+    }
+    if (actingTerm > leasingTerm && !importing.getAsBoolean()) {
+      leasingTerm = actingTerm;
       lessor.offerUrgent(
           new Lessor.Event.Led(actingTerm, standing.timing().current().electionNanos()));
-      monitor.offerUrgent(new ClusterMonitor.Event.Led(actingTerm));
     }
   }
 }

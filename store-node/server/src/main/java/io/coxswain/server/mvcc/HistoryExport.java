@@ -8,6 +8,9 @@ import java.util.Optional;
 
 /// The history in a view, in the terms of etcd's buckets `key` and `meta`.
 public final class HistoryExport {
+  /// Three varints.
+  private static final int HEADER_BYTES_MAX = 30;
+
   private final StateStore.View view;
   private final Counters counters;
 
@@ -42,5 +45,12 @@ public final class HistoryExport {
   /// A record as etcd stores it.
   public static ByteString message(byte[] record) {
     return HistoryRecord.decode(record).message();
+  }
+
+  /// The length of that for the record that a cursor stands on, without copying it.
+  public static int messageBytes(StateStore.Cursor record) {
+    byte[] head = new byte[HEADER_BYTES_MAX];
+    int bytes = record.valueInto(head);
+    return bytes - head.length + message(head).size();
   }
 }

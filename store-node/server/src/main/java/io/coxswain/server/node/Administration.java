@@ -2,11 +2,14 @@ package io.coxswain.server.node;
 
 import io.coxswain.api.admin.Link;
 import io.coxswain.api.admin.SetTimingResponse;
+import io.coxswain.api.backup.ReadLogResponse;
 import io.coxswain.raft.ConfState;
 import io.coxswain.raft.Timing;
 import io.coxswain.raft.quorum.Quorum;
 import io.coxswain.server.admin.AdminRooms;
 import io.coxswain.server.admin.AdminService;
+import io.coxswain.server.admin.ImportService;
+import io.coxswain.server.admin.LogService;
 import io.coxswain.server.admin.Timings;
 import io.coxswain.server.config.Version;
 import io.coxswain.server.memory.Ledger;
@@ -45,10 +48,27 @@ final class Administration {
     this.plaintextClients = plaintextClients;
   }
 
-  /// `coxswain.admin.v1`.
+  /// Our services beside etcd's.
   ///
   /// @param bootId drawn at this start
-  ServerServiceDefinition service(String name, long bootId) {
+  List<ServerServiceDefinition> services(String name, long bootId) {
+    return List.of(
+        admin(name, bootId),
+        new LogService(this::readLog).bindService(),
+        new ImportService(core.clusterId(), core.requests()).bindService());
+  }
+
+  private CompletableFuture<ReadLogResponse> readLog(long from) {
+    return core.log()
+        .read(from)
+        .thenApply(answer ->
+            answer
+                .setClusterId(core.clusterId())
+                .setLeads(core.leaders().latest().leaderId() == core.memberId())
+                .build());
+  }
+
+  private ServerServiceDefinition admin(String name, long bootId) {
     return new AdminService(
             new AdminRooms(
                 new AdminRooms.Identity(

@@ -211,7 +211,8 @@ final class CoreParts {
   AutoCompactor autoCompactor() {
     return new AutoCompactor(
         lanes.compactor(),
-        new AutoCompactor.Context(views::leads, state::currentRevision, requests),
+        new AutoCompactor.Context(
+            () -> views.leads() && !state.isImporting(), state::currentRevision, requests),
         found.limits().current().compaction(),
         world.clock());
   }

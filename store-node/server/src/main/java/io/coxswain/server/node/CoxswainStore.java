@@ -1,5 +1,6 @@
 package io.coxswain.server.node;
 
+import io.coxswain.backup.command.Commands;
 import io.coxswain.server.config.ApiVersion;
 import io.coxswain.server.config.ConfigRefused;
 import io.coxswain.server.config.HelpText;
@@ -18,7 +19,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The program: one member of the store, until SIGTERM; or `restore`.
+/// The program: one member of the store, until SIGTERM; or one of its commands.
 public final class CoxswainStore {
   private static final int EXIT_FAILED = 1;
 
@@ -32,6 +33,21 @@ public final class CoxswainStore {
     if (given.stream().anyMatch(List.of("--version", "-version")::contains)) {
       System.out.print(Version.text(ApiVersion.SERVER));
       return;
+    }
+    if (!given.isEmpty() && List.of("backup", "import").contains(given.getFirst())) {
+      LogSetup.apply(
+          new NodeConfig.Logging(
+              NodeConfig.Logging.Level.INFO,
+              NodeConfig.Logging.Format.CONSOLE,
+              List.of(NodeConfig.Logging.STDERR)));
+      System.exit(
+          Commands.run(
+              given,
+              new Commands.Engine(
+                  RestoreCommand::load,
+                  flags ->
+                      RestoreCommand.run(
+                          RestoreConfig.read(flags, System.getenv(), new ThisMachine())))));
     }
     if (given.stream().anyMatch(List.of("--help", "-help", "-h")::contains)) {
       System.out.print(HelpText.render());

@@ -19,6 +19,7 @@ import io.coxswain.server.monitor.ClusterMonitor;
 import io.coxswain.server.monitor.CorruptionChecker;
 import io.coxswain.server.monitor.DiskSpaceMonitor;
 import io.coxswain.server.monitor.LeadershipNotifier;
+import io.coxswain.server.state.AppliedLog;
 import io.coxswain.server.state.AppliedState;
 import io.coxswain.server.state.ApplierDoor;
 import io.coxswain.server.state.StateFlusher;
@@ -80,7 +81,8 @@ public final class MemberCore {
       MembershipProposer membership,
       LeaseForwarding leases,
       Lessor lessor,
-      LeaderFeed leaders) {}
+      LeaderFeed leaders,
+      AppliedLog log) {}
 
   /// Recovers the member and starts every lane. From here on it takes part.
   ///
@@ -98,7 +100,8 @@ public final class MemberCore {
     CoreParts parts = new CoreParts(world, lanes, config, found, outside);
     Hashes hashes = StateFlusher.hashes(lanes.flusher());
     LeaderFeed leaders = new LeaderFeed();
-    LeadershipNotifier notifier = new LeadershipNotifier(lanes.lessor(), lanes.monitor());
+    LeadershipNotifier notifier =
+        new LeadershipNotifier(lanes.lessor(), lanes.monitor(), found.state()::isImporting);
     Lessor lessor = parts.lessor();
     DiskSpaceMonitor space = parts.spaceWatch();
     Running running =
@@ -119,7 +122,8 @@ public final class MemberCore {
             parts.membershipDesk(),
             parts.leaseDesk(lessor),
             lessor,
-            leaders);
+            leaders,
+            new AppliedLog(found.state(), lanes.log(), parts.requests()));
     watchers.begin(running.watches());
     outside.peers().update(found.state().standing().members());
     lanes.lessor().start(lessor);

@@ -1,9 +1,14 @@
 package io.coxswain.server.node;
 
+import com.google.common.io.Closer;
+import io.coxswain.backup.archive.Replica;
+import io.coxswain.server.backup.LoadedSnapshot;
 import io.coxswain.server.backup.SnapshotImport;
 import io.coxswain.server.bbolt.MalformedFile;
 import io.coxswain.server.bootstrap.Restore;
+import io.coxswain.server.bootstrap.StagedRestore;
 import io.coxswain.server.config.RestoreConfig;
+import io.coxswain.server.disk.DataLayout;
 import io.coxswain.server.fault.FaultCode;
 import io.coxswain.server.fault.StoreFault;
 import io.coxswain.server.memory.MemoryPlan;
@@ -12,10 +17,13 @@ import io.coxswain.server.platform.FileDisk;
 import io.coxswain.server.rocks.MemoryBudget;
 import io.coxswain.server.rocks.RocksStateStores;
 import io.coxswain.server.world.Disk;
+import io.coxswain.server.world.StateStore;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.stream.Collectors;
 
 /// `coxswain-store restore` on a real machine.
 public final class RestoreCommand {
@@ -25,12 +33,17 @@ public final class RestoreCommand {
   ///
   /// @throws StoreFault if it can't, with the way out
   public static String run(RestoreConfig config) {
-    Path dataDir = Path.of(config.member().dataDir()).toAbsolutePath();
+    Path root = Path.of(config.member().dataDir()).toAbsolutePath();
+    Path dataDir =
+        config.stage().isEmpty() ? root : root.resolve(DataLayout.STAGED, config.stage());
     MemoryPlan memory = ProcessWorld.planOfThisProcess();
     try (Disk.File source = FileDisk.openReadOnly(Path.of(config.file()));
-        DataDirectoryLock _ = DataDirectoryLock.acquire(dataDir);
+        DataDirectoryLock _ = DataDirectoryLock.acquire(root);
         RocksStateStores stores =
             new RocksStateStores(dataDir, MemoryBudget.of(memory.rocksBytes()))) {
+      if (!config.stage().isEmpty()) {
+        StagedRestore.prepare(new FileDisk(root), config.stage());
+      }
       Restore restore =
           new Restore(
               new FileDisk(dataDir),
@@ -53,21 +66,42 @@ public final class RestoreCommand {
     }
   }
 
+  /// See [Replica.Loader].
+  public static Replica load(Path file, Path directory) throws IOException {
+    MemoryPlan memory = ProcessWorld.planOfThisProcess();
+    new FileDisk(directory).createDirectories("");
+    Closer resources = Closer.create();
+    try (Disk.File source = FileDisk.openReadOnly(file)) {
+      RocksStateStores stores =
+          new RocksStateStores(directory, MemoryBudget.of(memory.rocksBytes()));
+      resources.<Closeable>register(stores::close);
+      StateStore store = stores.open("state");
+      resources.<Closeable>register(store::close);
+      return new LoadedSnapshot(source, store, memory, resources);
+    } catch (IOException | RuntimeException failed) {
+      resources.close();
+      throw failed;
+    }
+  }
+
   private static String describe(Restore.Restored restored, Path dataDir) {
     SnapshotImport.Summary content = restored.content();
     return """
     Restored into %s: revision %d, keys %d, leases %d, users %d, authentication %s.
     It is member %x of the new cluster %x; every member has to show the same cluster.
     """
-        .formatted(
-            dataDir,
-            content.revision(),
-            content.keys(),
-            content.leases(),
-            content.users(),
-            content.authEnabled() ? "on" : "off",
-            restored.identity().memberId(),
-            restored.identity().clusterId());
+            .formatted(
+                dataDir,
+                content.revision(),
+                content.keys(),
+                content.leases(),
+                content.users(),
+                content.authEnabled() ? "on" : "off",
+                restored.identity().memberId(),
+                restored.identity().clusterId())
+        + restored.locked().stream()
+            .map("Locked, with the roles before: %s\n"::formatted)
+            .collect(Collectors.joining());
   }
 
   private static StoreFault refused(RestoreConfig config, String because, String remedy) {

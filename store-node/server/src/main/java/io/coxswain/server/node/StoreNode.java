@@ -9,6 +9,7 @@ import io.coxswain.server.backup.ExportLane;
 import io.coxswain.server.bootstrap.Bootstrap;
 import io.coxswain.server.bootstrap.QuorumRecovery;
 import io.coxswain.server.bootstrap.RemotePeers;
+import io.coxswain.server.bootstrap.StagedRestore;
 import io.coxswain.server.bootstrap.StartupChecks;
 import io.coxswain.server.bootstrap.UrlComparison;
 import io.coxswain.server.config.NodeConfig;
@@ -32,7 +33,6 @@ import io.coxswain.server.world.Randomness;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -104,6 +104,7 @@ public final class StoreNode {
     PeerNetwork network =
         new PeerNetwork(config, world, world.peerTls(config.tls().peers()), fatal);
     Surroundings around = world.surroundings();
+    StagedRestore.take(around.disk(), config.bootstrap().stagedRestore());
     new QuorumRecovery(
             around.disk(),
             world.stores(),
@@ -193,15 +194,14 @@ public final class StoreNode {
             exports(world, config, core),
             memory,
             authentication(config.auth(), around.clock(), hashing)),
-        List.of(
-            new Administration(
-                    core,
-                    world.meters(),
-                    memory,
-                    around.clock(),
-                    peers::links,
-                    world.plaintextClients())
-                .service(config.name(), world.bootId())),
+        new Administration(
+                core,
+                world.meters(),
+                memory,
+                around.clock(),
+                peers::links,
+                world.plaintextClients())
+            .services(config.name(), world.bootId()),
         loops,
         around.clock(),
         around.randomness(),
@@ -214,6 +214,7 @@ public final class StoreNode {
         new ExportLane(
             mailbox,
             core.state()::scanStore,
+            () -> core.state().standing().index(),
             MemberCore.configuredTiming(config.timing()),
             world.surroundings().clock());
     mailbox.start(lane);

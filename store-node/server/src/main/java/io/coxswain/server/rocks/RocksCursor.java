@@ -76,6 +76,12 @@ final class RocksCursor implements Cursor {
     return iterator.value();
   }
 
+  @Override
+  public int valueInto(byte[] head) {
+    requireValid();
+    return iterator.value(head);
+  }
+
   /// The native side would not check.
   private void requireValid() {
     if (!valid) {

@@ -5,6 +5,7 @@ import io.coxswain.api.mvcc.KeyValue;
 import io.coxswain.raft.Entry;
 import io.coxswain.raft.Timing;
 import io.coxswain.server.apply.AppliedMetadata;
+import io.coxswain.server.apply.MetadataRecords;
 import io.coxswain.server.apply.Outcome;
 import io.coxswain.server.apply.ReplicatedState;
 import io.coxswain.server.apply.StateMachine;
@@ -15,6 +16,7 @@ import io.coxswain.server.fault.StoreFault;
 import io.coxswain.server.memory.MemoryPlan;
 import io.coxswain.server.mvcc.ChangeCursor;
 import io.coxswain.server.mvcc.HashAnswer;
+import io.coxswain.server.mvcc.HistoryExport;
 import io.coxswain.server.mvcc.KvReads;
 import io.coxswain.server.mvcc.MvccStore;
 import io.coxswain.server.mvcc.RangeAnswer;
@@ -173,6 +175,24 @@ public final class AppliedState implements StateMachine, KvReads, PastChanges, A
   /// See [MvccStore#scanStore]; any thread.
   public <S extends Scan> S scanStore(Function<StateStore.View, S> reader) {
     return ask(now -> now.kv.scanStore(reader));
+  }
+
+  /// See [ReplicatedState#isImporting()].
+  public boolean isImporting() {
+    return open.state.isImporting();
+  }
+
+  /// An applied index, and the revision after it.
+  public record Position(long index, long revision) {}
+
+  /// Both at one moment; any thread.
+  public Position position() throws IOException {
+    return ask(now -> {
+      try (StateStore.View view = now.store.view()) {
+        return new Position(
+            MetadataRecords.load(view, configured).index(), new HistoryExport(view).revision());
+      }
+    });
   }
 
   public List<AlarmMember> alarms() {

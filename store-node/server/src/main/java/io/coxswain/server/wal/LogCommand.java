@@ -6,6 +6,7 @@ import io.coxswain.raft.Entry;
 import io.coxswain.raft.HardState;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /// A command to the log writer; carried out in order.
 public sealed interface LogCommand {
@@ -26,6 +27,9 @@ public sealed interface LogCommand {
 
   /// Read entries back, as [WriteAheadLog#read(long, long)] does, once all writes before are on disk.
   record Read(long from, long bytesMax) implements LogCommand {}
+
+  /// The same for a backup, which takes the entries on the log lane.
+  record Copy(long from, long bytesMax, Consumer<List<Entry>> taker) implements LogCommand {}
 
   /// The state machine is on disk up to `snapshot` by itself: note it in the log and delete the segments
   /// that nothing needs any more.

@@ -4,6 +4,7 @@ import io.coxswain.raft.Entry;
 import io.coxswain.server.lane.Lane;
 import io.coxswain.server.world.Clock;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 
 /// The log lane: writes what waits, makes it durable with one sync (group commit) and says how far it got.
@@ -24,6 +25,9 @@ public final class LogWriter implements Lane<LogCommand> {
 
   /// Bounded by the core, which has a few reads under way at most.
   private final ArrayDeque<LogCommand.Read> reads = new ArrayDeque<>();
+
+  /// Bounded by those who ask.
+  private final List<LogCommand.Copy> copies = new ArrayList<>();
 
   private boolean mustSync;
   private long writtenSequence;
@@ -69,6 +73,7 @@ public final class LogWriter implements Lane<LogCommand> {
         mustSync |= write.mustSync();
       }
       case LogCommand.Read read -> reads.add(read);
+      case LogCommand.Copy copy -> copies.add(copy);
       case LogCommand.Release(LogSnapshot snapshot, long catchUpEntries) -> {
         note(snapshot);
         long released = log.releasable(catchUpEntries);
@@ -96,6 +101,8 @@ public final class LogWriter implements Lane<LogCommand> {
     }
     report();
     readBack();
+    copies.forEach(copy -> copy.taker().accept(log.read(copy.from(), copy.bytesMax())));
+    copies.clear();
   }
 
   @Override

@@ -47,6 +47,17 @@ public final class PayloadCodec {
     };
   }
 
+  /// Whether the bytes of a command are a login, which holds a token.
+  public static boolean isLogin(byte[] data) {
+    TopLevelFields fields = new TopLevelFields(data);
+    while (fields.next()) {
+      if (fields.number() == InternalRaftRequest.AUTHENTICATE_FIELD_NUMBER) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   /// The payload that `type` and `data` stand for. `data` is shared: don't write to it again.
   ///
   /// @throws UnreadableEntry if they stand for none that this version knows

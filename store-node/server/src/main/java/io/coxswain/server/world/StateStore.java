@@ -124,6 +124,13 @@ public interface StateStore extends AutoCloseable {
     /// Value of the same entry.
     byte[] value();
 
+    /// Copies as much of the value as fits, and answers its whole length.
+    default int valueInto(byte[] head) {
+      byte[] whole = value();
+      System.arraycopy(whole, 0, head, 0, Math.min(head.length, whole.length));
+      return whole.length;
+    }
+
     @Override
     void close();
   }

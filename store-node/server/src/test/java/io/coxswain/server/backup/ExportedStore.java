@@ -10,6 +10,7 @@ import io.coxswain.server.lane.Crank;
 import io.coxswain.server.memory.MemoryPlan;
 import io.coxswain.server.mvcc.MvccStore;
 import io.coxswain.server.mvcc.WriteTxn;
+import io.coxswain.server.oracle.RealEtcd;
 import io.coxswain.server.sim.ModelStateStore;
 import io.coxswain.server.sim.SeededRandomness;
 import io.coxswain.server.sim.SimulatedDisk;
@@ -36,7 +37,15 @@ final class ExportedStore {
   ExportedStore(StateStore store) throws IOException {
     this.store = store;
     kv = MvccStore.open(store);
-    lane = new ExportLane(crank, kv::scanStore, TIMING, clock);
+    lane = new ExportLane(crank, kv::scanStore, () -> 0, TIMING, clock);
+    crank.run(lane);
+  }
+
+  /// Exports the state of a member instead of its own.
+  ExportedStore(ExportLane.Source member) throws IOException {
+    store = emptyStore();
+    kv = MvccStore.open(store);
+    lane = new ExportLane(crank, member, () -> 0, TIMING, clock);
     crank.run(lane);
   }
 
@@ -44,9 +53,17 @@ final class ExportedStore {
     this(emptyStore());
   }
 
-  private static StateStore emptyStore() throws IOException {
+  static StateStore emptyStore() throws IOException {
     SeededRandomness random = new SeededRandomness(1);
     return ModelStateStore.on(new SimulatedDisk(random), random).open("state");
+  }
+
+  /// With `-Dcoxswain.everySnapshot=true` a real etcd has to serve each one, which takes minutes in all.
+  static byte[] judged(byte[] snapshot) {
+    if (Boolean.getBoolean("coxswain.everySnapshot")) {
+      RealEtcd.requireServed(snapshot);
+    }
+    return snapshot;
   }
 
   static Disk.File fileOf(byte[] content) throws IOException {
@@ -120,7 +137,7 @@ final class ExportedStore {
       lane.wake();
       crank.untilIdle();
       gone = true;
-      return file.toByteArray();
+      return end == Status.Code.OK ? judged(file.toByteArray()) : file.toByteArray();
     }
 
     @Override

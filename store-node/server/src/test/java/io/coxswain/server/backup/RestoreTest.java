@@ -3,9 +3,14 @@ package io.coxswain.server.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
+import io.coxswain.api.auth.User;
+import io.coxswain.server.auth.AuthReads;
+import io.coxswain.server.auth.StoredAuth;
 import io.coxswain.server.bootstrap.Bootstrap;
 import io.coxswain.server.bootstrap.NewCluster;
 import io.coxswain.server.bootstrap.Restore;
+import io.coxswain.server.bootstrap.StagedRestore;
 import io.coxswain.server.bootstrap.UrlComparison;
 import io.coxswain.server.config.ConfigRefused;
 import io.coxswain.server.config.NodeConfig;
@@ -21,6 +26,7 @@ import io.coxswain.server.sim.SimulatedDisk;
 import io.coxswain.server.state.StateDirectory;
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
@@ -66,6 +72,65 @@ class RestoreTest {
   }
 
   @Test
+  void aStagedRestoreIsTakenOnceAndTheDataBeforeStayWheneverThePowerFails() throws IOException {
+    boolean cut = true;
+    for (int changes = 0; cut; changes++) {
+      disk = new SimulatedDisk(random);
+      makeDurable("member/old");
+      makeDurable("staged/r/member/new");
+      StagedRestore.take(disk, "another");
+      disk.trouble().cutPowerAfter(changes);
+      try {
+        StagedRestore.take(disk, "r");
+        cut = false;
+      } catch (PowerCut _) {
+        /* it starts again */
+      }
+      disk.crash();
+      StagedRestore.take(disk, "r");
+      makeDurable("staged/r/member/again");
+      StagedRestore.take(disk, "r");
+      assertThat(disk.list("member")).containsExactly("new");
+      assertThat(disk.list("replaced/r/member")).containsExactly("old");
+    }
+  }
+
+  private void makeDurable(String directory) throws IOException {
+    disk.createDirectories(directory);
+    for (int end = directory.lastIndexOf('/'); end > 0; end = directory.lastIndexOf('/', end - 1)) {
+      disk.syncDirectory(directory.substring(0, end));
+    }
+    disk.syncDirectory("");
+  }
+
+  @Test
+  void lockedUsersLoseTheirRolesAndRootItsPassword() throws IOException {
+    source.apply(batch -> {
+      StoredAuth.restoreEnabled(batch);
+      for (String name : List.of("ann", "root")) {
+        new StoredAuth()
+            .restore(
+                batch,
+                User.newBuilder()
+                    .setName(ByteString.copyFromUtf8(name))
+                    .setPassword(ByteString.copyFromUtf8("hash"))
+                    .addRoles("root")
+                    .build());
+      }
+    });
+    assertThatThrownBy(() -> restore(source.snapshot(), "--users=keep-if-off"))
+        .hasMessageContaining("authentication on");
+    assertThat(restore(source.snapshot(), "--users=lock").locked()).containsExactly("ann [root]");
+    AuthReads auth =
+        new StoredAuth(
+                ModelStateStore.on(disk, random).open(new StateDirectory(disk).current(2)).view())
+            .status();
+    assertThat(auth.isEnabled()).isTrue();
+    assertThat(auth.rolesOf("ann")).isEmpty();
+    assertThat(auth.password("root")).contains(new AuthReads.Password("", true));
+  }
+
+  @Test
   void aMemberIsNeverOverwritten() throws Exception {
     restore(source.snapshot());
     byte[] empty = new ExportedStore().snapshot();
@@ -105,6 +170,8 @@ class RestoreTest {
     "--mark-compacted,need each other",
     "--bump-revision=5,need each other",
     "--bump-revision=-1,must be a number",
+    "--stage=../a,letters",
+    "--users=all,must be keep",
     "--from,needs --from FILE",
     "--name=c,find local name"
   })

@@ -10,6 +10,7 @@ import io.grpc.Status;
 import java.io.IOException;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -77,5 +78,17 @@ class SnapshotExportTest {
     source.store.close();
     assertThat(slow.readAll()).isEmpty();
     assertThat(slow.end).isEqualTo(Status.Code.UNAVAILABLE);
+  }
+
+  @Test
+  void anExportRestsOnlyWhileEntriesAreApplied() {
+    AtomicLong applied = new AtomicLong();
+    Pacer pacer = new Pacer(applied::get, 0);
+    applied.incrementAndGet();
+    pacer.worked(0, Pacer.TURN_NANOS);
+    assertThat(pacer.rests(Pacer.TURN_NANOS)).isTrue();
+    assertThat(pacer.rests(2 * Pacer.TURN_NANOS)).isFalse();
+    pacer.worked(Pacer.BUSY_NANOS, 2 * Pacer.BUSY_NANOS);
+    assertThat(pacer.rests(2 * Pacer.BUSY_NANOS)).isFalse();
   }
 }

@@ -56,7 +56,8 @@ class NodeConfigTest {
                     NodeConfig.Bootstrap.State.NEW,
                     "etcd-cluster",
                     NodeConfig.Bootstrap.Recovery.NONE,
-                    new QuorumSurvivors(Map.of())),
+                    new QuorumSurvivors(Map.of()),
+                    ""),
                 new NodeConfig.Timing(100, 1000),
                 new NodeConfig.Limits(10_000, 5_000, 2L << 30, 128, 1_572_864, 1, true, 0),
                 new NodeConfig.Grpc(
@@ -141,6 +142,7 @@ class NodeConfigTest {
       case SNAPSHOT_BYTES_PER_SECOND -> "2000000";
       case RECOVER_QUORUM -> "false"; // excludes the other way
       case QUORUM_SURVIVORS -> "f2cb1557076fcb4d=n2,7=n1";
+      case TAKE_STAGED -> "r1";
       case CONFIG_FILE -> "";
     };
   }
@@ -179,7 +181,8 @@ class NodeConfigTest {
               NodeConfig.Bootstrap.State.EXISTING,
               "tok",
               NodeConfig.Bootstrap.Recovery.FORCE_NEW_CLUSTER,
-              new QuorumSurvivors(Map.of(0xf2cb1557076fcb4dL, "n2", 7L, "n1"))),
+              new QuorumSurvivors(Map.of(0xf2cb1557076fcb4dL, "n2", 7L, "n1")),
+              "r1"),
           new NodeConfig.Timing(50, 300),
           new NodeConfig.Limits(101, 102, 53_248, 103, 104, 2, false, 2_000_000),
           new NodeConfig.Grpc(

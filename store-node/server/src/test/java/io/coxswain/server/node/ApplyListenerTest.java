@@ -29,7 +29,7 @@ class ApplyListenerTest {
           at(0),
           EVERY_ENTRIES,
           flusher,
-          new LeadershipNotifier(new RecordedMailbox<>(), new RecordedMailbox<>()),
+          new LeadershipNotifier(new RecordedMailbox<>(), new RecordedMailbox<>(), () -> false),
           new NoPeers(),
           () -> {});
 

@@ -1,6 +1,7 @@
 package io.coxswain.server.oracle;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
 import io.coxswain.api.etcd.CompactionRequest;
 import io.coxswain.api.etcd.Compare;
 import io.coxswain.api.etcd.DeleteRangeRequest;
@@ -15,6 +16,7 @@ import io.coxswain.api.etcd.RangeRequest.SortOrder;
 import io.coxswain.api.etcd.RangeRequest.SortTarget;
 import io.coxswain.api.etcd.RequestOp;
 import io.coxswain.api.etcd.TxnRequest;
+import io.grpc.MethodDescriptor;
 import java.util.Random;
 
 /// Requests drawn from a seed: few keys and leases, so that they meet; revisions around those that exist.
@@ -28,8 +30,13 @@ final class RandomRequests {
     this.random = new Random(seed);
   }
 
-  /// Asks both sides the next one.
-  void ask(Sides sides) {
+  /// Takes requests.
+  interface Asked {
+    <Q extends Message, R extends Message> void ask(MethodDescriptor<Q, R> method, Q request);
+  }
+
+  /// Asks the next one.
+  void ask(Asked sides) {
     int kind = random.nextInt(100);
     if (kind < 30) {
       guessedRevision++;

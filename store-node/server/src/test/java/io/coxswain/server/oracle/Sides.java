@@ -27,7 +27,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// One member of etcd and one of ours, both fresh, that are asked the same.
-final class Sides implements AutoCloseable {
+final class Sides implements AutoCloseable, RandomRequests.Asked {
   private static final Metadata.Key<String> TOKEN =
       Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
 
@@ -69,7 +69,7 @@ final class Sides implements AutoCloseable {
     setToken(toUs, ourToken);
   }
 
-  private static void setToken(Metadata headers, @Nullable String token) {
+  static void setToken(Metadata headers, @Nullable String token) {
     headers.discardAll(TOKEN);
     if (token != null) {
       headers.put(TOKEN, token);
@@ -99,7 +99,8 @@ final class Sides implements AutoCloseable {
   }
 
   /// Asks both the same.
-  <Q extends Message, R extends Message> void ask(MethodDescriptor<Q, R> method, Q request) {
+  @Override
+  public <Q extends Message, R extends Message> void ask(MethodDescriptor<Q, R> method, Q request) {
     ask(method, request, request);
   }
 
@@ -169,7 +170,7 @@ final class Sides implements AutoCloseable {
     return text.length() < 1500 ? text : text.substring(0, 1500) + "...";
   }
 
-  private static ManagedChannel channel(String url, Metadata headers) {
+  static ManagedChannel channel(String url, Metadata headers) {
     return NettyChannelBuilder.forTarget(URI.create(url).getAuthority())
         .usePlaintext()
         .maxInboundMessageSize(64 << 20)

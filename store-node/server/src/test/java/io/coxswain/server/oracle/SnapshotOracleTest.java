@@ -1,6 +1,5 @@
 package io.coxswain.server.oracle;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coxswain.server.config.RestoreConfig;
@@ -81,22 +80,12 @@ class SnapshotOracleTest {
   private static void exchange(Sides sides, Path next, List<String> flags) throws Exception {
     String ours = SavedSnapshot.of(sides.ours, next.resolve("ours.db")).toString();
     String theirs = SavedSnapshot.of(sides.theirs, next.resolve("theirs.db")).toString();
-    etcdutl(List.of("status", ours));
-    etcdutl(with(flags, "restore", ours, "--data-dir=" + next.resolve("etcd")));
+    RealEtcd.etcdutl(List.of("status", ours));
+    RealEtcd.etcdutl(with(flags, "restore", ours, "--data-dir=" + next.resolve("etcd")));
     RestoreConfig config =
         RestoreConfig.read(
             with(flags, "--from", theirs, "--data-dir=" + next.resolve("m1")), Map.of(), _ -> "");
     assertThat(RestoreCommand.run(config)).contains("users 2, authentication on");
-  }
-
-  private static void etcdutl(List<String> words) throws IOException, InterruptedException {
-    Process process =
-        new ProcessBuilder(
-                with(words, RealEtcd.program().resolveSibling("etcdutl").toString(), "snapshot"))
-            .redirectErrorStream(true)
-            .start();
-    String said = new String(process.getInputStream().readAllBytes(), UTF_8);
-    assertThat(process.waitFor()).as(said).isZero();
   }
 
   private static List<String> with(List<String> last, String... first) {

@@ -22,7 +22,7 @@ public final class FreePorts {
 
   private FreePorts() {}
 
-  static int one() {
+  public static int one() {
     return IntStream.generate(() -> ThreadLocalRandom.current().nextInt(FIRST, BEYOND))
         .filter(port -> (port & 1) == PARITY && isFree(port) && GIVEN.add(port))
         .findFirst()
@@ -34,7 +34,7 @@ public final class FreePorts {
     return url(one());
   }
 
-  static String url(int port) {
+  public static String url(int port) {
     return "http://127.0.0.1:" + port;
   }
 

@@ -22,7 +22,6 @@ import io.coxswain.api.etcd.StatusResponse;
 import io.coxswain.server.memory.Share;
 import io.coxswain.server.metrics.Metric;
 import io.coxswain.server.metrics.MetricText;
-import io.coxswain.server.node.CoxswainStore;
 import io.coxswain.server.platform.FileDisk;
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
@@ -113,28 +112,12 @@ final class MemberProcess {
   }
 
   private void run(List<String> subcommand, String... more) throws IOException {
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.add("--enable-native-access=ALL-UNNAMED");
-    command.add("--sun-misc-unsafe-memory-access=allow");
-    command.add("-XX:TieredStopAtLevel=1");
-    command.addAll(memory);
-    command.add("-cp");
-    command.add(System.getProperty("java.class.path"));
-    command.add(CoxswainStore.class.getName());
-    command.addAll(subcommand);
+    List<String> command = new ArrayList<>(subcommand);
     command.add("--name=" + name);
     command.add("--data-dir=" + data());
     command.addAll(flags);
     command.addAll(List.of(more));
-    ProcessBuilder builder =
-        new ProcessBuilder(command)
-            .redirectErrorStream(true)
-            .redirectOutput(ProcessBuilder.Redirect.appendTo(logFile().toFile()));
-    // Who is killed can't delete the library that RocksDB unpacks: it goes with the test's
-    // directory. A packaged
-    // member finds it beside its jars.
-    builder.environment().put("ROCKSDB_SHAREDLIB_DIR", home.toString());
+    ProcessBuilder builder = StoreProgram.of(home, memory, command);
     builder.environment().putAll(environment);
     process = builder.start();
   }

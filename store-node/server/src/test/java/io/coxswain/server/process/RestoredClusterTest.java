@@ -10,8 +10,10 @@ import io.coxswain.api.etcd.MaintenanceGrpc;
 import io.coxswain.api.etcd.MemberAddRequest;
 import io.coxswain.api.etcd.MemberRemoveRequest;
 import io.coxswain.api.etcd.SnapshotRequest;
+import io.coxswain.server.oracle.RealEtcd;
 import io.grpc.ManagedChannel;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -40,6 +42,7 @@ class RestoredClusterTest {
       }
       HashKVResponse saved = first.hash(0);
       Path snapshot = save(first);
+      RealEtcd.requireServed(Files.readAllBytes(snapshot));
       aCrowdThatReadsNothingIsTurnedAway(first);
       first.kill();
       assertThat(first.restore(snapshot)).as("over its data").isOne();

@@ -1,0 +1,41 @@
+package io.coxswain.server.admin;
+
+import io.coxswain.server.contract.Causes;
+import io.coxswain.server.contract.Faults;
+import io.coxswain.server.contract.MembershipMoved;
+import io.grpc.Status;
+import io.grpc.stub.ServerCallStreamObserver;
+import io.grpc.stub.StreamObserver;
+import java.util.concurrent.CompletableFuture;
+
+/// Ends calls with the results of futures.
+final class Answers {
+  private Answers() {}
+
+  static <T> void send(StreamObserver<T> client, CompletableFuture<T> future) {
+    send((ServerCallStreamObserver<T>) client, future, () -> {});
+  }
+
+  static <T> void send(
+      ServerCallStreamObserver<T> call, CompletableFuture<T> future, Runnable onCancel) {
+    call.setOnCancelHandler(onCancel);
+    var _ =
+        future.whenComplete((value, failure) -> {
+          if (call.isCancelled()) {
+            return;
+          }
+          if (failure != null) {
+            call.onError(toStatus(failure).asRuntimeException());
+          } else {
+            call.onNext(value);
+            call.onCompleted();
+          }
+        });
+  }
+
+  private static Status toStatus(Throwable failure) {
+    return Causes.of(failure) instanceof MembershipMoved moved
+        ? Status.ABORTED.withDescription(moved.getMessage())
+        : Faults.toStatus(failure);
+  }
+}

@@ -1,0 +1,37 @@
+package io.coxswain.server.admin;
+
+import io.coxswain.api.migration.ImportGrpc;
+import io.coxswain.api.migration.ImportRequest;
+import io.coxswain.api.migration.ImportResponse;
+import io.coxswain.server.apply.ImportGate;
+import io.coxswain.server.contract.Proposals;
+import io.coxswain.server.contract.RequestKind;
+import io.grpc.Status;
+import io.grpc.stub.StreamObserver;
+
+/// `coxswain.migration.v1.Import`.
+public final class ImportService extends ImportGrpc.ImportImplBase {
+  private final long clusterId;
+  private final Proposals proposals;
+
+  public ImportService(long clusterId, Proposals proposals) {
+    this.clusterId = clusterId;
+    this.proposals = proposals;
+  }
+
+  @Override
+  public void apply(ImportRequest request, StreamObserver<ImportResponse> client) {
+    try {
+      Answers.send(
+          client,
+          proposals
+              .propose(RequestKind.IMPORT, ImportGate.admit(request))
+              .thenApply(applied ->
+                  ((ImportResponse) applied.response())
+                      .toBuilder().setClusterId(clusterId).build()));
+    } catch (IllegalArgumentException unfit) {
+      client.onError(
+          Status.INVALID_ARGUMENT.withDescription(unfit.getMessage()).asRuntimeException());
+    }
+  }
+}

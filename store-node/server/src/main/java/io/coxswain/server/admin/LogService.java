@@ -1,0 +1,42 @@
+package io.coxswain.server.admin;
+
+import io.coxswain.api.backup.LogGrpc;
+import io.coxswain.api.backup.ReadLogRequest;
+import io.coxswain.api.backup.ReadLogResponse;
+import io.coxswain.api.error.WireError;
+import io.grpc.stub.ServerCallStreamObserver;
+import io.grpc.stub.StreamObserver;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+import java.util.function.LongFunction;
+
+/// `coxswain.backup.v1.Log`.
+public final class LogService extends LogGrpc.LogImplBase {
+  /// An answer keeps its place until its client has it.
+  private static final int CALLS_MAX = 8;
+
+  private final LongFunction<CompletableFuture<ReadLogResponse>> log;
+  private final Semaphore places = new Semaphore(CALLS_MAX);
+
+  /// @param log reads from an index on
+  public LogService(LongFunction<CompletableFuture<ReadLogResponse>> log) {
+    this.log = log;
+  }
+
+  @Override
+  public void read(ReadLogRequest request, StreamObserver<ReadLogResponse> client) {
+    if (!places.tryAcquire()) {
+      client.onError(WireError.TOO_MANY_REQUESTS.status().asRuntimeException());
+      return;
+    }
+    CompletableFuture<ReadLogResponse> answer = log.apply(request.getFromIndex());
+    Runnable leave =
+        () -> {
+          var _ = answer.whenComplete((_, _) -> places.release());
+        };
+    ServerCallStreamObserver<ReadLogResponse> call =
+        (ServerCallStreamObserver<ReadLogResponse>) client;
+    call.setOnCloseHandler(leave);
+    Answers.send(call, answer, leave);
+  }
+}

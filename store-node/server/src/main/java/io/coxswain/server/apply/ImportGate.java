@@ -1,0 +1,183 @@
+package io.coxswain.server.apply;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import io.coxswain.api.error.WireError;
+import io.coxswain.api.etcd.AlarmMember;
+import io.coxswain.api.etcd.AlarmRequest;
+import io.coxswain.api.etcd.AlarmType;
+import io.coxswain.api.etcd.TxnRequest;
+import io.coxswain.api.migration.ImportRequest;
+import io.coxswain.api.migration.ImportResponse;
+import io.coxswain.api.migration.ImportState;
+import io.coxswain.api.migration.ImportedChange;
+import io.coxswain.server.fault.StoreFault;
+import io.coxswain.server.lease.LeaseStore;
+import io.coxswain.server.txn.AnswerSpace;
+import io.coxswain.server.world.StateStore;
+import io.coxswain.server.world.StateStore.Family;
+import java.io.IOException;
+import java.util.LinkedHashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// While the cluster follows an etcd, its data change only as that one's do. The state of it lies in the `META` family under `import` (decision 030).
+public final class ImportGate implements Executor {
+  private static final byte[] KEY = "import".getBytes(US_ASCII);
+
+  private final Executor next;
+  private final Executor asInEtcd;
+  private final LeaseStore leases;
+  private final KeyCommands keys;
+  private volatile ImportState state;
+
+  ImportGate(ImportState state, LeaseStore leases, KeyCommands keys, Executor next) {
+    this.state = state;
+    this.leases = leases;
+    this.keys = keys;
+    this.next = next;
+    this.asInEtcd = new CorruptGate(this::isRaised, new NoSpaceGate(this::isRaised, next));
+  }
+
+  static ImportState load(StateStore.View view) throws IOException {
+    byte[] stored = view.get(Family.META, KEY);
+    return stored == null ? ImportState.getDefaultInstance() : ImportState.parseFrom(stored);
+  }
+
+  /// Closes a state that was just restored.
+  ///
+  /// @param index of etcd's log, that the snapshot stands at
+  public static void close(StateStore.Batch batch, long index) {
+    batch.put(
+        Family.META,
+        KEY,
+        ImportState.newBuilder()
+            .setPhase(ImportState.Phase.FOLLOWING)
+            .setSequence(1)
+            .setIndex(index)
+            .build()
+            .toByteArray());
+  }
+
+  /// The beginning of a request that may be one entry. A deletion of many keys travels alone, since it may be written in pieces.
+  ///
+  /// @throws IllegalArgumentException if it holds what can't be applied
+  public static ImportRequest admit(ImportRequest request) {
+    ImportRequest.Builder admitted = request.toBuilder().clearChanges();
+    if (request.getChangesCount() > 0 && (request.getOpen() || request.getEndedLeasesCount() > 0)) {
+      throw new IllegalArgumentException("changes need a request of their own");
+    }
+    for (ImportedChange change : request.getChangesList()) {
+      boolean alone = decoded(change).filter(ImportGate::mayDeleteMany).isPresent();
+      if (!alone || admitted.getChangesCount() == 0) {
+        admitted.addChanges(change);
+      }
+      if (alone) {
+        break;
+      }
+    }
+    return admitted.build();
+  }
+
+  private static Optional<Command> decoded(ImportedChange change) {
+    try {
+      return Request.of(change, change.getIndex()).map(Request::command);
+    } catch (StoreFault unknown) {
+      throw new IllegalArgumentException(
+          "entry %d of etcd is of a kind that is not known here".formatted(change.getIndex()),
+          unknown);
+    }
+  }
+
+  private static boolean mayDeleteMany(Command command) {
+    return switch (command) {
+      case Command.RevokeLease _ -> true;
+      case Command.DeleteRange(var request) -> !request.getRangeEnd().isEmpty();
+      case Command.Txn(var request) -> mayDeleteMany(request);
+      case Command.Put _,
+          Command.Compact _,
+          Command.GrantLease _,
+          Command.CheckpointLeases _,
+          Command.Alarm _,
+          Command.ChangeAuth _ ->
+          false;
+      case Command.SetClusterVersion _, Command.PublishMember _, Command.Import _ ->
+          throw new IllegalArgumentException(command.kind() + " can't be imported");
+    };
+  }
+
+  private static boolean mayDeleteMany(TxnRequest txn) {
+    return Stream.concat(txn.getSuccessList().stream(), txn.getFailureList().stream())
+        .anyMatch(one ->
+            one.hasRequestTxn()
+                ? mayDeleteMany(one.getRequestTxn())
+                : !one.getRequestDeleteRange().getRangeEnd().isEmpty());
+  }
+
+  /// Any thread.
+  boolean isFollowing() {
+    return state.getPhase() == ImportState.Phase.FOLLOWING;
+  }
+
+  @Override
+  public Result execute(Command command, Group group) {
+    return isFollowing() && changesData(command)
+        ? new Result.Refused(WireError.NOT_CAPABLE)
+        : next.execute(command, group);
+  }
+
+  private static boolean changesData(Command command) {
+    return switch (command.kind()) {
+      case IMPORT, ALARM, AUTHENTICATE, CLUSTER_VERSION_SET, CLUSTER_MEMBER_ATTR_SET -> false;
+      default -> true;
+    };
+  }
+
+  Result carryOut(Command.Import command, Group group) {
+    ImportRequest request = command.request();
+    if (isFollowing() && request.getSequence() == state.getSequence()) {
+      command.changes().forEach(change -> carryOut(change, group));
+      request.getEndedLeasesList().stream()
+          .filter(id -> leases.exists(id) && leases.keysOf(id).isEmpty())
+          .forEach(id -> leases.revoke(group.batch(), id));
+      state =
+          state.toBuilder()
+              .setSequence(state.getSequence() + 1)
+              .setIndex(
+                  request.getChangesList().stream()
+                      .mapToLong(ImportedChange::getIndex)
+                      .reduce(state.getIndex(), Math::max))
+              .setPhase(request.getOpen() ? ImportState.Phase.OPEN : state.getPhase())
+              .build();
+      group.batch().put(Family.META, KEY, state.toByteArray());
+    }
+    long revision = keys.revision(group);
+    return new Result.Done(
+        ImportResponse.newBuilder().setState(state).setRevision(revision).build(), revision);
+  }
+
+  private void carryOut(Request change, Group group) {
+    if (change.command() instanceof Command.Alarm(AlarmRequest request)) {
+      AlarmMember named =
+          AlarmMember.newBuilder()
+              .setMemberID(request.getMemberID())
+              .setAlarmValue(request.getAlarmValue())
+              .build();
+      Set<AlarmMember> alarms = new LinkedHashSet<>(state.getAlarmsList());
+      switch (request.getAction()) {
+        case ACTIVATE -> alarms.add(named);
+        case DEACTIVATE -> alarms.remove(named);
+        case GET, UNRECOGNIZED -> {}
+      }
+      state = state.toBuilder().clearAlarms().addAllAlarms(alarms).build();
+    } else {
+      group.begin(change.caller(), AnswerSpace.NONE, group.isLarge());
+      var _ = asInEtcd.execute(change.command(), group); // refused here, it was refused there
+    }
+  }
+
+  private boolean isRaised(AlarmType type) {
+    return state.getAlarmsList().stream().anyMatch(alarm -> alarm.getAlarm() == type);
+  }
+}

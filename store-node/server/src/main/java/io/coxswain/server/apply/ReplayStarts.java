@@ -1,0 +1,45 @@
+package io.coxswain.server.apply;
+
+import io.coxswain.api.backup.ReplayStart;
+import io.coxswain.raft.Timing;
+import io.coxswain.raft.TimingHistory;
+import io.coxswain.server.world.StateStore;
+import java.io.IOException;
+
+/// The parts of the state that a restore drops although they decide about later entries: alarms refuse writes, and the timing sets the shortest lease.
+public final class ReplayStarts {
+  private ReplayStarts() {}
+
+  public static ReplayStart of(StateStore.View view, AppliedMetadata applied) throws IOException {
+    return ReplayStart.newBuilder()
+        .setIndex(applied.index())
+        .addAllAlarms(AlarmStore.load(view).raised())
+        .setTiming(toWire(applied.timing().current()))
+        .build();
+  }
+
+  /// Writes them into a state that was just restored.
+  public static void put(StateStore.Batch batch, AppliedMetadata empty, ReplayStart start) {
+    var wire = start.getTiming();
+    TimingHistory timing =
+        wire.getEpoch() == 0
+            ? empty.timing()
+            : TimingHistory.of(
+                new Timing(
+                    wire.getEpoch(),
+                    wire.getHeartbeatNanos(),
+                    wire.getElectionNanos(),
+                    wire.getJitterNanos()));
+    MetadataRecords.put(batch, empty, empty.at(start.getIndex(), 1).with(timing));
+    start.getAlarmsList().forEach(alarm -> AlarmStore.put(batch, alarm));
+  }
+
+  static io.coxswain.api.admin.Timing toWire(Timing timing) {
+    return io.coxswain.api.admin.Timing.newBuilder()
+        .setEpoch(timing.epoch())
+        .setHeartbeatNanos(timing.heartbeatNanos())
+        .setElectionNanos(timing.electionNanos())
+        .setJitterNanos(timing.jitterNanos())
+        .build();
+  }
+}

@@ -1,0 +1,134 @@
+package io.coxswain.server.backup;
+
+import com.google.protobuf.ByteString;
+import io.coxswain.api.backup.ReplayStart;
+import io.coxswain.api.etcd.HashKVResponse;
+import io.coxswain.api.etcd.SnapshotResponse;
+import io.coxswain.api.raftpb.EntryType;
+import io.coxswain.backup.archive.Replica;
+import io.coxswain.raft.Entry;
+import io.coxswain.raft.Timing;
+import io.coxswain.server.apply.Callers;
+import io.coxswain.server.apply.ReplayStarts;
+import io.coxswain.server.apply.ReplicatedState;
+import io.coxswain.server.apply.WorkObserver;
+import io.coxswain.server.lease.LeaseStore;
+import io.coxswain.server.memory.MemoryPlan;
+import io.coxswain.server.mvcc.HashAnswer;
+import io.coxswain.server.mvcc.MvccStore;
+import io.coxswain.server.mvcc.StoreStats;
+import io.coxswain.server.watch.AppliedRevision;
+import io.coxswain.server.watch.WatchFeed;
+import io.coxswain.server.wire.PayloadCodec;
+import io.coxswain.server.wire.UnreadableEntry;
+import io.coxswain.server.world.Disk;
+import io.coxswain.server.world.StateStore;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+
+/// A snapshot file in a state store, with the state machine of a member on it.
+public final class LoadedSnapshot implements Replica {
+  /// Of epoch 0, by which no entry is decided.
+  private static final Timing UNUSED = new Timing(0, 100_000_000, 1_000_000_000, 0);
+
+  private final StateStore store;
+  private final MvccStore kv;
+  private final ReplicatedState state;
+  private final Closeable resources;
+
+  /// @param store an empty one
+  /// @param resources closed with it
+  public LoadedSnapshot(Disk.File source, StateStore store, MemoryPlan memory, Closeable resources)
+      throws IOException {
+    SnapshotFile file = SnapshotFile.open(source, false);
+    ReplayStart start = SnapshotImport.run(file, store, memory, 0).start();
+    try (StateStore.Batch batch = store.newBatch()) {
+      ReplayStarts.put(batch, ReplicatedState.standingOf(store, UNUSED), start);
+      store.write(batch);
+    }
+    this.store = store;
+    this.resources = resources;
+    this.kv = MvccStore.open(store, new StoreStats(), memory);
+    this.state =
+        ReplicatedState.open(
+            store,
+            kv,
+            new ReplicatedState.Neighbours(
+                new LeaseStore(() -> {}, memory),
+                new NoWatchers(),
+                WorkObserver.NONE,
+                new Callers((_, _) -> false, 0)),
+            UNUSED);
+  }
+
+  @Override
+  public long index() {
+    return state.standing().index();
+  }
+
+  @Override
+  public long revision() {
+    return kv.currentRevision();
+  }
+
+  @Override
+  public HashKVResponse hash(long revision) {
+    HashAnswer answer = kv.hash(Math.max(revision, kv.compactedRevision()));
+    return HashKVResponse.newBuilder()
+        .setHash(answer.hash())
+        .setCompactRevision(answer.compactRevision())
+        .setHashRevision(answer.hashRevision())
+        .build();
+  }
+
+  @Override
+  public void apply(List<ByteString> entries) throws IOException {
+    List<Entry> group = new ArrayList<>();
+    for (ByteString data : entries) {
+      long index = index() + group.size() + 1;
+      try {
+        group.add(
+            new Entry(1, index, PayloadCodec.decode(EntryType.EntryNormal, data.toByteArray())));
+      } catch (UnreadableEntry damaged) {
+        throw new IOException("entry %d can't be read".formatted(index), damaged);
+      }
+    }
+    var _ = state.apply(group);
+  }
+
+  @Override
+  public void save(OutputStream file) throws IOException {
+    // So that the same moment always makes the same file, and the same cluster id.
+    for (boolean more = true; more; ) {
+      more = state.tidy();
+    }
+    Deque<SnapshotResponse> blobs = new ArrayDeque<>();
+    SnapshotExport export = new SnapshotExport(blobs::add);
+    try (StateScan scan = new StateScan(store.view(), UNUSED)) {
+      for (boolean done = false; !done; ) {
+        done = export.step(scan);
+        while (!blobs.isEmpty()) {
+          blobs.remove().getBlob().writeTo(file);
+        }
+      }
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    resources.close();
+  }
+
+  private static final class NoWatchers implements WatchFeed {
+    @Override
+    public void applied(List<AppliedRevision> revisions) {}
+
+    @Override
+    public void restarted(long revision) {}
+  }
+}

@@ -1,0 +1,59 @@
+package io.coxswain.server.bootstrap;
+
+import io.coxswain.server.disk.AtomicFile;
+import io.coxswain.server.disk.DataLayout;
+import io.coxswain.server.fault.FaultCode;
+import io.coxswain.server.fault.StoreFault;
+import io.coxswain.server.world.Disk;
+import java.io.IOException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Puts a restored member in the place of the present one. Restoring takes long and may fail, so it is done beside the old data, which count until a start names it.
+public final class StagedRestore {
+  private static final Logger LOG = LoggerFactory.getLogger(StagedRestore.class);
+
+  private StagedRestore() {}
+
+  /// Makes an empty directory to restore into, and removes what earlier restores have left unused.
+  public static void prepare(Disk disk, String name) throws IOException {
+    disk.delete(DataLayout.STAGED);
+    disk.createDirectories(DataLayout.STAGED + "/" + name + "/" + DataLayout.RESTORING);
+    disk.syncDirectory(DataLayout.STAGED);
+    disk.syncDirectory("");
+  }
+
+  /// Does nothing where nothing of that name is staged, and never does it twice. May be cut off anywhere.
+  public static void take(Disk disk, String name) throws IOException {
+    String staged = DataLayout.STAGED + "/" + name;
+    String replaced = DataLayout.REPLACED + "/" + name;
+    AtomicFile taken = new AtomicFile(disk, replaced, "taken");
+    if (name.isEmpty() || !disk.exists(staged) || taken.exists()) {
+      return;
+    }
+    if (disk.exists(staged + "/" + DataLayout.RESTORING)) {
+      throw new StoreFault(
+          FaultCode.RESTORE_UNFINISHED,
+          "The restore " + name + " can't be started from",
+          "it was not finished",
+          "Run it again.");
+    }
+    disk.createDirectories(replaced);
+    disk.syncDirectory(DataLayout.REPLACED);
+    disk.syncDirectory("");
+    if (disk.exists(staged + "/" + DataLayout.MEMBER)) {
+      if (disk.exists(DataLayout.MEMBER)) {
+        disk.rename(DataLayout.MEMBER, replaced + "/" + DataLayout.MEMBER);
+        disk.syncDirectory(replaced);
+        disk.syncDirectory("");
+        LOG.warn(
+            "this member starts from a restore; its data before lie in {} until you remove them",
+            replaced);
+      }
+      disk.rename(staged + "/" + DataLayout.MEMBER, DataLayout.MEMBER);
+      disk.syncDirectory("");
+      disk.syncDirectory(staged);
+    }
+    taken.replace("");
+  }
+}

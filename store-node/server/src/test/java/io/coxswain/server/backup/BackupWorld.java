@@ -1,0 +1,269 @@
+package io.coxswain.server.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import io.coxswain.api.backup.AgentReport;
+import io.coxswain.backup.agent.Agent;
+import io.coxswain.backup.agent.Policy;
+import io.coxswain.backup.agent.Schedule;
+import io.coxswain.backup.archive.Archive;
+import io.coxswain.backup.archive.Codec;
+import io.coxswain.backup.archive.Recovery;
+import io.coxswain.backup.archive.RecoveryTarget;
+import io.coxswain.backup.archive.Replica;
+import io.coxswain.backup.archive.Retention;
+import io.coxswain.backup.archive.Scratch;
+import io.coxswain.backup.archive.Times;
+import io.coxswain.server.bootstrap.Restore;
+import io.coxswain.server.config.RestoreConfig;
+import io.coxswain.server.disk.DataLayout;
+import io.coxswain.server.memory.MemoryPlan;
+import io.coxswain.server.mvcc.RangeAnswer;
+import io.coxswain.server.mvcc.RangeQuery;
+import io.coxswain.server.node.MemberCore;
+import io.coxswain.server.oracle.RealEtcd;
+import io.coxswain.server.sim.ModelStateStore;
+import io.coxswain.server.sim.SeededRandomness;
+import io.coxswain.server.sim.clients.AuthClients;
+import io.coxswain.server.sim.clients.Clients;
+import io.coxswain.server.sim.cluster.SimulatedCluster;
+import io.coxswain.server.sim.cluster.SimulatedFaults;
+import io.coxswain.server.sim.cluster.SimulatedHost;
+import io.coxswain.server.sim.cluster.SimulatedLife;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/// Three members under faults and clients, and an agent that is killed, and whose store fails. Checked:
+///
+/// - whatever is restored has the keys that the members had at its revision, and at the end their leases and users;
+/// - what the agent calls restorable is, and a time brings back nothing that was written after it;
+/// - members that are restored under their old names take nothing from the one that was not.
+final class BackupWorld {
+  private static final RecoveryTarget LATEST =
+      new RecoveryTarget(Optional.empty(), Optional.empty(), OptionalLong.empty());
+  private static final int ROUNDS = 300;
+  private static final List<String> FLAGS =
+      List.of(
+          "--snapshot-count=200",
+          "--snapshot-catchup-entries=400",
+          "--initial-cluster=a=http://a:2380,b=http://b:2380,c=http://c:2380");
+  private static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
+
+  private final SimulatedCluster cluster;
+  private final SeededRandomness random;
+  private final FailingStore store;
+  private final Scratch scratch;
+  private final Map<String, Integer> seen;
+  private final List<Moment> moments = new ArrayList<>();
+  private final AtomicLong told = new AtomicLong();
+  private Agent agent;
+
+  /// All keys of a member at a time.
+  ///
+  /// @param told the highest revision that the agent had heard of, perhaps by a member that has died since
+  private record Moment(Instant time, RangeAnswer keys, long told) {}
+
+  /// @param seen counts what has come about
+  BackupWorld(long seed, Scratch scratch, Map<String, Integer> seen) throws IOException {
+    this.cluster = new SimulatedCluster(seed);
+    this.random = cluster.world().split();
+    this.store = new FailingStore(random);
+    this.scratch = scratch;
+    this.seen = seen;
+    this.agent = newAgent();
+  }
+
+  private Instant now() {
+    return Instant.parse("2026-01-01T00:00:00Z").plusMillis(cluster.world().nowNanos() / 1_000_000);
+  }
+
+  private Archive archive() {
+    return new Archive(store, "c0", Codec.PLAIN, scratch);
+  }
+
+  private static Replica load(Path file) throws IOException {
+    return new LoadedSnapshot(
+        ExportedStore.fileOf(Files.readAllBytes(file)),
+        ExportedStore.emptyStore(),
+        MemoryPlan.DEFAULT,
+        () -> {});
+  }
+
+  private Agent newAgent() throws IOException {
+    return new Agent(
+        new Agent.Parts(
+            new SimulatedSource(cluster, told),
+            archive(),
+            (file, _) -> load(file),
+            scratch.child(),
+            this::now),
+        new Policy("", new Schedule("* * * * *"), new Retention(2, Optional.empty()), true, false));
+  }
+
+  void run() throws IOException {
+    Stream.of("a", "b", "c").forEach(name -> cluster.add(name, FLAGS).start());
+    cluster.await("somebody leads", () -> cluster.leader().isPresent());
+    Clients clients = new Clients(cluster, Clients.CompactedBy.CLIENTS);
+    Optional<AuthClients> users =
+        random.chance(0.3) ? Optional.of(new AuthClients(cluster)) : Optional.empty();
+    SimulatedFaults faults = new SimulatedFaults(cluster);
+    for (int round = 1; round <= ROUNDS; round++) {
+      work();
+      if (round % 30 == 0) {
+        check();
+        upset();
+      }
+    }
+    faults.end();
+    cluster.run(Duration.ofSeconds(10));
+    clients.stop();
+    users.ifPresent(AuthClients::stop);
+    clients.awaitCalm();
+    byte[] last = requireAllRestorable();
+    clients.leave();
+    cluster.run(Duration.ofSeconds(10));
+    restoreTwoOfThree(last);
+  }
+
+  private void work() {
+    cluster.run(Duration.ofMillis(250));
+    cluster.running().stream()
+        .map(member -> member.state().range(RangeQuery.ofRange(ZERO, ZERO)))
+        .max(Comparator.comparingLong(RangeAnswer::revision))
+        .ifPresent(keys -> moments.add(new Moment(now(), keys, told.get())));
+    for (Supplier<Duration> step : agent.steps()) {
+      if (random.chance(0.6)) {
+        var _ = step.get();
+      }
+      AgentReport report = agent.report();
+      assertThat(report.getProblemsList().toString()).doesNotContain("another hash", "Exception");
+      if (report.getGap() && report.getBackupsCount() > 0) {
+        seen.merge("gap", 1, Integer::sum);
+      }
+    }
+  }
+
+  private void upset() throws IOException {
+    store.chance = List.of(0.0, 0.1, 0.1, 1.0).get(random.below(4));
+    if (random.chance(0.3)) {
+      cluster.run(Duration.ofSeconds(random.below(15)));
+      agent = newAgent();
+    }
+  }
+
+  private void check() throws IOException {
+    store.chance = 0;
+    AgentReport report = agent.report();
+    if (!report.hasRestorableUntil()) {
+      return;
+    }
+    long promised =
+        moments.stream()
+            .filter(one -> one.time().isBefore(Times.instant(report.getRestorableUntil())))
+            .mapToLong(one -> one.keys().revision())
+            .max()
+            .orElse(0);
+    assertThat(recover(LATEST).revision()).isGreaterThanOrEqualTo(promised);
+    Moment past = moments.reversed().get(random.below(Math.min(60, moments.size())));
+    try {
+      assertThat(
+              recover(
+                  new RecoveryTarget(
+                      Optional.empty(), Optional.empty(), OptionalLong.of(past.keys().revision()))))
+          .isEqualTo(past.keys());
+      seen.merge("revision", 1, Integer::sum);
+      RangeAnswer then =
+          recover(
+              new RecoveryTarget(Optional.empty(), Optional.of(past.time()), OptionalLong.empty()));
+      assertThat(then.revision())
+          .isLessThanOrEqualTo(Math.max(past.keys().revision(), past.told()));
+      seen.merge("time", 1, Integer::sum);
+    } catch (IOException refused) {
+      assertThat(refused).hasMessageFindingMatch("that moment");
+    }
+  }
+
+  private byte[] export(RecoveryTarget target) throws IOException {
+    var _ =
+        new Recovery(archive(), target, _ -> {})
+            .run((file, _) -> load(file), scratch, scratch.file("file"));
+    return ExportedStore.judged(Files.readAllBytes(scratch.file("file")));
+  }
+
+  private RangeAnswer recover(RecoveryTarget target) throws IOException {
+    return ExportedStore.restored(export(target), false, 0)
+        .kv
+        .range(RangeQuery.ofRange(ZERO, ZERO));
+  }
+
+  private byte[] requireAllRestorable() throws IOException {
+    store.chance = 0;
+    Instant calm = now();
+    for (int round = 0;
+        Times.instant(agent.report().getRestorableUntil()).isBefore(calm);
+        round++) {
+      assertThat(round).as(agent.report().toString()).isLessThan(ROUNDS);
+      work();
+    }
+    byte[] last = export(LATEST);
+    ExportLane.Source member = cluster.members().getFirst().state()::scanStore;
+    // Once through a restore, neither has members or a place in a log.
+    assertThat(ExportedStore.restored(last, false, 0).snapshot())
+        .isEqualTo(
+            ExportedStore.restored(new ExportedStore(member).snapshot(), false, 0).snapshot());
+    RealEtcd.requireServed(last);
+    return last;
+  }
+
+  private void restoreTwoOfThree(byte[] file) throws IOException {
+    MemberCore.Running old = cluster.members().getFirst();
+    long revision = old.state().currentRevision();
+    SimulatedHost survivor = cluster.host("c").orElseThrow();
+    survivor.setAside();
+    cluster.beginAnew();
+    for (SimulatedHost host : cluster.hosts().subList(0, 2)) {
+      host.recoverBy("--initial-cluster-state=new");
+      host.disk().delete(DataLayout.MEMBER);
+      RestoreConfig config =
+          RestoreConfig.read(
+              List.of(
+                  "file",
+                  "--name=" + host.name(),
+                  FLAGS.getLast(),
+                  "--bump-revision=1000",
+                  "--mark-compacted"),
+              Map.of(),
+              _ -> "");
+      var _ =
+          new Restore(
+                  host.disk(),
+                  ModelStateStore.on(host.disk(), random),
+                  MemoryPlan.DEFAULT,
+                  ExportedStore.TIMING)
+              .run(ExportedStore.fileOf(file), config);
+      host.start();
+    }
+    cluster.await("the restored ones have a leader", () -> cluster.leader().isPresent());
+    cluster.run(Duration.ofSeconds(10));
+    assertThat(cluster.running())
+        .hasSize(2)
+        .allMatch(member ->
+            member.clusterId() != old.clusterId()
+                && member.state().currentRevision() == revision + 1000);
+    assertThat(survivor.life().flatMap(SimulatedLife::core).orElseThrow().state().currentRevision())
+        .isEqualTo(revision);
+  }
+}

@@ -1,0 +1,66 @@
+package io.coxswain.server.backup;
+
+import io.coxswain.backup.storage.ObjectStore;
+import io.coxswain.backup.storage.StorageFailure;
+import io.coxswain.server.sim.SeededRandomness;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.TreeMap;
+
+/// An object store in memory that is away at times, and loses answers.
+final class FailingStore implements ObjectStore {
+  final TreeMap<String, byte[]> objects = new TreeMap<>();
+  private final SeededRandomness random;
+
+  /// Of a failure before each call, and again after it.
+  double chance;
+
+  FailingStore(SeededRandomness random) {
+    this.random = random;
+  }
+
+  private void mayFail() throws StorageFailure {
+    if (random.chance(chance)) {
+      throw new StorageFailure("it is away", null);
+    }
+  }
+
+  @Override
+  public void put(String key, Path content) throws IOException {
+    mayFail();
+    objects.put(key, Files.readAllBytes(content));
+    mayFail();
+  }
+
+  @Override
+  public void get(String key, Path target) throws IOException {
+    mayFail();
+    Files.write(target, Objects.requireNonNull(objects.get(key), key));
+  }
+
+  @Override
+  public List<String> page(String directory, String after) throws IOException {
+    mayFail();
+    return objects.keySet().stream()
+        .filter(key -> key.startsWith(directory))
+        .map(key -> key.substring(directory.length()))
+        .filter(name -> name.compareTo(after) > 0)
+        .limit(7)
+        .toList();
+  }
+
+  @Override
+  public void delete(String key) throws IOException {
+    mayFail();
+    objects.remove(key);
+    mayFail();
+  }
+
+  @Override
+  public String locate(String key) {
+    return key;
+  }
+}

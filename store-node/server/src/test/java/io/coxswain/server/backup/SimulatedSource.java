@@ -1,0 +1,62 @@
+package io.coxswain.server.backup;
+
+import io.coxswain.api.backup.ReadLogResponse;
+import io.coxswain.api.etcd.HashKVResponse;
+import io.coxswain.backup.agent.Source;
+import io.coxswain.server.mvcc.HashAnswer;
+import io.coxswain.server.sim.cluster.SimulatedCluster;
+import io.coxswain.server.sim.cluster.SimulatedHost;
+import io.coxswain.server.state.AppliedState;
+import io.grpc.Status;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+
+/// Asks any member of a simulated cluster, while its world runs on.
+///
+/// @param told the highest revision in any answer
+record SimulatedSource(SimulatedCluster cluster, AtomicLong told) implements Source {
+  @Override
+  public ReadLogResponse read(long fromIndex) {
+    return read(cluster.anyHost(), fromIndex);
+  }
+
+  private ReadLogResponse read(SimulatedHost host, long fromIndex) {
+    List<Optional<ReadLogResponse.Builder>> answer = new ArrayList<>();
+    cluster.<ReadLogResponse.Builder>call(
+        host,
+        member -> member.log().read(fromIndex),
+        (value, _) -> answer.add(Optional.ofNullable(value)));
+    var _ = cluster.runUntil(Duration.ofSeconds(1), () -> !answer.isEmpty());
+    ReadLogResponse found =
+        answer.stream()
+            .flatMap(Optional::stream)
+            .findFirst()
+            .orElseThrow(Status.UNAVAILABLE::asRuntimeException)
+            .build();
+    told.accumulateAndGet(found.getRevision(), Math::max);
+    return found;
+  }
+
+  @Override
+  public HashKVResponse snapshot(OutputStream file) throws IOException {
+    SimulatedHost host = cluster.anyHost();
+    var _ = read(host, 0);
+    AppliedState state = host.core().orElseThrow(Status.UNAVAILABLE::asRuntimeException).state();
+    HashAnswer hash = state.hash(0);
+    told.accumulateAndGet(hash.hashRevision(), Math::max);
+    ExportLane.Source member = state::scanStore;
+    ExportedStore.Client client = new ExportedStore(member).ask(1);
+    cluster.run(Duration.ofMillis(300)); // half-way
+    file.write(client.readAll());
+    return HashKVResponse.newBuilder()
+        .setHash(hash.hash())
+        .setHashRevision(hash.hashRevision())
+        .setCompactRevision(hash.compactRevision())
+        .build();
+  }
+}
