@@ -148,6 +148,125 @@ spec:
                     - "name"
                     x-kubernetes-list-type: "map"
                 type: "object"
+              backup:
+                description: "Snapshots on a schedule, and every change within seconds.\
+                  \ Applied live; no member restarts."
+                properties:
+                  paused:
+                    description: "Stops the schedule, the shipping and the retention.\
+                      \ A StoreBackup is still carried out."
+                    type: "boolean"
+                  pointInTime:
+                    description: "Whether changes are shipped every few seconds, so\
+                      \ that any moment can be restored. Default: true."
+                    type: "boolean"
+                  retention:
+                    description: "Default: the last 28 snapshots. The newest always\
+                      \ stays."
+                    properties:
+                      age:
+                        description: "How far back can be restored, such as 36h or\
+                          \ 14d."
+                        maxLength: 6
+                        pattern: "^[1-9][0-9]{0,4}[hd]$"
+                        type: "string"
+                      count:
+                        description: "How many snapshots stay."
+                        maximum: 1000.0
+                        minimum: 1.0
+                        type: "integer"
+                    type: "object"
+                  schedule:
+                    description: "When snapshots are taken: five fields as in cron,\
+                      \ in UTC. The first is taken at once. Default: 0 */6 * * *."
+                    maxLength: 128
+                    pattern: "^(@(hourly|daily|weekly|monthly)|[-*/,0-9A-Za-z]+( [-*/,0-9A-Za-z]+){4})$"
+                    type: "string"
+                  storage:
+                    description: "Where they lie. Nothing there is removed when the\
+                      \ cluster is deleted."
+                    properties:
+                      claimName:
+                        description: "Instead: a PersistentVolumeClaim of yours in\
+                          \ this namespace."
+                        maxLength: 253
+                        pattern: "^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$"
+                        type: "string"
+                      encryptionSecretName:
+                        description: "A Secret whose entry key has at least 32 random\
+                          \ bytes: all is encrypted with it. Keep a copy outside of\
+                          \ Kubernetes; nothing can be restored without it."
+                        maxLength: 253
+                        pattern: "^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$"
+                        type: "string"
+                      s3:
+                        description: "A bucket of AWS, or of any server that speaks\
+                          \ S3."
+                        properties:
+                          bucket:
+                            description: "Its name, without s3://. It has to exist."
+                            maxLength: 63
+                            minLength: 3
+                            pattern: "^[-_.A-Za-z0-9]+$"
+                            type: "string"
+                          caSecretName:
+                            description: "A Secret whose ca.crt has signed the endpoint's\
+                              \ certificate. Default: the public authorities."
+                            maxLength: 253
+                            pattern: "^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$"
+                            type: "string"
+                          credentialsSecretName:
+                            description: "A Secret with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.\
+                              \ Default: the identity of the pod."
+                            maxLength: 253
+                            pattern: "^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$"
+                            type: "string"
+                          endpoint:
+                            description: "Such as https://minio.storage.svc:9000.\
+                              \ Default: AWS."
+                            maxLength: 253
+                            pattern: "^https?://[^\\s,$]+$"
+                            type: "string"
+                          kmsKeyId:
+                            description: "The key for aws:kms."
+                            maxLength: 2048
+                            type: "string"
+                          pathStyle:
+                            description: "Whether the bucket is named in the path\
+                              \ instead of the host. Default: true with an endpoint."
+                            type: "boolean"
+                          prefix:
+                            description: "Each cluster writes below PREFIX/CLUSTER_ID,\
+                              \ so many can share one."
+                            maxLength: 253
+                            pattern: "^[-_./:=+A-Za-z0-9]*$"
+                            type: "string"
+                          region:
+                            description: "Default: us-east-1."
+                            maxLength: 63
+                            type: "string"
+                          serverSideEncryption:
+                            description: "AES256 or aws:kms. Default: as the bucket\
+                              \ says."
+                            maxLength: 16
+                            pattern: "^(AES256|aws:kms)$"
+                            type: "string"
+                          serviceAccountName:
+                            description: "A ServiceAccount of yours that has such\
+                              \ an identity."
+                            maxLength: 253
+                            pattern: "^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$"
+                            type: "string"
+                        required:
+                        - "bucket"
+                        type: "object"
+                    type: "object"
+                    x-kubernetes-validations:
+                    - message: "name exactly one of s3 and claimName"
+                      rule: "has(self.s3) != has(self.claimName)"
+                required:
+                - "storage"
+                type: "object"
               clientService:
                 description: "The Service that clients connect to. Applied live."
                 properties:
@@ -227,6 +346,50 @@ spec:
                 - message: "set image.tag or image.digest, not both: they could name\
                     \ different images"
                   rule: "!(has(self.tag) && has(self.digest))"
+              import:
+                description: "The running etcd that a new cluster follows, until a\
+                  \ StoreTask with finishImport switches over."
+                properties:
+                  credentialsSecretName:
+                    description: "A Secret with those of ca.crt, tls.crt, tls.key,\
+                      \ username and password that it takes to be root there."
+                    maxLength: 253
+                    pattern: "^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$"
+                    type: "string"
+                  endpoints:
+                    description: "Its client URLs. Name the members themselves: a\
+                      \ Service drops them while they are fenced."
+                    items:
+                      maxLength: 253
+                      pattern: "^https?://[^\\s,$]+$"
+                      type: "string"
+                    maxItems: 16
+                    minItems: 1
+                    type: "array"
+                  learner:
+                    description: "Follows as a member of etcd 3.6 or 3.7 instead of\
+                      \ as its client, so that users may change meanwhile. Experimental."
+                    properties:
+                      peerURL:
+                        description: "Has to lead to port 2380 of the Service NAME-import.\
+                          \ Default: its name in this Kubernetes."
+                        maxLength: 253
+                        pattern: "^https?://[^\\s,$]+$"
+                        type: "string"
+                      secretName:
+                        description: "A Secret with ca.crt, tls.crt and tls.key, if\
+                          \ etcd's peers use TLS."
+                        maxLength: 253
+                        pattern: "^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$"
+                        type: "string"
+                    type: "object"
+                required:
+                - "endpoints"
+                type: "object"
+                x-kubernetes-validations:
+                - message: "learner can't be added or removed during an import: delete\
+                    \ the StoreCluster and its volumes, and create it again"
+                  rule: "has(self.learner) == has(oldSelf.learner)"
               leadership:
                 description: "Where the leader should be. Applied live."
                 properties:
@@ -439,6 +602,145 @@ spec:
                 maximum: 9.0
                 minimum: 0.0
                 type: "integer"
+              restore:
+                description: "The backup that a new cluster begins with. Of no meaning\
+                  \ once it has."
+                properties:
+                  at:
+                    description: "Default: the named backup, or else the newest moment."
+                    properties:
+                      revision:
+                        description: "Exactly this revision."
+                        minimum: 1.0
+                        type: "integer"
+                      time:
+                        description: "Nothing that was written after it, such as 2026-12-25T04:00:00Z."
+                        maxLength: 40
+                        pattern: "^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9:.]{8,}(Z|[-+][0-9]{2}:[0-9]{2})$"
+                        type: "string"
+                    type: "object"
+                    x-kubernetes-validations:
+                    - message: "name exactly one of time and revision"
+                      rule: "has(self.time) != has(self.revision)"
+                  bumpRevision:
+                    description: "Added to the revision, and the past is marked compacted,\
+                      \ so that no client sees a revision twice. 0 keeps revisions\
+                      \ and history. Default: 1000000000."
+                    maximum: 1.0E15
+                    minimum: 0.0
+                    type: "integer"
+                  from:
+                    description: "Default: the storage of spec.backup."
+                    properties:
+                      backup:
+                        description: "A StoreBackup of this namespace."
+                        maxLength: 253
+                        pattern: "^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$"
+                        type: "string"
+                      clusterId:
+                        description: "Needed if the storage holds several clusters;\
+                          \ status then lists them. Default in a StoreTask: the present\
+                          \ one."
+                        maxLength: 16
+                        pattern: "^[0-9a-f]{1,16}$"
+                        type: "string"
+                      file:
+                        description: "A file of etcdctl snapshot save in the storage,\
+                          \ below its prefix."
+                        maxLength: 253
+                        pattern: "^[-_./:=+A-Za-z0-9]*$"
+                        type: "string"
+                      storage:
+                        description: "Instead: as in spec.backup of the cluster that\
+                          \ wrote them."
+                        properties:
+                          claimName:
+                            description: "Instead: a PersistentVolumeClaim of yours\
+                              \ in this namespace."
+                            maxLength: 253
+                            pattern: "^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$"
+                            type: "string"
+                          encryptionSecretName:
+                            description: "A Secret whose entry key has at least 32\
+                              \ random bytes: all is encrypted with it. Keep a copy\
+                              \ outside of Kubernetes; nothing can be restored without\
+                              \ it."
+                            maxLength: 253
+                            pattern: "^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$"
+                            type: "string"
+                          s3:
+                            description: "A bucket of AWS, or of any server that speaks\
+                              \ S3."
+                            properties:
+                              bucket:
+                                description: "Its name, without s3://. It has to exist."
+                                maxLength: 63
+                                minLength: 3
+                                pattern: "^[-_.A-Za-z0-9]+$"
+                                type: "string"
+                              caSecretName:
+                                description: "A Secret whose ca.crt has signed the\
+                                  \ endpoint's certificate. Default: the public authorities."
+                                maxLength: 253
+                                pattern: "^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$"
+                                type: "string"
+                              credentialsSecretName:
+                                description: "A Secret with AWS_ACCESS_KEY_ID and\
+                                  \ AWS_SECRET_ACCESS_KEY. Default: the identity of\
+                                  \ the pod."
+                                maxLength: 253
+                                pattern: "^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$"
+                                type: "string"
+                              endpoint:
+                                description: "Such as https://minio.storage.svc:9000.\
+                                  \ Default: AWS."
+                                maxLength: 253
+                                pattern: "^https?://[^\\s,$]+$"
+                                type: "string"
+                              kmsKeyId:
+                                description: "The key for aws:kms."
+                                maxLength: 2048
+                                type: "string"
+                              pathStyle:
+                                description: "Whether the bucket is named in the path\
+                                  \ instead of the host. Default: true with an endpoint."
+                                type: "boolean"
+                              prefix:
+                                description: "Each cluster writes below PREFIX/CLUSTER_ID,\
+                                  \ so many can share one."
+                                maxLength: 253
+                                pattern: "^[-_./:=+A-Za-z0-9]*$"
+                                type: "string"
+                              region:
+                                description: "Default: us-east-1."
+                                maxLength: 63
+                                type: "string"
+                              serverSideEncryption:
+                                description: "AES256 or aws:kms. Default: as the bucket\
+                                  \ says."
+                                maxLength: 16
+                                pattern: "^(AES256|aws:kms)$"
+                                type: "string"
+                              serviceAccountName:
+                                description: "A ServiceAccount of yours that has such\
+                                  \ an identity."
+                                maxLength: 253
+                                pattern: "^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$"
+                                type: "string"
+                            required:
+                            - "bucket"
+                            type: "object"
+                        type: "object"
+                        x-kubernetes-validations:
+                        - message: "name exactly one of s3 and claimName"
+                          rule: "has(self.s3) != has(self.claimName)"
+                    type: "object"
+                    x-kubernetes-validations:
+                    - message: "a StoreBackup knows where it lies: leave out storage,\
+                        \ clusterId and file, or backup"
+                      rule: "!has(self.backup) || !(has(self.storage) || has(self.clusterId)\
+                        \ || has(self.file))"
+                type: "object"
               storage:
                 description: "The volume of each member."
                 properties:
@@ -762,8 +1064,35 @@ spec:
                 \ true when all clients use them"
               rule: "!has(self.auth) || has(oldSelf.auth) || (has(self.auth.enabled)\
                 \ && !self.auth.enabled)"
+            - fieldPath: ".restore"
+              message: "restore counts only when a StoreCluster is created: create\
+                \ another one, or restore this one by a StoreTask"
+              rule: "!has(self.restore) || has(oldSelf.restore)"
+            - message: "a cluster begins with one set of data: leave out restore or\
+                \ import"
+              rule: "!has(self.restore) || !has(self.__import__)"
           status:
             properties:
+              backup:
+                description: "Absent without spec.backup. The condition BackupReady\
+                  \ tells how current they are."
+                properties:
+                  location:
+                    description: "Where they lie."
+                    maxLength: 512
+                    type: "string"
+                  newestAt:
+                    description: "When the newest snapshot was taken."
+                    maxLength: 32
+                    type: "string"
+                  oldestAt:
+                    description: "The earliest moment that can be restored."
+                    maxLength: 32
+                    type: "string"
+                  snapshots:
+                    description: "How many are verified."
+                    type: "integer"
+                type: "object"
               bootstrapped:
                 description: "Whether the cluster has once worked with all its first\
                   \ members."
@@ -818,6 +1147,24 @@ spec:
                   type: "string"
                 maxItems: 9
                 type: "array"
+              import:
+                description: "Absent unless the cluster was born with spec.import."
+                properties:
+                  lagRevisions:
+                    description: "How far it is behind etcd; absent: unknown."
+                    type: "integer"
+                  message:
+                    description: "How the switch went."
+                    maxLength: 1024
+                    type: "string"
+                  phase:
+                    description: "Following: it takes no client's write. Open: it\
+                      \ has taken over."
+                    enum:
+                    - "Following"
+                    - "Open"
+                    type: "string"
+                type: "object"
               lastReplacement:
                 description: "The last member that lost its data and was replaced;\
                   \ absent: none was."
@@ -1024,6 +1371,37 @@ spec:
               replicas:
                 description: "Pods that exist."
                 type: "integer"
+              restore:
+                description: "The last restore; absent: there was none."
+                properties:
+                  id:
+                    description: "Names its pod, and its directories on the first\
+                      \ volume."
+                    maxLength: 32
+                    pattern: "^[0-9a-z]+$"
+                    type: "string"
+                  message:
+                    description: "What was restored, or why nothing was."
+                    maxLength: 1024
+                    type: "string"
+                  phase:
+                    description: "Running: no member runs. Succeeded: the members\
+                      \ start from it. Failed: they start from what they had."
+                    enum:
+                    - "Failed"
+                    - "Running"
+                    - "Succeeded"
+                    type: "string"
+                  startedAt:
+                    description: "When it began."
+                    maxLength: 32
+                    type: "string"
+                  taskUid:
+                    description: "The StoreTask that asked for it; absent: the spec\
+                      \ did."
+                    maxLength: 64
+                    type: "string"
+                type: "object"
               selector:
                 description: "The label selector of the members' pods, for the scale\
                   \ subresource."
@@ -1140,6 +1518,11 @@ spec:
             \ then lowercase letters, digits or '-', and no '-' at the end (it becomes\
             \ part of Service and Pod names)"
           rule: "size(self.metadata.name) <= 40 && self.metadata.name.matches('^[a-z]([-a-z0-9]*[a-z0-9])?$')"
+        - message: "import is set when a StoreCluster is created, and removed after\
+            \ the switch; to give it up, delete the StoreCluster"
+          rule: "has(self.spec.__import__) == has(oldSelf.spec.__import__) || (has(oldSelf.status)\
+            \ && has(oldSelf.status.__import__) && has(oldSelf.status.__import__.phase)\
+            \ && oldSelf.status.__import__.phase == 'Open')"
     served: true
     storage: true
     subresources:

@@ -25,7 +25,7 @@ subjects:
     name: {{ include "coxswain.serviceAccountName" . }}
     namespace: {{ .Release.Namespace }}
 ---
-# Whoever may edit or view what is in a namespace may do so with its StoreClusters and StoreTasks.
+# Whoever may edit or view what is in a namespace may do so with its StoreClusters, StoreTasks and StoreBackups.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -36,7 +36,7 @@ metadata:
     {{- include "coxswain.labels" . | nindent 4 }}
 rules:
   - apiGroups: [coxswain.dev]
-    resources: [storeclusters, storeclusters/scale, storetasks]
+    resources: [storeclusters, storeclusters/scale, storetasks, storebackups]
     verbs: [get, list, watch, create, update, patch, delete, deletecollection]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
@@ -48,7 +48,7 @@ metadata:
     {{- include "coxswain.labels" . | nindent 4 }}
 rules:
   - apiGroups: [coxswain.dev]
-    resources: [storeclusters, storetasks]
+    resources: [storeclusters, storetasks, storebackups]
     verbs: [get, list, watch]
 {{- else }}
 {{- range $index, $namespace := splitList "," $watched }}

@@ -61,10 +61,28 @@ public final class Messages {
       "a permission names either a prefix or a key: prefix: app/ for all keys that begin with it,"
           + " prefix: '' for all keys, key: leader for that one";
   public static final String TASK_ACT =
-      "name exactly one thing to do, moveLeader, restart, replaceMember or recoverQuorum, with {}"
-          + " where it needs no settings, such as restart: {}";
+      "name exactly one thing to do, moveLeader, restart, replaceMember, recoverQuorum, restore or"
+          + " finishImport, with {} where it needs no settings, such as restart: {}";
   public static final String TASK_FIXED =
       "a StoreTask is carried out once and can't be changed: delete it and create another one";
+
+  public static final String BACKUP_STORAGE = "name exactly one of s3 and claimName";
+  public static final String BACKUP_FIXED =
+      "a StoreBackup is taken once and can't be changed: create another one";
+  public static final String RESTORE_FROM =
+      "a StoreBackup knows where it lies: leave out storage, clusterId and file, or backup";
+  public static final String RESTORE_AT = "name exactly one of time and revision";
+  public static final String RESTORE_AT_BIRTH =
+      "restore counts only when a StoreCluster is created: create another one, or restore this one"
+          + " by a StoreTask";
+  public static final String RESTORE_OR_IMPORT =
+      "a cluster begins with one set of data: leave out restore or import";
+  public static final String IMPORT_WAY =
+      "learner can't be added or removed during an import: delete the StoreCluster and its volumes,"
+          + " and create it again";
+  public static final String IMPORT_AT_BIRTH =
+      "import is set when a StoreCluster is created, and removed after the switch; to give it up,"
+          + " delete the StoreCluster";
 
   private Messages() {}
 }

@@ -73,6 +73,12 @@ import io.fabric8.kubernetes.model.annotation.Version;
     jsonPath = ".status.leader.term",
     type = AdditionalPrinterColumn.Type.INTEGER,
     priority = 1)
+@ValidationRule(
+    value =
+        "has(self.spec.__import__) == has(oldSelf.spec.__import__) || (has(oldSelf.status) &&"
+            + " has(oldSelf.status.__import__) && has(oldSelf.status.__import__.phase) &&"
+            + " oldSelf.status.__import__.phase == 'Open')",
+    message = Messages.IMPORT_AT_BIRTH)
 public final class StoreCluster extends CustomResource<StoreClusterSpec, StoreClusterStatus>
     implements Namespaced {
   /// The API group of everything this project defines.

@@ -2,6 +2,7 @@ package io.coxswain.crd.v1alpha1;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Max;
@@ -50,6 +51,13 @@ import org.jspecify.annotations.Nullable;
             + " || (has(self.auth.enabled) && !self.auth.enabled)",
     message = Messages.AUTH_IN_STEPS,
     fieldPath = ".auth")
+@ValidationRule(
+    value = "!has(self.restore) || has(oldSelf.restore)",
+    message = Messages.RESTORE_AT_BIRTH,
+    fieldPath = ".restore")
+@ValidationRule(
+    value = "!has(self.restore) || !has(self.__import__)",
+    message = Messages.RESTORE_OR_IMPORT)
 public record StoreClusterSpec(
     @JsonPropertyDescription(
             "How many members vote: 1, 3, 5, 7 or 9. Changed one member at a time; a new one joins"
@@ -95,7 +103,19 @@ public record StoreClusterSpec(
         @Nullable AuthSpec auth,
     @JsonPropertyDescription(
             "Stops every change by the operator, not its observation: status stays current.")
-        @Nullable Boolean paused) {
+        @Nullable Boolean paused,
+    @JsonPropertyDescription(
+            "Snapshots on a schedule, and every change within seconds. Applied live; no member"
+                + " restarts.")
+        @Nullable BackupSpec backup,
+    @JsonPropertyDescription(
+            "The backup that a new cluster begins with. Of no meaning once it has.")
+        @Nullable RestoreSpec restore,
+    @JsonPropertyDescription(
+            "The running etcd that a new cluster follows, until a StoreTask with finishImport"
+                + " switches over.")
+        @JsonProperty("import")
+        @Nullable ImportSpec importFrom) {
 
   /// The replicas of a spec that names none, as in the schema's default.
   public static final int DEFAULT_REPLICAS = 3;
@@ -133,6 +153,11 @@ public record StoreClusterSpec(
   /// The users that the store is to have; empty: the spec asks for no authentication.
   public List<UserSpec> wantedUsers() {
     return auth == null ? List.of() : auth.wantedUsers();
+  }
+
+  /// Whether the cluster is born with data from elsewhere.
+  public boolean bringsData() {
+    return restore != null || importFrom != null;
   }
 
   /// Whether all members are to stop, and to keep their volumes.

@@ -2,6 +2,7 @@ package io.coxswain.crd.v1alpha1;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.crdv2.generator.v1.SchemaCustomizer;
 import io.fabric8.generator.annotation.Size;
@@ -51,12 +52,20 @@ public record StoreClusterStatus(
     @JsonPropertyDescription(
             "Quorums that were lost for good and recovered from one survivor, the last one at the"
                 + " end; absent: none was.")
-        @Size(max = 4) @Nullable List<RecoveryStatus> recoveries) {
+        @Size(max = 4) @Nullable List<RecoveryStatus> recoveries,
+    @JsonPropertyDescription(
+            "Absent without spec.backup. The condition BackupReady tells how current they are.")
+        @Nullable BackupStatus backup,
+    @JsonPropertyDescription("The last restore; absent: there was none.")
+        @Nullable RestoreStatus restore,
+    @JsonPropertyDescription("Absent unless the cluster was born with spec.import.")
+        @JsonProperty("import")
+        @Nullable ImportStatus imported) {
   /// Nothing was written yet.
   public static final StoreClusterStatus UNWRITTEN =
       new StoreClusterStatus(
           null, null, null, null, null, null, null, null, null, null, null, null, null, null, null,
-          null, null, null);
+          null, null, null, null, null, null);
 
   /// The quorums that were recovered, the last one at the end; empty: none was.
   public List<RecoveryStatus> knownRecoveries() {
@@ -90,6 +99,9 @@ public record StoreClusterStatus(
         operation,
         timing,
         lastReplacement,
-        recoveries);
+        recoveries,
+        backup,
+        restore,
+        imported);
   }
 }

@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 @ValidationRule(
     value =
         "[has(self.moveLeader), has(self.restart), has(self.replaceMember),"
-            + " has(self.recoverQuorum)].exists_one(named, named)",
+            + " has(self.recoverQuorum), has(self.restore),"
+            + " has(self.finishImport)].exists_one(named, named)",
     message = Messages.TASK_ACT)
 @ValidationRule(value = "self == oldSelf", message = Messages.TASK_FIXED)
 public record StoreTaskSpec(
@@ -44,8 +45,16 @@ public record StoreTaskSpec(
         @Nullable RecoverQuorum recoverQuorum,
     @JsonPropertyDescription(
             "How many seconds after its creation it ends at the latest; nothing is done for it"
-                + " afterwards. Default: 600.")
-        @Min(1) @Max(86_400) @Nullable Integer deadlineSeconds) {
+                + " afterwards. Default: 600, and a day for a restore.")
+        @Min(1) @Max(86_400) @Nullable Integer deadlineSeconds,
+    @JsonPropertyDescription(
+            "Stops all members, and starts the cluster from a backup. Its present data stay on the"
+                + " volumes.")
+        @Nullable RestoreSpec restore,
+    @JsonPropertyDescription(
+            "Switches over from the etcd of spec.import: that takes no write any more, and this"
+                + " cluster does.")
+        @Nullable FinishImport finishImport) {
   private static final int DEADLINE_SECONDS = 600;
 
   /// Hands the lead over.
@@ -81,6 +90,14 @@ public record StoreTaskSpec(
                   + " longest.")
           @Size(min = 1, max = 64) @Nullable String survivor) {}
 
+  /// Ends an import.
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  public record FinishImport(
+      @JsonPropertyDescription(
+              "Whether it may be done before all members have joined. Default: false.")
+          @Nullable Boolean allowFewerMembers) {}
+
   /// What is asked for, in a few words; empty: nothing is.
   public String act() {
     if (moveLeader != null) {
@@ -92,6 +109,12 @@ public record StoreTaskSpec(
     if (recoverQuorum != null) {
       return act("recoverQuorum", recoverQuorum.survivor());
     }
+    if (restore != null) {
+      return act("restore", restore.from() == null ? null : restore.from().backup());
+    }
+    if (finishImport != null) {
+      return "finishImport";
+    }
     return replaceMember == null ? "" : act("replaceMember", replaceMember.member());
   }
 
@@ -101,7 +124,7 @@ public record StoreTaskSpec(
 
   /// Whether exactly one thing is asked for.
   public boolean hasOneAct() {
-    return Stream.of(moveLeader, restart, replaceMember, recoverQuorum)
+    return Stream.of(moveLeader, restart, replaceMember, recoverQuorum, restore, finishImport)
             .filter(Objects::nonNull)
             .count()
         == 1;
@@ -109,6 +132,9 @@ public record StoreTaskSpec(
 
   /// How long after its creation it may be worked on, with the default filled in.
   public Duration wantedDeadline() {
+    if (deadlineSeconds == null && restore != null) {
+      return Duration.ofDays(1);
+    }
     return Duration.ofSeconds(deadlineSeconds == null ? DEADLINE_SECONDS : deadlineSeconds);
   }
 }

@@ -37,7 +37,9 @@ public record StoreTaskStatus(
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record Begun(
       @JsonPropertyDescription("When it began.") @Size(max = 32) String at,
-      @JsonPropertyDescription("The id of the member that it is about.") @Size(max = 16) @Nullable String memberId,
+      @JsonPropertyDescription(
+              "The id of the member that it is about; for a restore, of the cluster.")
+          @Size(max = 16) @Nullable String memberId,
       @JsonPropertyDescription("The Raft term in which the lead was to move.") @Nullable Long term,
       @JsonPropertyDescription("The pods that are to be made anew, each with its UID.")
           @Nullable Map<String, String> pods) {}

@@ -1,6 +1,6 @@
 /// **crd.v1alpha1 — the words a user and the operator exchange.**
 ///
-/// Job: the Java model of `StoreCluster` and `StoreTask`, from which their CustomResourceDefinitions are generated.
+/// Job: the Java model of `StoreCluster`, `StoreTask` and `StoreBackup`, from which their CustomResourceDefinitions are generated.
 /// One record per block; the description of a field is the annotation that users read with
 /// `kubectl explain`, so it is written once. Validation is in the schema: bounds, patterns and CEL
 /// rules, each with a message from [Messages] that its test shares.

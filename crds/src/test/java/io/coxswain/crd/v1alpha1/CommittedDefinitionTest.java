@@ -17,6 +17,7 @@ class CommittedDefinitionTest {
   void isWhatTheModelGenerates(String directory) throws IOException {
     compare(Path.of(directory, "coxswain.dev_storeclusters.yaml"), StoreCluster.class);
     compare(Path.of(directory, "coxswain.dev_storetasks.yaml"), StoreTask.class);
+    compare(Path.of(directory, "coxswain.dev_storebackups.yaml"), StoreBackup.class);
   }
 
   private static void compare(Path committed, Class<? extends CustomResource<?, ?>> model)

@@ -30,7 +30,7 @@ class SchemaTest {
   }
 
   static Stream<CustomResourceDefinitionVersion> definitions() {
-    return Stream.of(CLUSTER, TASK);
+    return Stream.of(CLUSTER, TASK, version(StoreBackup.class));
   }
 
   private static JSONSchemaProps root(CustomResourceDefinitionVersion version) {

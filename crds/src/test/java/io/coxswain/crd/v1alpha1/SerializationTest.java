@@ -80,7 +80,10 @@ class SerializationTest {
                             UserSpec.Login.PASSWORD,
                             null,
                             List.of(new UserSpec.PermissionSpec("app/", null, null))))),
-                true));
+                true,
+                null,
+                null,
+                null));
     assertThat(Serialization.asJson(spec.pod()))
         .isEqualTo(
             "{\"resources\":{\"requests\":{\"cpu\":\"1\",\"memory\":\"256Mi\"},"
@@ -101,7 +104,7 @@ class SerializationTest {
     assertThat(task.getSpec())
         .isEqualTo(
             new StoreTaskSpec(
-                "config", new StoreTaskSpec.MoveLeader(null), null, null, null, null));
+                "config", new StoreTaskSpec.MoveLeader(null), null, null, null, null, null, null));
     assertThat(task.getSpec().wantedDeadline()).hasMinutes(10);
     assertThat(Serialization.asJson(task.getSpec()))
         .isEqualTo("{\"cluster\":\"config\",\"moveLeader\":{}}");

@@ -91,7 +91,7 @@ public final class Certificates {
   }
 
   private static boolean isNeeded(ClusterView view, ObjectView.Key object) {
-    return object.kind().equals("Secret") && !view.names().isOptionalSecret(object);
+    return object.kind().equals("Secret") && !view.names().isOptional(object);
   }
 
   private SortedMap<String, SecretView> secrets() {

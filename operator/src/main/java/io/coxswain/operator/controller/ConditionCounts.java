@@ -10,11 +10,13 @@ import java.util.stream.Stream;
 
 /// How many StoreClusters are available, and the like: counted at every scrape in what the informer holds, so that a
 /// deleted one is gone at once, and one that no pass has reached yet is `Unknown`. One that hibernates is not counted:
-/// nobody need be called for it.
+/// nobody need be called for it. Nor is one for `BackupReady` that asks for no backups.
 final class ConditionCounts {
+  private static final String BACKUP = "BackupReady";
+
   /// Those by which a person is called.
   private static final List<String> CONDITIONS =
-      List.of("Available", "Ready", "Degraded", "Stalled");
+      List.of("Available", "Ready", "Degraded", "Stalled", BACKUP);
 
   private static final String UNKNOWN = "Unknown";
   private static final List<String> STATUSES = List.of("True", "False", UNKNOWN);
@@ -33,7 +35,13 @@ final class ConditionCounts {
   private static long count(Stream<UntypedStoreCluster> clusters, String type, String status) {
     return clusters
         .filter(cluster -> !hibernates(cluster) && status(cluster, type).equals(status))
+        .filter(cluster -> !type.equals(BACKUP) || wantsBackups(cluster))
         .count();
+  }
+
+  private static boolean wantsBackups(UntypedStoreCluster cluster) {
+    JsonNode spec = cluster.getSpec();
+    return spec != null && spec.hasNonNull("backup") && !spec.at("/backup/paused").asBoolean();
   }
 
   private static boolean hibernates(UntypedStoreCluster cluster) {

@@ -1,6 +1,8 @@
 package io.coxswain.operator.controller;
 
 import io.coxswain.crd.v1alpha1.StoreClusterStatus;
+import io.coxswain.operator.backup.Backups;
+import io.coxswain.operator.backup.Restores;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.observe.ClusterView;
 import io.coxswain.operator.observe.PodView;
@@ -37,10 +39,20 @@ final class Freshness {
   /// one that was deleted is to come back at once.
   private static boolean isSettled(ClusterView view) {
     return !view.spec().wantedNetworkPolicy().wanted()
+        && areHelpersSettled(view)
         && view.statefulSet().filter(set -> set.replicas() == view.pods().size()).isPresent()
         && view.hindrances().isEmpty()
         && view.pods().values().stream().map(PodView::node).allMatch(Optional::isPresent)
         && view.volumes().values().stream().allMatch(Freshness::isSettled);
+  }
+
+  /// No watch covers their pods.
+  private static boolean areHelpersSettled(ClusterView view) {
+    return Restores.running(view).isEmpty()
+        && view.helpers().pods().stream().allMatch(helper -> helper.report().isPresent())
+        && (view.spec().backup() == null
+            || Backups.rest(view).isPresent()
+            || Backups.report(view).isPresent());
   }
 
   private static boolean isSettled(VolumeView volume) {

@@ -1,10 +1,12 @@
 package io.coxswain.operator.controller;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.coxswain.crd.v1alpha1.StoreBackupStatus;
 import io.coxswain.crd.v1alpha1.StoreClusterStatus;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus;
 import io.coxswain.operator.decision.RefusedObjects;
 import io.coxswain.operator.observe.ApiErrors;
+import io.coxswain.operator.observe.BackupView;
 import io.coxswain.operator.observe.CertManagerCertificate;
 import io.coxswain.operator.observe.ClusterNames;
 import io.coxswain.operator.observe.ClusterView;
@@ -16,6 +18,7 @@ import io.coxswain.operator.observe.PodView;
 import io.coxswain.operator.observe.StatefulSetView;
 import io.coxswain.operator.observe.TaskView;
 import io.coxswain.operator.observe.Turns;
+import io.coxswain.operator.observe.UntypedStoreBackup;
 import io.coxswain.operator.observe.UntypedStoreCluster;
 import io.coxswain.operator.observe.UntypedStoreTask;
 import io.coxswain.operator.observe.VolumeView;
@@ -27,6 +30,7 @@ import io.fabric8.kubernetes.api.model.DeleteOptions;
 import io.fabric8.kubernetes.api.model.DeleteOptionsBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -150,6 +154,19 @@ final class KubernetesWriter {
     accept(client.resource(set).create());
   }
 
+  /// Fails if there is one.
+  void createPlain(HasMetadata object) {
+    client.resource(object).create();
+  }
+
+  void delete(BackupView backup) {
+    client.raw(
+        "/apis/coxswain.dev/v1alpha1/namespaces/%s/storebackups/%s"
+            .formatted(backup.cluster().namespace(), backup.name()),
+        "DELETE",
+        onlyIf(backup.uid()));
+  }
+
   /// Changes nothing but the number of pods, and only if nobody changed anything since it was read.
   void resize(ClusterNames names, StatefulSetView present, int replicas) {
     var _ =
@@ -268,6 +285,9 @@ final class KubernetesWriter {
   private void delete(ClusterNames names, ObjectView surplus) {
     String path =
         switch (surplus.kind()) {
+          case "Deployment" -> "/apis/apps/v1/namespaces/%s/deployments/%s";
+          case "Service" -> "/api/v1/namespaces/%s/services/%s";
+          case "PersistentVolumeClaim" -> "/api/v1/namespaces/%s/persistentvolumeclaims/%s";
           case "NetworkPolicy" -> "/apis/networking.k8s.io/v1/namespaces/%s/networkpolicies/%s";
           case "PodDisruptionBudget" -> "/apis/policy/v1/namespaces/%s/poddisruptionbudgets/%s";
           case CertManagerCertificate.KIND ->
@@ -354,32 +374,47 @@ final class KubernetesWriter {
   }
 
   private UntypedStoreCluster applyStatus(ClusterView view, JsonNode status) {
-    ObjectMeta metadata = new ObjectMeta();
-    metadata.setNamespace(view.names().namespace());
-    metadata.setName(view.names().name());
-    metadata.setUid(view.uid());
-    metadata.setResourceVersion(view.resourceVersion());
-    return applyStatus(new UntypedStoreCluster(), metadata, status);
+    return applyStatus(
+        new UntypedStoreCluster(),
+        asRead(view.names().namespace(), view.names().name(), view.uid(), view.resourceVersion()),
+        status);
   }
 
   /// Writes the status of a task, if it is still the one that was read.
   void writeStatus(TaskView task, StoreTaskStatus status) {
-    ObjectMeta metadata = new ObjectMeta();
-    metadata.setNamespace(task.namespace());
-    metadata.setName(task.name());
-    metadata.setUid(task.uid());
-    metadata.setResourceVersion(task.resourceVersion());
     var _ =
         applyStatus(
             new UntypedStoreTask(),
-            metadata,
-            client.getKubernetesSerialization().convertValue(status, JsonNode.class));
+            asRead(task.namespace(), task.name(), task.uid(), task.resourceVersion()),
+            status);
+  }
+
+  /// The same for a StoreBackup.
+  void writeStatus(BackupView backup, StoreBackupStatus status) {
+    var _ =
+        applyStatus(
+            new UntypedStoreBackup(),
+            asRead(
+                backup.cluster().namespace(),
+                backup.name(),
+                backup.uid(),
+                backup.resourceVersion()),
+            status);
+  }
+
+  private static ObjectMeta asRead(String namespace, String name, String uid, String version) {
+    return new ObjectMetaBuilder()
+        .withNamespace(namespace)
+        .withName(name)
+        .withUid(uid)
+        .withResourceVersion(version)
+        .build();
   }
 
   private <T extends CustomResource<JsonNode, JsonNode>> T applyStatus(
-      T patch, ObjectMeta metadata, JsonNode status) {
+      T patch, ObjectMeta metadata, Object status) {
     patch.setMetadata(metadata);
-    patch.setStatus(status);
+    patch.setStatus(client.getKubernetesSerialization().convertValue(status, JsonNode.class));
     return client.resource(patch).subresource("status").patch(APPLY);
   }
 

@@ -58,6 +58,7 @@ final class ReconcilePass {
   private final StepRunner runner;
   private final StatusWriter statusWriter;
   private final TaskStatusWriter taskWriter;
+  private final BackupMirror backups;
   private final EventWriter events;
   private final OperatorMetrics metrics;
   private final Memories memories = new Memories();
@@ -98,6 +99,7 @@ final class ReconcilePass {
     this.events = tools.events();
     this.metrics = tools.metrics();
     this.statusWriter = new StatusWriter(tools.kubernetes());
+    this.backups = new BackupMirror(tools.kubernetes());
     this.taskWriter = new TaskStatusWriter(tools.kubernetes());
   }
 
@@ -182,9 +184,10 @@ final class ReconcilePass {
         .forEach(answer -> taskWriter.write(answer, view.now()));
     count(decision, outcome);
     tell(view, decision, outcome, status);
-    observer.keep(
-        names, desired.isNothing() ? Freshness.of(view, decision, status) : Duration.ZERO);
-    return Optional.of(new Result(view, comeAgain(view, decision, outcome)));
+    boolean recorded = backups.update(view); boolean unchanged = !recorded && desired.isNothing();
+    observer.keep(names, unchanged ? Freshness.of(view, decision, status) : Duration.ZERO);
+    // A StoreBackup that was just made has no status yet.
+boolean soon = recorded && decision instanceof Decision.Rest; return Optional.of(new Result(view, soon ? AFTER_A_REFUSAL : comeAgain(view, decision, outcome)));
   }
 
   /// There is something to do: by what is so now, not by what was read before.

@@ -2,6 +2,7 @@ package io.coxswain.operator.controller;
 
 import io.coxswain.crd.v1alpha1.VersionStatus;
 import io.coxswain.operator.assess.Encryption;
+import io.coxswain.operator.backup.HelperAccess;
 import io.coxswain.operator.decision.Step;
 import io.coxswain.operator.decision.TaskAnswer;
 import io.coxswain.operator.event.Reason;
@@ -9,12 +10,14 @@ import io.coxswain.operator.observe.ApiErrors;
 import io.coxswain.operator.observe.ClusterView;
 import io.coxswain.operator.observe.LeaderView;
 import io.coxswain.operator.observe.StatefulSetView;
+import io.coxswain.operator.resource.HelperObjects;
 import io.coxswain.operator.resource.StatefulSets;
 import io.coxswain.operator.status.Outcome;
 import io.coxswain.operator.status.TaskStatuses;
 import io.coxswain.operator.storeclient.Answer;
 import io.coxswain.operator.storeclient.AuthChange;
 import io.coxswain.operator.storeclient.Endpoint;
+import io.coxswain.operator.storeclient.HelperClient;
 import io.coxswain.operator.storeclient.MembershipChange;
 import io.coxswain.operator.storeclient.StoreAdmin;
 import io.coxswain.operator.user.UserPlan;
@@ -42,7 +45,16 @@ final class StepRunner {
         case Step.LatchBirth(var genesis, VersionStatus version) ->
             new Outcome.Latched(genesis, version);
         // The status write at the end of this pass is the act.
-        case Step.BeginOperation _, Step.BeginRecovery _ -> new Outcome.Done();
+        case Step.BeginOperation _, Step.BeginRecovery _, Step.SetRestore _ -> new Outcome.Done();
+        case Step.CreateFirstVolume _ ->
+            done(() -> kubernetes.createPlain(StatefulSets.firstClaim(view)));
+        case Step.StartRestore(var restore, var source) ->
+            done(() -> kubernetes.createPlain(HelperObjects.restoring(view, restore, source)));
+        case Step.DeleteRestorePod(var pod) -> done(() -> kubernetes.delete(view.names(), pod));
+        case Step.OrderSwitch(String address, String request) ->
+            HelperClient.request(address, HelperAccess.token(view), request)
+                ? new Outcome.Done()
+                : new Outcome.NotDone("the importer did not answer");
         case Step.BeginTask(TaskAnswer answer) ->
             done(() -> kubernetes.writeStatus(answer.task(), TaskStatuses.of(answer, view.now())));
         case Step.CreateStatefulSet(int replicas) -> create(view, replicas);
@@ -98,7 +110,12 @@ final class StepRunner {
       case Step.BeginRecovery _ -> Optional.of(Reason.RECOVERING_QUORUM);
       case Step.DeleteVolume _ -> Optional.of(Reason.VOLUME_DELETED);
       case Step.AdoptVolume _ -> Optional.of(Reason.VOLUME_ADOPTED);
+      case Step.StartRestore _ -> Optional.of(Reason.RESTORING);
       case Step.LatchBirth _,
+          Step.SetRestore _,
+          Step.CreateFirstVolume _,
+          Step.DeleteRestorePod _,
+          Step.OrderSwitch _,
           Step.BeginOperation _,
           Step.BeginTask _,
           Step.DeleteStatefulSet _,

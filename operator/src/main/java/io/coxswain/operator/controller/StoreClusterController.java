@@ -78,9 +78,7 @@ public final class StoreClusterController implements AutoCloseable {
         new SimpleInboundEventSource<>("store-pulse");
     pulse = new StorePulse(store::watchLeader, listener(pass, wakes), upMillis);
     reconciler = new StoreClusterReconciler(pass, pulse, wakes, metrics);
-    tasks =
-        new StoreTaskWatch(
-            observer, new TaskStatusWriter(writer), names -> wake(wakes, names), clock);
+    tasks = new StoreTaskWatch(observer, writer, names -> wake(wakes, names), clock);
   }
 
   private static StorePulse.Listener listener(

@@ -1,7 +1,9 @@
 package io.coxswain.operator.controller;
 
+import io.coxswain.crd.v1alpha1.StoreBackupStatus;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus.Phase;
 import io.coxswain.operator.decision.TaskAnswer;
+import io.coxswain.operator.observe.BackupView;
 import io.coxswain.operator.observe.ClusterNames;
 import io.coxswain.operator.observe.Observer;
 import io.coxswain.operator.observe.TaskView;
@@ -17,7 +19,7 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Looks for StoreTasks now and then, and wakes the passes of their clusters, which carry them out. It answers itself only those whose cluster
+/// Looks for StoreTasks and StoreBackups now and then, and wakes the passes of their clusters, which carry them out. It answers itself only those whose cluster
 /// does not exist: no pass ever sees them.
 ///
 /// An informer would not start, and the operator with it, in a cluster that has no definition of StoreTasks yet.
@@ -27,6 +29,7 @@ final class StoreTaskWatch implements AutoCloseable {
 
   private final Observer observer;
   private final TaskStatusWriter writer;
+  private final BackupMirror backups;
   private final Consumer<ClusterNames> wake;
   private final Clock clock;
   private final ScheduledExecutorService looks =
@@ -35,9 +38,10 @@ final class StoreTaskWatch implements AutoCloseable {
 
   /// @param wake begins a pass over a cluster
   StoreTaskWatch(
-      Observer observer, TaskStatusWriter writer, Consumer<ClusterNames> wake, Clock clock) {
+      Observer observer, KubernetesWriter kubernetes, Consumer<ClusterNames> wake, Clock clock) {
     this.observer = observer;
-    this.writer = writer;
+    this.writer = new TaskStatusWriter(kubernetes);
+    this.backups = new BackupMirror(kubernetes);
     this.wake = wake;
     this.clock = clock;
   }
@@ -57,8 +61,25 @@ final class StoreTaskWatch implements AutoCloseable {
   void look(Optional<String> namespace) {
     try {
       observer.tasks(namespace).forEach(this::look);
+      observer.requestedBackups(namespace).forEach(this::look);
     } catch (RuntimeException failure) {
       LOG.warn("StoreTasks could not be looked for this time", failure);
+    }
+  }
+
+  private void look(BackupView backup) {
+    ClusterNames names = backup.cluster();
+    if (observer.observeAlone(names).filter(view -> view.spec().backup() != null).isPresent()) {
+      observer.changed(names);
+      wake.accept(names);
+    } else {
+      backups.write(
+          backup,
+          new StoreBackupStatus(
+              StoreBackupStatus.Phase.REJECTED,
+              "there is no StoreCluster %s with a spec.backup in this namespace"
+                  .formatted(names.name()),
+              null));
     }
   }
 

@@ -2,6 +2,7 @@ package io.coxswain.operator.decision;
 
 import io.coxswain.crd.v1alpha1.OperationStatus;
 import io.coxswain.crd.v1alpha1.StoreClusterStatus;
+import io.coxswain.operator.backup.Restores;
 import io.coxswain.operator.event.Reason;
 import io.coxswain.operator.observe.CertManagerCertificate;
 import io.coxswain.operator.observe.ObjectView;
@@ -44,7 +45,7 @@ public record RefusedObjects(Map<ObjectView.Key, String> words) {
   /// Whether a step would do harm, or come to nothing, without one of them.
   public boolean stop(Situation situation, Step step) {
     return words.keySet().stream()
-        .filter(object -> !situation.view().names().isOptionalSecret(object))
+        .filter(object -> !situation.view().names().isOptional(object))
         // Members run on with the certificates that they have.
         .filter(object -> !object.kind().equals(CertManagerCertificate.KIND))
         .anyMatch(object -> relies(situation, step, object.kind()));
@@ -65,10 +66,17 @@ public record RefusedObjects(Map<ObjectView.Key, String> words) {
               && operation.leaving() == null;
       case Step.Promote _ -> kind.equals("PodDisruptionBudget");
       case Step.ResizeStatefulSet(var present, int replicas) ->
-          replicas > present.replicas() && kind.equals("ConfigMap") && newcomer(situation);
+          replicas > present.replicas()
+              && kind.equals("ConfigMap")
+              && (newcomer(situation) || Restores.toStartFrom(situation.view()).isPresent());
       case Step.LatchBirth _,
           Step.BeginRecovery _,
           Step.BeginTask _,
+          Step.StartRestore _,
+          Step.SetRestore _,
+          Step.CreateFirstVolume _,
+          Step.DeleteRestorePod _,
+          Step.OrderSwitch _,
           Step.ChangeUsers _,
           Step.SetVersion _,
           Step.UpdateTemplate _,

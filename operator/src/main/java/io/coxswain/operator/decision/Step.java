@@ -2,7 +2,9 @@ package io.coxswain.operator.decision;
 
 import io.coxswain.crd.v1alpha1.OperationStatus;
 import io.coxswain.crd.v1alpha1.RecoveryStatus;
+import io.coxswain.crd.v1alpha1.RestoreStatus;
 import io.coxswain.crd.v1alpha1.VersionStatus;
+import io.coxswain.operator.backup.RestoreSource;
 import io.coxswain.operator.observe.PodView;
 import io.coxswain.operator.observe.StatefulSetView;
 import io.coxswain.operator.observe.VolumeView;
@@ -32,6 +34,21 @@ public sealed interface Step {
 
   /// Write into a StoreTask what is about to be done for it.
   record BeginTask(TaskAnswer answer) implements Step {}
+
+  /// Write into status that a restore begins, or how it has ended.
+  record SetRestore(RestoreStatus restore) implements Step {}
+
+  /// Claim the first member's volume before the StatefulSet does.
+  record CreateFirstVolume() implements Step {}
+
+  /// Create the pod that restores.
+  record StartRestore(RestoreStatus restore, RestoreSource.Found source) implements Step {}
+
+  /// Delete a pod that has restored, or is no longer to.
+  record DeleteRestorePod(PodView pod) implements Step {}
+
+  /// Tell the importer to switch over, which it tries once for each request.
+  record OrderSwitch(String address, String request) implements Step {}
 
   /// Create the StatefulSet.
   record CreateStatefulSet(int replicas) implements Step {}
@@ -98,7 +115,8 @@ public sealed interface Step {
     return this instanceof LatchBirth
         || this instanceof BeginOperation
         || this instanceof BeginRecovery
-        || this instanceof SetVersion;
+        || this instanceof SetVersion
+        || this instanceof SetRestore;
   }
 
   /// What is done to what, without the preconditions: a step with the same key is the same step tried
@@ -111,6 +129,11 @@ public sealed interface Step {
           case BeginRecovery(RecoveryStatus recovery) -> recovery.survivor();
           case BeginTask(TaskAnswer answer) -> answer.task().uid();
           case CreateStatefulSet _ -> "";
+          case SetRestore(RestoreStatus restore) -> restore.id();
+          case CreateFirstVolume _ -> "";
+          case StartRestore(RestoreStatus restore, var _) -> restore.id();
+          case DeleteRestorePod(PodView pod) -> pod.name();
+          case OrderSwitch(String _, String request) -> request;
           case DeleteStatefulSet _ -> "";
           case OrphanPods _ -> "";
           case ResizeStatefulSet(StatefulSetView _, int replicas) -> "to " + replicas;

@@ -326,6 +326,42 @@ public enum Reason {
       "Nothing."),
   VOLUME_ADOPTED(
       Where.EVENT, "A volume of an earlier StoreCluster was taken over with its data.", "Nothing."),
+  NO_BACKUP(Where.BACKUP, "spec.backup is not set.", "Set it: docs/backup.md."),
+  BACKUP_CURRENT(
+      Where.BACKUP,
+      "A verified snapshot is stored, and with pointInTime all that is older than 15 s.",
+      "Nothing."),
+  BACKUP_PENDING(Where.BACKUP, "Backups have not begun yet.", "Wait."),
+  BACKUP_PAUSED(Where.BACKUP, "spec.backup.paused is true.", "Remove it."),
+  BACKUP_AGENT_DOWN(
+      Where.BACKUP,
+      "The pod that backs up does not answer.",
+      "Do what the message says. The operator has to reach its port 2382."),
+  BACKUP_STORAGE_FAILING(
+      Where.BACKUP,
+      "The storage is away, full, or refuses. Changes wait in the agent.",
+      "Mend the storage or the Secret; it is tried again by itself."),
+  BACKUP_FAILING(
+      Where.BACKUP,
+      "The members hand out nothing, or a snapshot failed its verification.",
+      "See kubectl logs deployment/NAME-backup."),
+  BACKUP_GAP(
+      Where.BACKUP,
+      "The members had dropped changes before the agent had them, or the key is new.",
+      "Wait for the snapshot that is being taken."),
+  BACKUP_BEHIND(
+      Where.BACKUP,
+      "Changes are stored more slowly than they come.",
+      "Look at the way to the storage."),
+  RESTORING(Where.RESTORE, "A backup is being restored.", "Wait; the message has the step."),
+  RESTORE_FAILING(
+      Where.PROGRESSING,
+      "The restore has failed, and is tried again.",
+      "Correct spec.restore, or what the message names. Deleting its StoreTask calls it off."),
+  RESTORED(
+      Where.DATA_LOSS, "A StoreTask has restored the cluster.", "Accept it, as the message says."),
+  IMPORTING(
+      Where.IMPORT, "The cluster follows an etcd.", "Switch over: docs/migrate-from-etcd.md."),
   ACT_FAILED(
       Where.EVENT,
       "A change could not be carried out; the message says why.",
@@ -354,6 +390,9 @@ public enum Reason {
     PROGRESSING_AND_AUTH("Progressing, AuthReady"),
     PROGRESSING_AND_VOLUMES("Progressing, VolumesReady"),
     DATA_LOSS("DataLossPossible"),
+    BACKUP("BackupReady"),
+    RESTORE("Available, Progressing, Event"),
+    IMPORT("Available, Progressing"),
     SPEC("SpecAccepted"),
     TASK("Finished, Succeeded"),
     EVENT("Event");

@@ -17,4 +17,5 @@ record BelongingsView(
     Map<String, SecretView> secrets,
     CertificateSources sources,
     Map<ObjectView.Key, String> unreadable,
-    List<TaskView> tasks) {}
+    List<TaskView> tasks,
+    HelpersView helpers) {}

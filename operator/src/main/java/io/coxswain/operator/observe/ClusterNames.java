@@ -51,6 +51,9 @@ public record ClusterNames(String namespace, String name) {
   /// By which members hear who goes on alone from a lost quorum.
   public static final String SURVIVORS_VARIABLE = "ETCD_QUORUM_SURVIVORS";
 
+  /// By which the first member hears of a restore. A template that has it has the one above, too.
+  public static final String STAGED_VARIABLE = "ETCD_TAKE_STAGED";
+
   private static final Pattern ORDINAL = Pattern.compile("0|[1-9][0-9]{0,3}");
 
   /// Where clients connect.
@@ -142,9 +145,10 @@ public record ClusterNames(String namespace, String name) {
     return user.equals(UserSpec.ROOT) ? name + "-root" : name + "-user-" + user;
   }
 
-  /// Whether an object is a Secret that no member mounts or needs: that of one user, or one that a certificate is copied from.
-  public boolean isOptionalSecret(ObjectView.Key object) {
-    return object.kind().equals("Secret") && !secrets().contains(object.name());
+  /// Whether no member needs an object: a helper's, the Secret of one user, or one that a certificate is copied from.
+  public boolean isOptional(ObjectView.Key object) {
+    return Helper.owns(this, object)
+        || (object.kind().equals("Secret") && !secrets().contains(object.name()));
   }
 
   /// All Secrets of a cluster with TLS, but for those of users.

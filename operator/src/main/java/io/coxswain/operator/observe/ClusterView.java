@@ -43,6 +43,7 @@ import java.util.stream.Collectors;
 /// @param answers what each pod's member answered, by pod
 /// @param leader the member that leads; empty: none is known, which is not the same as none
 /// @param memory since when things are so
+/// @param helpers the pods that back up, restore and import
 public record ClusterView(
     Instant now,
     long upMillis,
@@ -67,7 +68,8 @@ public record ClusterView(
     Map<ObjectView.Key, String> unreadable,
     SortedMap<String, Answer<MemberReport>> answers,
     Optional<LeaderView> leader,
-    Recollection memory) {
+    Recollection memory,
+    HelpersView helpers) {
   public ClusterView {
     pods = new TreeMap<>(pods);
     hindrances = new TreeMap<>(hindrances);

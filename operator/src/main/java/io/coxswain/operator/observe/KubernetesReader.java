@@ -6,12 +6,15 @@ import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.Nameable;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +23,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -123,7 +127,7 @@ final class KubernetesReader {
   Belongings belongings(ClusterNames names, StoreClusterView cluster, boolean withSecrets) {
     StoreClusterSpec spec = cluster.spec().spec();
     return turns
-        .take(() -> read(names, spec, withSecrets))
+        .take(() -> read(names, cluster, withSecrets))
         .without(unwanted(names, spec), cluster.uid());
   }
 
@@ -139,7 +143,8 @@ final class KubernetesReader {
     return unwanted;
   }
 
-  private Belongings read(ClusterNames names, StoreClusterSpec spec, boolean withSecrets) {
+  private Belongings read(ClusterNames names, StoreClusterView cluster, boolean withSecrets) {
+    StoreClusterSpec spec = cluster.spec().spec();
     CompletableFuture<Optional<StatefulSet>> statefulSet = begin(() -> statefulSet(names));
     CompletableFuture<Optional<ConfigMap>> genesis =
         statefulSet.thenApplyAsync(_ -> genesis(names), Thread::startVirtualThread);
@@ -157,6 +162,7 @@ final class KubernetesReader {
           begin(secrets(names, Stream.concat(names.secrets().stream(), ofUsers)), unreadable));
       others.addAll(begin(certificates(names), unreadable));
     }
+    others.addAll(begin(ofHelpers(names, cluster), unreadable));
     List<HasMetadata> readOthers = present(others);
     // After the Certificates: one that was seen ready has its Secret.
     List<HasMetadata> sources =
@@ -295,6 +301,24 @@ final class KubernetesReader {
             read(
                 client.network().v1().networkPolicies().inNamespace(namespace),
                 names.networkPolicy()));
+  }
+
+  private Map<ObjectView.Key, Supplier<Optional<HasMetadata>>> ofHelpers(
+      ClusterNames names, StoreClusterView cluster) {
+    Map<ObjectView.Key, Supplier<Optional<HasMetadata>>> reads = new HashMap<>();
+    BiConsumer<Class<? extends HasMetadata>, String> add =
+        (kind, name) ->
+            reads.put(
+                new ObjectView.Key(HasMetadata.getKind(kind), name),
+                () -> read(client.resources(kind).inNamespace(names.namespace()), name));
+    if (HelperReader.backsUp(cluster)) {
+      add.accept(Deployment.class, Helper.BACKUP.objectName(names));
+    }
+    if (HelperReader.imports(cluster)) {
+      Stream.of(Deployment.class, Service.class, PersistentVolumeClaim.class)
+          .forEach(kind -> add.accept(kind, Helper.IMPORT.objectName(names)));
+    }
+    return reads;
   }
 
   private Map<ObjectView.Key, Supplier<Optional<HasMetadata>>> certificates(ClusterNames names) {

@@ -25,6 +25,7 @@ public final class Observer {
   private static final Logger LOG = LoggerFactory.getLogger(Observer.class);
 
   private final KubernetesReader kubernetes;
+  private final HelperReader helpers;
   private final NodeWatch nodeWatch;
   private final MemberPoll members;
   private final Words words;
@@ -50,6 +51,7 @@ public final class Observer {
       Clock clock,
       LongSupplier upMillis) {
     this.kubernetes = new KubernetesReader(client, words.genesis());
+    this.helpers = new HelperReader(client);
     this.nodeWatch = nodeWatch;
     this.members = members;
     this.words = words;
@@ -73,8 +75,12 @@ public final class Observer {
         staying(names)
             .map(untyped -> {
               StoreClusterView cluster = cluster(names, untyped);
-              return found(
-                  names, cluster, kubernetes.belongings(names, cluster, wantsTls(untyped)));
+              KubernetesReader.Belongings read =
+                  kubernetes.belongings(names, cluster, wantsTls(untyped));
+              return new RecentReads.Found(
+                  cluster,
+                  belongings(
+                      names, read, helpers.read(names, cluster, read.tasks(), clock.instant())));
             });
     found.ifPresent(read -> recent.end(names, turn, read));
     return found;
@@ -120,7 +126,10 @@ public final class Observer {
   /// it is gone or going.
   public Optional<ClusterView> observeAlone(ClusterNames names) {
     return staying(names)
-        .map(cluster -> found(names, cluster(names, cluster), KubernetesReader.Belongings.UNSEEN))
+        .map(cluster ->
+            new RecentReads.Found(
+                cluster(names, cluster),
+                belongings(names, KubernetesReader.Belongings.UNSEEN, HelpersView.NONE)))
         .map(found -> view(names, found, Recollection.EMPTY));
   }
 
@@ -129,6 +138,13 @@ public final class Observer {
   /// @param namespace empty: all
   public List<TaskView> tasks(Optional<String> namespace) {
     return kubernetes.tasks(namespace);
+  }
+
+  /// The StoreBackups that people have asked for, and that wait.
+  ///
+  /// @param namespace empty: all
+  public List<BackupView> requestedBackups(Optional<String> namespace) {
+    return helpers.requested(namespace);
   }
 
   /// Whether there is such a StoreCluster, and it is to stay.
@@ -140,12 +156,8 @@ public final class Observer {
     return StoreClusterView.of(cluster, status(names, cluster));
   }
 
-  private RecentReads.Found found(
-      ClusterNames names, StoreClusterView cluster, KubernetesReader.Belongings read) {
-    return new RecentReads.Found(cluster, belongings(names, read));
-  }
-
-  private BelongingsView belongings(ClusterNames names, KubernetesReader.Belongings read) {
+  private BelongingsView belongings(
+      ClusterNames names, KubernetesReader.Belongings read, HelpersView beside) {
     SortedMap<String, PodView> pods = new TreeMap<>();
     read.pods().stream()
         .map(Views::of)
@@ -169,7 +181,8 @@ public final class Observer {
         SecretView.byName(read.others()),
         CertificateSources.of(read.sources(), read.others()),
         read.unreadable(),
-        read.tasks());
+        read.tasks(),
+        beside);
   }
 
   private ClusterView view(ClusterNames names, RecentReads.Found found, Recollection memory) {
@@ -208,7 +221,8 @@ public final class Observer {
         answers,
         members.leader(
             answers, belongings.pods(), new MemberPoll.Known(clusterId, memory.auth()), access),
-        memory);
+        memory,
+        belongings.helpers().asked());
   }
 
   /// Complains once of what is not understood: it may stay there, if somebody else has written it.

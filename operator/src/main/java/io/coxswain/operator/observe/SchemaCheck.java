@@ -3,6 +3,7 @@ package io.coxswain.operator.observe;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.coxswain.crd.v1alpha1.StoreBackup;
 import io.coxswain.crd.v1alpha1.StoreCluster;
 import io.coxswain.crd.v1alpha1.StoreTask;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class SchemaCheck {
   static final JSONSchemaProps CLUSTER = load(StoreCluster.class);
   static final JSONSchemaProps TASK = load(StoreTask.class);
+  static final JSONSchemaProps BACKUP = load(StoreBackup.class);
   private static final int SHOWN_CHARACTERS_MAX = 60;
 
   private final List<String> violations = new ArrayList<>();

@@ -21,7 +21,23 @@ final class StoreClusterReader {
   private static final StorageSpec NO_STORAGE = new StorageSpec("0", null, null, null);
   private static final StoreClusterSpec NOTHING_WANTED =
       new StoreClusterSpec(
-          null, null, null, NO_STORAGE, null, null, null, null, null, null, null, null, null, null);
+          null,
+          null,
+          null,
+          NO_STORAGE,
+          null,
+          null,
+          null,
+          null,
+          null,
+          null,
+          null,
+          null,
+          null,
+          null,
+          null,
+          null,
+          null);
 
   private StoreClusterReader() {}
 
@@ -93,6 +109,9 @@ final class StoreClusterReader {
             spec.networkPolicy(),
             spec.tls(),
             spec.auth(),
-            spec.paused());
+            spec.paused(),
+            spec.backup(),
+            spec.restore(),
+            spec.importFrom());
   }
 }

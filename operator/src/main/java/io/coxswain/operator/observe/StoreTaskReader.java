@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 final class StoreTaskReader {
   private static final Logger LOG = LoggerFactory.getLogger(StoreTaskReader.class);
   private static final StoreTaskSpec NOTHING_WANTED =
-      new StoreTaskSpec("", null, null, null, null, null);
+      new StoreTaskSpec("", null, null, null, null, null, null, null);
 
   private final KubernetesClient client;
 

@@ -45,7 +45,7 @@ final class Views {
             .isPresent(),
         ContainerMark.container(set).stream()
             .flatMap(container -> container.getEnv().stream())
-            .anyMatch(variable -> variable.getName().equals(ClusterNames.SURVIVORS_VARIABLE)),
+            .anyMatch(variable -> variable.getName().equals(ClusterNames.STAGED_VARIABLE)),
         entry(set.getMetadata().getAnnotations(), ClusterNames.VOLUMES_ANNOTATION),
         claim.map(PersistentVolumeClaimSpec::getStorageClassName),
         claim.map(Views::requested).orElse(0L),
@@ -175,7 +175,7 @@ final class Views {
         .findFirst();
   }
 
-  private static Optional<String> entry(
+  static Optional<String> entry(
       @org.jspecify.annotations.Nullable Map<String, String> map, String key) {
     return map == null ? Optional.empty() : Optional.ofNullable(map.get(key));
   }

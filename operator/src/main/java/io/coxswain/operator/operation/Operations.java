@@ -25,6 +25,10 @@ public final class Operations {
     if (decision instanceof Decision.Act(Step.BeginOperation(var begun), var _, var _)) {
       return Optional.of(begun);
     }
+    if (Recoveries.restored(decision).isPresent()) {
+      // It was about the cluster before, and might delete the volume that is restored now.
+      return Optional.empty();
+    }
     Optional<OperationStatus> present = Optional.ofNullable(view.status().operation());
     // A removal that is on its way may yet come true.
     if (view.membership().filter(list -> !list.changing()).isEmpty()) {
@@ -119,6 +123,11 @@ public final class Operations {
           Step.BeginOperation _,
           Step.BeginRecovery _,
           Step.BeginTask _,
+          Step.SetRestore _,
+          Step.CreateFirstVolume _,
+          Step.StartRestore _,
+          Step.DeleteRestorePod _,
+          Step.OrderSwitch _,
           Step.ChangeUsers _,
           Step.CreateStatefulSet _,
           Step.DeleteStatefulSet _,

@@ -1,6 +1,7 @@
 package io.coxswain.operator.operation;
 
 import io.coxswain.crd.v1alpha1.RecoveryStatus;
+import io.coxswain.crd.v1alpha1.RestoreStatus;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.decision.Step;
 import io.coxswain.operator.event.Reason;
@@ -24,13 +25,33 @@ public final class Recoveries {
     if (isNeedless(view)) {
       known.removeLast();
     }
-    if (decision instanceof Decision.Act(Step.BeginRecovery(var begun), Reason _, String _)) {
-      known.removeIf(other -> other.lostClusterId().equals(begun.lostClusterId()));
-      known.add(begun);
-    }
+    begun(view, decision)
+        .ifPresent(begun -> {
+          known.removeIf(other -> other.lostClusterId().equals(begun.lostClusterId()));
+          known.add(begun);
+        });
     return known.isEmpty()
         ? null
         : List.copyOf(known.subList(Math.max(0, known.size() - REMEMBERED_MAX), known.size()));
+  }
+
+  private static Optional<RecoveryStatus> begun(ClusterView view, Decision decision) {
+    if (decision instanceof Decision.Act(Step.BeginRecovery(var begun), Reason _, String _)) {
+      return Optional.of(begun);
+    }
+    return restored(decision)
+        .flatMap(restore ->
+            Optional.ofNullable(view.status().clusterId())
+                .map(old ->
+                    new RecoveryStatus(old, view.names().pod(0), restore.startedAt(), null)));
+  }
+
+  /// The restore for which this decision gives up the cluster before.
+  static Optional<RestoreStatus> restored(Decision decision) {
+    return decision instanceof Decision.Act(Step.SetRestore(var restore), Reason _, String _)
+            && restore.phase() == RestoreStatus.Phase.SUCCEEDED
+        ? Optional.of(restore)
+        : Optional.empty();
   }
 
   /// Enough members are back: nothing has to be given up.

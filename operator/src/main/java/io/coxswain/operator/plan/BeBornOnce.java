@@ -95,7 +95,7 @@ final class BeBornOnce implements Rule {
         "waiting until all of %s have joined%s"
             .formatted(
                 String.join(", ", latched),
-                wanted == latched.size()
+                wanted == latched.size() || view.spec().bringsData()
                     ? ""
                     : "; replicas: %d takes effect then (if they never can, delete the StoreCluster and create it with %d)"
                         .formatted(wanted, wanted)),
@@ -120,7 +120,10 @@ final class BeBornOnce implements Rule {
 
   private static int firstPods(ClusterView view) {
     int before = Adoption.pods(view);
-    return before > 0 ? before : view.spec().wantedReplicas();
+    if (before > 0) {
+      return before;
+    }
+    return view.spec().bringsData() ? 1 : view.spec().wantedReplicas();
   }
 
   /// How many pods a StatefulSet needs that somebody deleted: as many as the last known member list.

@@ -1,5 +1,6 @@
 package io.coxswain.operator.plan;
 
+import io.coxswain.operator.backup.Imports;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.decision.Refusals;
 import io.coxswain.operator.decision.Rule;
@@ -19,7 +20,8 @@ final class ManageUsers implements Rule {
   @Override
   public Optional<Decision> consider(Situation situation) {
     ClusterView view = situation.view();
-    Optional<UserPlan> plan = UserPlan.of(view);
+    // Until the switch they are those of etcd.
+    Optional<UserPlan> plan = Imports.isFollowing(view) ? Optional.empty() : UserPlan.of(view);
     Optional<Decision> next =
         plan.stream()
             .flatMap(found -> found.tasks().stream())

@@ -23,6 +23,7 @@ public final class Planner {
           new RefuseTakenNames(),
           new StopAtAnotherCluster(),
           new Hibernate(),
+          new RestoreFirstMember(),
           new BeBornOnce(),
           new RecoverQuorum(),
           new KeepAPodForEveryMember(),
@@ -39,7 +40,8 @@ public final class Planner {
           new MigrateVolumes(),
           new ScaleByOne(),
           new PlaceLeader(),
-          new ConfigureSpace());
+          new ConfigureSpace(),
+          new AwaitSwitch());
 
   private final PlanSettings settings;
 

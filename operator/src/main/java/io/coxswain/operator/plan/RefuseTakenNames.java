@@ -19,7 +19,7 @@ final class RefuseTakenNames implements Rule {
     ClusterView view = situation.view();
     List<ObjectView> others =
         view.objects().stream()
-            .filter(object -> !view.owns(object) && !view.names().isOptionalSecret(object.key()))
+            .filter(object -> !view.owns(object) && !view.names().isOptional(object.key()))
             .toList();
     return others.stream()
         .filter(object -> !view.mayTake(object))

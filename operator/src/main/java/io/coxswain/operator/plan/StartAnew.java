@@ -46,6 +46,11 @@ final class StartAnew {
     if (view.hasFormed()) {
       return Optional.empty();
     }
+    return relatch(view, genesis, wanted).or(() -> reclaim(view));
+  }
+
+  /// Writes a corrected image into status; empty: it stands there.
+  static Optional<Decision> relatch(ClusterView view, List<String> genesis, VersionStatus wanted) {
     if (!WantedVersion.same(wanted, view.status().version())) {
       return Optional.of(
           new Decision.Act(
@@ -53,6 +58,10 @@ final class StartAnew {
               Reason.BOOTSTRAPPING,
               "the first members run " + wanted.image()));
     }
+    return Optional.empty();
+  }
+
+  private static Optional<Decision> reclaim(ClusterView view) {
     Optional<VolumeView> unbound =
         view.volumes().values().stream().filter(volume -> !volume.bound()).findFirst();
     if (unbound.isEmpty()) {

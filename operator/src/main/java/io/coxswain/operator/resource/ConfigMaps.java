@@ -2,6 +2,7 @@ package io.coxswain.operator.resource;
 
 import io.coxswain.crd.v1alpha1.OperationStatus;
 import io.coxswain.operator.assess.LastKnownList;
+import io.coxswain.operator.backup.Restores;
 import io.coxswain.operator.observe.ClusterNames;
 import io.coxswain.operator.observe.ClusterView;
 import io.coxswain.operator.observe.GenesisView;
@@ -25,6 +26,7 @@ public final class ConfigMaps {
 
   static final String INITIAL_CLUSTER_STATE = "initial-cluster-state";
   static final String QUORUM_SURVIVORS = "quorum-survivors";
+  static final String TAKE_STAGED = "take-staged";
   private static final String TOKEN = "token";
   private static final String MEMBERS = "members";
 
@@ -69,7 +71,9 @@ public final class ConfigMaps {
   /// it. Empty: nothing is known, so what stands there stays.
   static Optional<ConfigMap> members(ClusterView view, List<String> genesis) {
     if (!view.bootstrapped()) {
-      return Optional.of(members(view, genesis, "new"));
+      // One that is to have data must never found a cluster without them.
+      boolean withData = view.spec().bringsData() || Restores.toStartFrom(view).isPresent();
+      return Optional.of(members(view, genesis, withData ? "existing" : "new"));
     }
     if (view.membership().isPresent()) {
       return Optional.of(members(view, view.membersByPod().keySet(), "existing"));
@@ -111,6 +115,10 @@ public final class ConfigMaps {
                 INITIAL_CLUSTER, InitialCluster.of(view, pods),
                 INITIAL_CLUSTER_STATE, state,
                 QUORUM_SURVIVORS, survivors(view)))
+        .addToData(
+            Restores.toStartFrom(view)
+                .map(restore -> Map.of(TAKE_STAGED, restore.id()))
+                .orElse(Map.of()))
         .build();
   }
 

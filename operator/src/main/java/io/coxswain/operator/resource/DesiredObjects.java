@@ -71,6 +71,12 @@ public record DesiredObjects(
       ClusterView view, PlanSettings settings, List<HasMetadata> wanted, List<ObjectView> surplus) {
     wanted.add(Services.client(view));
     wanted.addAll(Secrets.of(view));
+    if (view.status().version() != null) {
+      wanted.addAll(HelperObjects.of(view));
+    }
+    view.objects().stream()
+        .filter(object -> HelperObjects.isSurplus(view, object))
+        .forEach(surplus::add);
     NetworkPolicies.guarding(view, settings)
         .ifPresentOrElse(
             wanted::add,

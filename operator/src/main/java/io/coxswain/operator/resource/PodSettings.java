@@ -2,6 +2,7 @@ package io.coxswain.operator.resource;
 
 import io.coxswain.crd.v1alpha1.PodSpec;
 import io.coxswain.operator.observe.ClusterView;
+import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.LabelSelectorBuilder;
 import io.fabric8.kubernetes.api.model.PodSpecBuilder;
@@ -30,8 +31,10 @@ final class PodSettings {
     return new PodSettings(view);
   }
 
-  List<PodSpec.Variable> env() {
-    return wanted.map(PodSpec::env).orElse(List.of());
+  List<EnvVar> env() {
+    return wanted.map(PodSpec::env).orElse(List.of()).stream()
+        .map(one -> new EnvVar(one.name(), one.value(), one.valueFrom()))
+        .toList();
   }
 
   /// The user's labels and the operator's, which win.

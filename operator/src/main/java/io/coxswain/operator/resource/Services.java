@@ -3,6 +3,7 @@ package io.coxswain.operator.resource;
 import io.coxswain.crd.v1alpha1.ClientServiceSpec;
 import io.coxswain.operator.observe.ClusterNames;
 import io.coxswain.operator.observe.ClusterView;
+import io.coxswain.operator.observe.Helper;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
@@ -30,6 +31,19 @@ final class Services {
         .withIpFamilies(wanted.ipFamilies())
         .withSelector(view.names().selector())
         .withPorts(CLIENT)
+        .endSpec()
+        .build();
+  }
+
+  /// Where the members of an etcd reach the importer.
+  static Service importer(ClusterView view) {
+    return new ServiceBuilder()
+        .withMetadata(Ownership.metadata(view, Helper.IMPORT.objectName(view.names())))
+        .withNewSpec()
+        .withClusterIP("None")
+        .withPublishNotReadyAddresses(true)
+        .withSelector(Helper.IMPORT.selector(view.names()))
+        .withPorts(PEER)
         .endSpec()
         .build();
   }

@@ -98,6 +98,14 @@ public final class StatefulSets {
   }
 
   private static PodSpec pod(ClusterView view, VersionStatus version, StorePorts ports) {
+    return basePod(view)
+        .withContainers(StoreContainer.of(view, version, ports))
+        .addAllToVolumes(ports.volumes())
+        .build();
+  }
+
+  /// The part that the members' pods share with the helpers'.
+  static PodSpecBuilder basePod(ClusterView view) {
     return PodSettings.of(view)
         .place(new PodSpecBuilder())
         .withServiceAccountName(view.names().serviceAccount())
@@ -115,15 +123,12 @@ public final class StatefulSets {
         .withType("RuntimeDefault")
         .endSeccompProfile()
         .endSecurityContext()
-        .withContainers(StoreContainer.of(view, version, ports))
         .addNewVolume()
         .withName(StoreContainer.SCRATCH_VOLUME)
         .withNewEmptyDir()
         .withSizeLimit(new Quantity("64Mi"))
         .endEmptyDir()
-        .endVolume()
-        .addAllToVolumes(ports.volumes())
-        .build();
+        .endVolume();
   }
 
   private static List<LocalObjectReference> pullSecrets(
@@ -136,7 +141,18 @@ public final class StatefulSets {
         .toList();
   }
 
-  private static PersistentVolumeClaim claim(ClusterView view) {
+  /// The claim that the StatefulSet would make for its first pod, and takes as its own.
+  public static PersistentVolumeClaim firstClaim(ClusterView view) {
+    return claim(view)
+        .edit()
+        .editMetadata()
+        .withNamespace(view.names().namespace())
+        .withName(view.names().volume(view.names().pod(0)))
+        .endMetadata()
+        .build();
+  }
+
+  static PersistentVolumeClaim claim(ClusterView view) {
     Map<String, String> labels = new TreeMap<>(Ownership.labels(view.names()));
     labels.remove(Ownership.INSTANCE_LABEL);
     labels.put(ClusterNames.OWNER_UID_LABEL, view.uid());

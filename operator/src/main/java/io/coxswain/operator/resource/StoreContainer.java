@@ -21,7 +21,8 @@ final class StoreContainer {
   static final String SCRATCH_VOLUME = "tmp";
 
   private static final String POD_NAME = "POD_NAME";
-  private static final String MOUNT = "/var/lib/coxswain";
+  static final String MOUNT = "/var/lib/coxswain";
+  static final String DATA_DIR = MOUNT + "/data";
 
   /// The process alone, never the quorum: a restart cures no lost quorum.
   private static final String ALIVE = "/livez";
@@ -42,16 +43,27 @@ final class StoreContainer {
   private StoreContainer() {}
 
   static Container of(ClusterView view, VersionStatus version, StorePorts ports) {
-    return new ContainerBuilder()
+    return base(view, version)
         .withName("store")
-        .withImage(version.image())
-        .withImagePullPolicy(pullPolicy(view.spec().image()))
         .withArgs(arguments(view, ports))
         .withEnv(environment(view))
         .withPorts(ports.ports())
         .withStartupProbe(probe(ports, ALIVE, 1, ALIVE_SECONDS_MAX, 300))
         .withLivenessProbe(probe(ports, ALIVE, 10, ALIVE_SECONDS_MAX, 6))
         .withReadinessProbe(probe(ports, READY, 2, READY_SECONDS_MAX, READY_FAILURES))
+        .addNewVolumeMount()
+        .withName(view.names().volumeClaimTemplate())
+        .withMountPath(MOUNT)
+        .endVolumeMount()
+        .addAllToVolumeMounts(ports.mounts())
+        .build();
+  }
+
+  /// The part that it shares with the helpers' containers.
+  static ContainerBuilder base(ClusterView view, VersionStatus version) {
+    return new ContainerBuilder()
+        .withImage(version.image())
+        .withImagePullPolicy(pullPolicy(view.spec().image()))
         .withResources(ContainerResources.of(view.spec().pod()))
         .withTerminationMessagePolicy("FallbackToLogsOnError")
         .withNewSecurityContext()
@@ -62,15 +74,9 @@ final class StoreContainer {
         .endCapabilities()
         .endSecurityContext()
         .addNewVolumeMount()
-        .withName(view.names().volumeClaimTemplate())
-        .withMountPath(MOUNT)
-        .endVolumeMount()
-        .addNewVolumeMount()
         .withName(SCRATCH_VOLUME)
         .withMountPath("/tmp")
-        .endVolumeMount()
-        .addAllToVolumeMounts(ports.mounts())
-        .build();
+        .endVolumeMount();
   }
 
   private static String pullPolicy(@Nullable ImageSpec image) {
@@ -82,7 +88,7 @@ final class StoreContainer {
   private static List<String> arguments(ClusterView view, StorePorts ports) {
     List<String> arguments = new ArrayList<>();
     arguments.add("--name=$(POD_NAME)");
-    arguments.add("--data-dir=" + MOUNT + "/data");
+    arguments.add("--data-dir=" + DATA_DIR);
     arguments.addAll(ports.arguments(view.names().host("$(POD_NAME)")));
     arguments.add("--initial-cluster-token=" + view.uid());
     arguments.add("--quota-backend-bytes=" + WantedSpace.quotaBytes(view));
@@ -111,9 +117,8 @@ final class StoreContainer {
     // An earlier operator wrote fewer keys.
     environment.add(
         fromMembers(names, ClusterNames.SURVIVORS_VARIABLE, ConfigMaps.QUORUM_SURVIVORS, true));
-    PodSettings.of(view).env().stream()
-        .map(wanted -> new EnvVar(wanted.name(), wanted.value(), wanted.valueFrom()))
-        .forEach(environment::add);
+    environment.add(fromMembers(names, ClusterNames.STAGED_VARIABLE, ConfigMaps.TAKE_STAGED, true));
+    environment.addAll(PodSettings.of(view).env());
     return environment;
   }
 

@@ -21,10 +21,10 @@ import java.util.stream.Stream;
 record StorePorts(ClusterNames names, Transport transport) {
   private static final String SERVER = "server-tls";
   private static final String PEER = "peer-tls";
-  private static final String MOUNTS = "/etc/coxswain/";
+  static final String MOUNTS = "/etc/coxswain/";
 
   /// The group of the process may read it, and nobody else.
-  private static final int MODE = 0440;
+  static final int MODE = 0440;
 
   static StorePorts of(ClusterView view) {
     return new StorePorts(view.names(), Encryption.wanted(view));
@@ -87,7 +87,7 @@ record StorePorts(ClusterNames names, Transport transport) {
     return ports;
   }
 
-  private static ContainerPort port(String name, int number) {
+  static ContainerPort port(String name, int number) {
     return new ContainerPortBuilder().withName(name).withContainerPort(number).build();
   }
 

@@ -6,6 +6,8 @@ import io.coxswain.operator.observe.ClusterView;
 import io.coxswain.operator.storeclient.AuthState;
 import io.coxswain.operator.user.UserPlan;
 import io.coxswain.operator.user.UserPlan.Task;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -33,11 +35,11 @@ final class AuthReadyCheck implements ConditionCheck {
               "spec.auth is not set: every client that can connect can read and write everything");
     }
     return store
-        .map(seen -> found(auth, enabled, UserPlan.of(view, seen)))
+        .map(seen -> found(auth, seen, UserPlan.of(view, seen)))
         .orElseGet(() -> Finding.no(Reason.USERS_PENDING, "no leader tells who is there"));
   }
 
-  private static Finding found(AuthSpec auth, boolean enabled, UserPlan plan) {
+  private static Finding found(AuthSpec auth, AuthState store, UserPlan plan) {
     if (!plan.taken().isEmpty()) {
       return Finding.no(
           Reason.USER_EXISTS,
@@ -49,13 +51,26 @@ final class AuthReadyCheck implements ConditionCheck {
     if (!open.isEmpty()) {
       return Finding.no(Reason.USERS_PENDING, "to come: " + open);
     }
-    String users = "users beside root: %d".formatted(auth.wantedUsers().size() - 1);
-    return enabled
+    String users = "users beside root: %d".formatted(auth.wantedUsers().size() - 1) + locked(store);
+    return store.summary().enabled()
         ? Finding.yes(Reason.AUTH_ENABLED, users)
         : Finding.no(
             Reason.AUTH_PREPARED,
             users
                 + ", and nobody is refused: set spec.auth.enabled to true when all clients have"
                 + " changed");
+  }
+
+  /// A restore leaves those without a role whom the spec does not declare.
+  private static String locked(AuthState store) {
+    List<String> names =
+        store.users().entrySet().stream()
+            .filter(user -> user.getValue().roles().isEmpty())
+            .map(Map.Entry::getKey)
+            .sorted()
+            .toList();
+    return names.isEmpty()
+        ? ""
+        : " (locked, without any role: %s)".formatted(String.join(", ", names));
   }
 }

@@ -2,6 +2,8 @@ package io.coxswain.operator.status;
 
 import io.coxswain.operator.assess.Health;
 import io.coxswain.operator.assess.QuorumMath;
+import io.coxswain.operator.backup.Imports;
+import io.coxswain.operator.backup.Restores;
 import io.coxswain.operator.event.Reason;
 import io.coxswain.operator.observe.ClusterView;
 import io.coxswain.operator.observe.LeaderView;
@@ -18,6 +20,17 @@ final class AvailableCheck implements ConditionCheck {
 
   @Override
   public Finding check(StatusInput input) {
+    ClusterView view = input.view();
+    if (Restores.running(view).isPresent()) {
+      return Finding.no(Reason.RESTORING, "no member runs while the cluster is restored");
+    }
+    Finding found = ofMembers(input);
+    return Imports.isFollowing(view) && found.status().equals("True")
+        ? Finding.no(Reason.IMPORTING, Imports.describe(view))
+        : found;
+  }
+
+  private Finding ofMembers(StatusInput input) {
     ClusterView view = input.view();
     if (!input.bootstrapped()) {
       return Finding.no(

@@ -23,6 +23,7 @@ final class Conditions {
           new VolumesReadyCheck(),
           new CertificatesReadyCheck(),
           new AuthReadyCheck(),
+          new BackupReadyCheck(),
           new MembersUpToDateCheck(),
           new TopologyHealthyCheck(),
           new DataLossPossibleCheck(),

@@ -1,6 +1,7 @@
 package io.coxswain.operator.status;
 
 import io.coxswain.crd.v1alpha1.RecoveryStatus;
+import io.coxswain.operator.backup.Restores;
 import io.coxswain.operator.event.Reason;
 import io.coxswain.operator.observe.ClusterView;
 import java.util.List;
@@ -26,13 +27,16 @@ final class DataLossPossibleCheck implements ConditionCheck {
     if (!open && view.annotations().acceptedClusterId().equals(Optional.of(now))) {
       return Finding.no(Reason.NOTHING_GIVEN_UP, "cluster %s was accepted".formatted(now));
     }
+    String accept = open ? "" : ". Once you have seen to it: " + view.names().acceptCommand(now);
+    if (Restores.isOf(view, last)) {
+      return Finding.yes(
+          Reason.RESTORED,
+          "cluster %s was replaced by a backup at %s: later writes are only in its old data%s"
+              .formatted(last.lostClusterId(), last.startedAt(), accept));
+    }
     return Finding.yes(
         Reason.QUORUM_RECOVERED,
         "%s goes on alone since %s from cluster %s, which had lost its quorum: writes that only the others had are lost, and clients that saw them have to list anew%s"
-            .formatted(
-                last.survivor(),
-                last.startedAt(),
-                last.lostClusterId(),
-                open ? "" : ". Once you have seen to it: " + view.names().acceptCommand(now)));
+            .formatted(last.survivor(), last.startedAt(), last.lostClusterId(), accept));
   }
 }

@@ -4,7 +4,10 @@ import io.coxswain.crd.v1alpha1.LeaderStatus;
 import io.coxswain.crd.v1alpha1.StoreClusterStatus;
 import io.coxswain.crd.v1alpha1.VersionStatus;
 import io.coxswain.operator.assess.WantedVersion;
+import io.coxswain.operator.backup.Backups;
+import io.coxswain.operator.backup.Imports;
 import io.coxswain.operator.decision.Decision;
+import io.coxswain.operator.decision.Step;
 import io.coxswain.operator.event.Reason;
 import io.coxswain.operator.observe.ClusterView;
 import io.coxswain.operator.observe.LeaderView;
@@ -57,7 +60,12 @@ public final class StatusAssembler {
         Operations.after(view, decision).orElse(null),
         Timings.of(input),
         Replacements.last(view, decision),
-        Recoveries.after(view, decision));
+        Recoveries.after(view, decision),
+        Backups.status(view),
+        decision instanceof Decision.Act(Step.SetRestore(var restore), var _, var _)
+            ? restore
+            : before.restore(),
+        Imports.status(view));
   }
 
   /// The status before, with word of a pass that failed.

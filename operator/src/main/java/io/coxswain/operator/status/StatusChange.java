@@ -1,6 +1,7 @@
 package io.coxswain.operator.status;
 
 import io.coxswain.crd.v1alpha1.Condition;
+import io.coxswain.crd.v1alpha1.ImportStatus;
 import io.coxswain.crd.v1alpha1.StoreClusterStatus;
 import io.coxswain.crd.v1alpha1.TimingStatus;
 import io.coxswain.operator.event.Reason;
@@ -75,7 +76,15 @@ public enum StatusChange {
         status.operation(),
         Optional.ofNullable(status.timing()).map(StatusChange::withoutNumbers).orElse(null),
         status.lastReplacement(),
-        status.recoveries());
+        status.recoveries(),
+        status.backup(),
+        status.restore(),
+        Optional.ofNullable(status.imported()).map(StatusChange::withoutNumbers).orElse(null));
+  }
+
+  private static ImportStatus withoutNumbers(ImportStatus status) {
+    return new ImportStatus(
+        status.phase(), status.lagRevisions() == null ? null : 0L, status.message());
   }
 
   private static Condition withoutGeneration(Condition condition) {

@@ -2,6 +2,7 @@ package io.coxswain.operator.status;
 
 import io.coxswain.crd.v1alpha1.TimingSpec;
 import io.coxswain.operator.assess.LastKnownList;
+import io.coxswain.operator.backup.Restores;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.event.Reason;
 import io.coxswain.operator.observe.ClusterView;
@@ -46,7 +47,8 @@ final class Summary {
 
   private static Finding ready(StatusInput input, Map<String, Finding> findings) {
     Decision decision = input.decision();
-    if (input.view().statefulSet().isEmpty() && NO_CERTIFICATE.contains(decision.why())) {
+    if (Restores.running(input.view()).isPresent()
+        || (input.view().statefulSet().isEmpty() && NO_CERTIFICATE.contains(decision.why()))) {
       // That there are no volumes and no members only follows from it.
       return Finding.no(decision.why(), decision.text());
     }

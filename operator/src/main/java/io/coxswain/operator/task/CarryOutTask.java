@@ -93,7 +93,7 @@ public final class CarryOutTask implements Rule {
     if (!task.problems().isEmpty()) {
       return new TaskVerdict.End(unfinished, String.join("; ", task.problems()));
     }
-    TaskAct act = TaskAct.of(task.spec());
+    TaskAct act = TaskAct.of(task);
     TaskVerdict verdict = begun == null ? act.begin(situation) : act.goOn(situation, begun);
     return isLate(situation.view(), task) && !(verdict instanceof TaskVerdict.End)
         ? new TaskVerdict.End(unfinished, late(task))

@@ -3,18 +3,32 @@ package io.coxswain.operator.task;
 import io.coxswain.crd.v1alpha1.StoreTaskSpec;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus.Begun;
 import io.coxswain.operator.decision.Situation;
+import io.coxswain.operator.observe.TaskView;
 import java.util.Objects;
 import java.util.Optional;
 
 /// One kind of act that a StoreTask can ask for. It passes the gates of the operator's own acts.
-sealed interface TaskAct permits MoveLeaderTask, RestartTask, ReplaceMemberTask, RecoverQuorumTask {
+sealed interface TaskAct
+    permits MoveLeaderTask,
+        RestartTask,
+        ReplaceMemberTask,
+        RecoverQuorumTask,
+        RestoreTask,
+        FinishImportTask {
   /// Whether it can begin. Nothing was done for it yet.
   TaskVerdict begin(Situation situation);
 
   /// How it goes on, also after a crash at any time: what is done already is told from the world and from `begun`.
   TaskVerdict goOn(Situation situation, Begun begun);
 
-  static TaskAct of(StoreTaskSpec spec) {
+  static TaskAct of(TaskView task) {
+    StoreTaskSpec spec = task.spec();
+    if (spec.restore() != null) {
+      return new RestoreTask(task.uid(), spec.restore());
+    }
+    if (spec.finishImport() != null) {
+      return new FinishImportTask(task.uid(), spec.finishImport());
+    }
     if (spec.moveLeader() != null) {
       return new MoveLeaderTask(spec.moveLeader());
     }

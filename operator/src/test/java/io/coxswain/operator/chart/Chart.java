@@ -22,7 +22,8 @@ public final class Chart {
   private static final List<Path> DEFINITIONS =
       List.of(
           DIRECTORY.resolve("crds/coxswain.dev_storeclusters.yaml"),
-          DIRECTORY.resolve("crds/coxswain.dev_storetasks.yaml"));
+          DIRECTORY.resolve("crds/coxswain.dev_storetasks.yaml"),
+          DIRECTORY.resolve("crds/coxswain.dev_storebackups.yaml"));
 
   private static final KubernetesSerialization SERIALIZATION = new KubernetesSerialization();
   static final String NAMESPACE = "coxswain-system";

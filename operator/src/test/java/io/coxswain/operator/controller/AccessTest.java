@@ -2,18 +2,24 @@ package io.coxswain.operator.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coxswain.crd.v1alpha1.BackupStorageSpec;
 import io.coxswain.crd.v1alpha1.CertificateSourceSpec;
+import io.coxswain.crd.v1alpha1.ImportSpec;
 import io.coxswain.crd.v1alpha1.NetworkPolicySpec;
+import io.coxswain.crd.v1alpha1.RestoreStatus;
+import io.coxswain.crd.v1alpha1.StoreBackupStatus;
 import io.coxswain.crd.v1alpha1.StoreTaskSpec;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus;
 import io.coxswain.crd.v1alpha1.TlsSpec;
 import io.coxswain.crd.v1alpha1.VersionStatus;
+import io.coxswain.operator.backup.RestoreSource;
 import io.coxswain.operator.chart.Chart;
 import io.coxswain.operator.event.EventWriter;
 import io.coxswain.operator.event.Reason;
 import io.coxswain.operator.model.ModelCluster;
 import io.coxswain.operator.model.ModelViews;
 import io.coxswain.operator.model.ModelWorld;
+import io.coxswain.operator.observe.BackupView;
 import io.coxswain.operator.observe.ClusterView;
 import io.coxswain.operator.observe.GenesisView;
 import io.coxswain.operator.observe.MemberPoll;
@@ -26,6 +32,7 @@ import io.coxswain.operator.observe.Recollection;
 import io.coxswain.operator.observe.StatefulSetView;
 import io.coxswain.operator.observe.VolumeView;
 import io.coxswain.operator.resource.DesiredObjects;
+import io.coxswain.operator.resource.HelperObjects;
 import io.coxswain.operator.resource.StatefulSets;
 import io.coxswain.operator.resource.VolumeMark;
 import io.coxswain.operator.storeclient.GrpcStoreAdmin;
@@ -55,7 +62,11 @@ class AccessTest {
     Set<String> needed = new TreeSet<>();
     try (RecordingApiServer server = new RecordingApiServer();
         KubernetesClient client = server.client()) {
-      server.clusters().add("config", GUARDED);
+      server
+          .clusters()
+          .add(
+              "config",
+              GUARDED.replace("\"tls\"", "\"backup\":{\"storage\":{\"claimName\":\"b\"}},\"tls\""));
       // Its pods are missing, so the operator asks why.
       server.answer(
           "statefulsets", "{\"metadata\":{\"name\":\"config\"},\"spec\":{\"replicas\":3}}");
@@ -66,6 +77,7 @@ class AccessTest {
           "{\"metadata\":{\"name\":\"config-user-a\",\"uid\":\"s\",\"ownerReferences\":[{\"uid\":\"%s\"}]}}"
               .formatted(ModelCluster.UID));
       writeEverything(client);
+      writeForHelpers(client);
       needed.addAll(server.rights());
     }
     needed.removeIf(right -> right.endsWith("/nodes") || right.endsWith("/persistentvolumes"));
@@ -236,12 +248,44 @@ class AccessTest {
     writer.writeStatus(view, view.status());
     cluster.tasks.ask(
         "move",
-        new StoreTaskSpec("config", new StoreTaskSpec.MoveLeader(null), null, null, null, null));
+        new StoreTaskSpec(
+            "config", new StoreTaskSpec.MoveLeader(null), null, null, null, null, null, null));
     writer.writeStatus(cluster.tasks.all.getFirst(), StoreTaskStatus.UNWRITTEN);
     EventWriter events = new EventWriter(client, Clock.systemUTC());
     EventWriter.Subject subject = new EventWriter.Subject("demo", "config", "u");
     events.normal(subject, Reason.CLUSTER_CREATED, "for the record");
     events.failure(subject, Reason.ACT_FAILED, "for the record", "step", 2);
+  }
+
+  private static void writeForHelpers(KubernetesClient client) {
+    ModelCluster cluster = ModelCluster.atRest(3);
+    cluster.helpers.importFrom =
+        new ImportSpec(List.of("http://etcd"), null, new ImportSpec.Learner(null, null));
+    ClusterView view = ModelViews.of(cluster);
+    KubernetesWriter writer = new KubernetesWriter(client);
+    writer.apply(
+        view,
+        new DesiredObjects(
+            DesiredObjects.of(view, ModelWorld.SETTINGS).apply(),
+            List.of(surplus("Deployment"), surplus("Service"), surplus("PersistentVolumeClaim")),
+            List.of()));
+    writer.createPlain(StatefulSets.firstClaim(view));
+    writer.createPlain(
+        HelperObjects.restoring(
+            view,
+            new RestoreStatus("1", null, "", RestoreStatus.Phase.RUNNING, ""),
+            new RestoreSource.Found(new BackupStorageSpec(null, "b", null), List.of())));
+    writer.createPlain(BackupMirror.scheduled(view.names(), "one", "1"));
+    BackupView backup =
+        new BackupView(
+            view.names(),
+            "one",
+            "u",
+            "1",
+            Optional.empty(),
+            new StoreBackupStatus(null, null, null));
+    writer.writeStatus(backup, backup.status());
+    writer.delete(backup);
   }
 
   private static ObjectView surplus(String kind) {

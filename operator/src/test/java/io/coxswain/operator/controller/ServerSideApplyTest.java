@@ -16,6 +16,7 @@ import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.model.ModelWorld;
 import io.coxswain.operator.observe.ClusterNames;
 import io.coxswain.operator.observe.ClusterView;
+import io.coxswain.operator.observe.HelpersView;
 import io.coxswain.operator.observe.MemberPoll;
 import io.coxswain.operator.observe.NodeWatch;
 import io.coxswain.operator.observe.ObjectView;
@@ -86,7 +87,10 @@ class ServerSideApplyTest {
           new NetworkPolicySpec(true, null),
           null,
           null,
-          false);
+          false,
+          null,
+          null,
+          null);
 
   private static KubernetesClient client;
   private static GrpcStoreAdmin store;
@@ -123,7 +127,8 @@ class ServerSideApplyTest {
     cluster.getMetadata().setName(NAMES.name());
     cluster.setSpec(
         new StoreClusterSpec(
-            3, null, null, STORAGE, null, null, null, null, null, null, null, null, null, true));
+            3, null, null, STORAGE, null, null, null, null, null, null, null, null, null, true,
+            null, null, null));
     client.resource(cluster).create();
   }
 
@@ -397,7 +402,8 @@ class ServerSideApplyTest {
         seen.unreadable(),
         new TreeMap<>(),
         Optional.empty(),
-        memory);
+        memory,
+        HelpersView.NONE);
   }
 
   private static Recollection apply(ClusterView view) {

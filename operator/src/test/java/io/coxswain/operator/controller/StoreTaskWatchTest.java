@@ -38,11 +38,7 @@ class StoreTaskWatchTest {
           () -> 0);
   private final List<ClusterNames> woken = new ArrayList<>();
   private final StoreTaskWatch watch =
-      new StoreTaskWatch(
-          observer,
-          new TaskStatusWriter(new KubernetesWriter(client)),
-          woken::add,
-          Clock.systemUTC());
+      new StoreTaskWatch(observer, new KubernetesWriter(client), woken::add, Clock.systemUTC());
 
   StoreTaskWatchTest() throws IOException {}
 

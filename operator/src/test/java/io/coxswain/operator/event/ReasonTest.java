@@ -71,6 +71,7 @@ class ReasonTest {
       | `VolumesReady` | Has every member the volume it needs? | True |
       | `CertificatesReady` | Has everybody the certificate that TLS needs? | True; False, `NoTls`, without `spec.tls` |
       | `AuthReady` | Does every client need a user, and are all of them there? | True; False, `NoAuth`, without `spec.auth` |
+      | `BackupReady` | Could the cluster be restored, if all of it were lost now? | True; False, `NoBackup`, without `spec.backup` |
       | `MembersUpToDate` | Does every member run what the spec says? | True |
       | `DataLossPossible` | Has the cluster gone on from one survivor, and nobody has seen to it yet? | False |
       | `SpecAccepted` | Can the spec be carried out? | True |

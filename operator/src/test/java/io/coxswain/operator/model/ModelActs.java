@@ -84,6 +84,7 @@ public final class ModelActs {
           cluster.tasks.tell(answer)
               ? new Outcome.Done()
               : new Outcome.NotDone("the task has changed");
+      
       case Step.CreateStatefulSet(int replicas) -> create(replicas);
       case Step.DeleteStatefulSet _ -> {
         boolean works =
@@ -143,8 +144,7 @@ public final class ModelActs {
             })
             .orElse(ANOTHER_VOLUME);
       }
-      case Step.GrowVolume(VolumeView volume, String size) -> grow(volume, size);
-    };
+      case Step.GrowVolume(VolumeView volume, String size) -> grow(volume, size); default -> cluster.helpers.run(step); };
   }
 
   private Outcome create(int replicas) {
@@ -269,7 +269,9 @@ public final class ModelActs {
     for (int ordinal = replicas; ordinal < cluster.setReplicas.orElse(0); ordinal++) {
       String pod = cluster.names.pod(ordinal);
       demand(
-          cluster.member(pod).isEmpty() || cluster.replicas == 0 || (replicas == 0 && !fresh),
+          cluster.member(pod).isEmpty()
+              || cluster.replicas == 0
+              || (replicas == 0 && (!fresh || cluster.status.restore() != null)),
           "took the pod of the member %s away",
           pod);
     }

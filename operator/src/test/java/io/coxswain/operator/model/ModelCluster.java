@@ -147,6 +147,7 @@ public final class ModelCluster {
   public Optional<String> restart = Optional.empty();
 
   public final ModelTasks tasks = new ModelTasks(this);
+  public final ModelHelpers helpers = new ModelHelpers(this);
   public final ModelRecovery recovery = new ModelRecovery(this);
 
   /// Images that can't be pulled.
@@ -245,7 +246,10 @@ public final class ModelCluster {
         networkPolicy,
         tls,
         auth,
-        paused);
+        paused,
+        helpers.backup,
+        helpers.restore,
+        helpers.importFrom);
   }
 
   /// Whether a pod's container runs.
@@ -454,7 +458,6 @@ public final class ModelCluster {
     return member;
   }
 
-  /// By the wall clock.
   Instant now() {
     return START.plusMillis(upMillis);
   }
@@ -490,7 +493,6 @@ public final class ModelCluster {
     setVolumesFrom = Optional.empty();
   }
 
-  /// Time goes by.
   public void advance(long millis) {
     upMillis += millis;
   }

@@ -290,7 +290,14 @@ final class ModelFaults {
         switch (random.nextInt(4)) {
           case 0 ->
               new StoreTaskSpec(
-                  "config", new MoveLeader(named ? pod : null), null, null, null, seconds);
+                  "config",
+                  new MoveLeader(named ? pod : null),
+                  null,
+                  null,
+                  null,
+                  seconds,
+                  null,
+                  null);
           case 1 ->
               new StoreTaskSpec(
                   "config",
@@ -298,12 +305,22 @@ final class ModelFaults {
                   new Restart(named ? List.of(pod) : null),
                   null,
                   null,
-                  3 * seconds);
+                  3 * seconds,
+                  null,
+                  null);
           case 2 ->
               new StoreTaskSpec(
-                  "config", null, null, null, new RecoverQuorum(named ? pod : null), 6 * seconds);
+                  "config",
+                  null,
+                  null,
+                  null,
+                  new RecoverQuorum(named ? pod : null),
+                  6 * seconds,
+                  null,
+                  null);
           default ->
-              new StoreTaskSpec("config", null, null, new ReplaceMember(pod), null, 3 * seconds);
+              new StoreTaskSpec(
+                  "config", null, null, new ReplaceMember(pod), null, 3 * seconds, null, null);
         };
     cluster.tasks.ask("task-at-" + cluster.upMillis, spec);
     return "StoreTask: " + spec.act();

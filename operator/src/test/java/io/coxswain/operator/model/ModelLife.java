@@ -31,7 +31,14 @@ public final class ModelLife {
               cluster.tasks.ask(
                   "move",
                   new StoreTaskSpec(
-                      "config", new StoreTaskSpec.MoveLeader("config-3"), null, null, null, null)),
+                      "config",
+                      new StoreTaskSpec.MoveLeader("config-3"),
+                      null,
+                      null,
+                      null,
+                      null,
+                      null,
+                      null)),
           cluster -> cluster.timing = fixed(50, 500),
           cluster -> cluster.storage = "2Gi",
           cluster -> cluster.version = "0.2.0",
@@ -56,7 +63,14 @@ public final class ModelLife {
             cluster.tasks.ask(
                 "recover",
                 new StoreTaskSpec(
-                    "config", null, null, null, new StoreTaskSpec.RecoverQuorum(null), null));
+                    "config",
+                    null,
+                    null,
+                    null,
+                    new StoreTaskSpec.RecoverQuorum(null),
+                    null,
+                    null,
+                    null));
           },
           cluster -> cluster.tls = new TlsSpec(true, null, null, null, null, null),
           cluster -> cluster.tls = TlsSpec.STANDARD,

@@ -68,18 +68,9 @@ public final class ModelRecovery {
                     .member(pod)
                     .filter(member -> member.started)
                     .map(_ -> cluster.clusterId.toString()));
-    System.out.println(
-        +cluster.upMillis / 1000
-            + " "
-            + pod
-            + " "
-            + data
-            + " "
-            + survivors
-            + " "
-            + cluster.clusterId
-            + " up="
-            + cluster.member(pod).map(m -> m.up + "/" + m.started + "/" + m.learner));
+    if (cluster.helpers.startsFromRestore(pod)) {
+      return;
+    }
     boolean goesOn = data.filter(id -> survivors.contains(id + "=" + pod)).isPresent();
     boolean lost =
         data.filter(id -> survivors.stream().anyMatch(one -> one.startsWith(id + "="))).isPresent();

@@ -65,7 +65,8 @@ public final class ModelViews {
         Map.of(),
         answers,
         leader(cluster, answers),
-        cluster.memory);
+        cluster.memory,
+        cluster.helpers.view());
   }
 
   private static PodView pod(ModelCluster cluster, String name, boolean ready) {

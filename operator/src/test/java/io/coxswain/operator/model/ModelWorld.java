@@ -212,6 +212,7 @@ public final class ModelWorld {
 
   /// The other controllers and the members do their work once.
   public void breathe() {
+    cluster.helpers.work();
     keepPods();
     cluster.recovery.startContainers();
     bootstrap();
@@ -257,7 +258,9 @@ public final class ModelWorld {
   private void bootstrap() {
     boolean founders = cluster.members.isEmpty() && !cluster.podReady.isEmpty();
     if (founders && cluster.genesis.isPresent()) {
-      acts.demandBirthCertificate();
+      if (!cluster.helpers.isBornRestored()) {
+        acts.demandBirthCertificate();
+      }
       cluster.genesis.orElseThrow().members().forEach(this::found);
     }
   }

@@ -36,7 +36,8 @@ class RecentReadsTest {
             Map.of(),
             CertificateSources.NONE,
             Map.of(),
-            List.of()));
+            List.of(),
+            HelpersView.NONE));
   }
 
   private void read() {

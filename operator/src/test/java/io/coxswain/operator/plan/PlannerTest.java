@@ -475,20 +475,7 @@ class PlannerTest {
       case Step.EvictPod evict -> name + " " + evict.pod().name();
       case Step.DeletePod delete -> name + " " + delete.pod().name();
       case Step.ChangePeerUrl change -> name + " " + change.url();
-      case Step.LatchBirth _,
-          Step.BeginOperation _,
-          Step.BeginRecovery _,
-          Step.BeginTask _,
-          Step.ChangeUsers _,
-          Step.CreateStatefulSet _,
-          Step.DeleteStatefulSet _,
-          Step.OrphanPods _,
-          Step.SetVersion _,
-          Step.UpdateTemplate _,
-          Step.MoveLeader _,
-          Step.SetTiming _,
-          Step.ConfigureSpace _ ->
-          name;
+      default -> name;
     };
   }
 }

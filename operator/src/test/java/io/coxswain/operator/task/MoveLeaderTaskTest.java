@@ -25,7 +25,7 @@ class MoveLeaderTaskTest {
   private final ModelWorld world = new ModelWorld(cluster);
 
   private static StoreTaskSpec moveTo(@Nullable String pod) {
-    return new StoreTaskSpec("config", new MoveLeader(pod), null, null, null, 60);
+    return new StoreTaskSpec("config", new MoveLeader(pod), null, null, null, 60, null, null);
   }
 
   private void passes(int count) {

@@ -40,7 +40,8 @@ class RecoverQuorumTaskTest {
   private void ask(@Nullable String survivor) {
     cluster.tasks.ask(
         "recover",
-        new StoreTaskSpec("config", null, null, null, new RecoverQuorum(survivor), null));
+        new StoreTaskSpec(
+            "config", null, null, null, new RecoverQuorum(survivor), null, null, null));
   }
 
   private void lose(String... pods) {
@@ -218,7 +219,8 @@ class RecoverQuorumTaskTest {
               other.lost.damage("config-2");
               other.tasks.ask(
                   "recover",
-                  new StoreTaskSpec("config", null, null, null, new RecoverQuorum(null), null));
+                  new StoreTaskSpec(
+                      "config", null, null, null, new RecoverQuorum(null), null, null, null));
               acts(around, 2 * LONG, wire);
               assertThat(other.status.clusterId()).as("%s", wire).isEqualTo("c1");
               assertThat(around.acts.crimes()).isEmpty();

@@ -37,7 +37,7 @@ class ReplaceMemberTaskTest {
   }
 
   private static StoreTaskSpec replace(String pod) {
-    return new StoreTaskSpec("config", null, null, new ReplaceMember(pod), null, null);
+    return new StoreTaskSpec("config", null, null, new ReplaceMember(pod), null, null, null, null);
   }
 
   private static List<String> acts(ModelWorld world, int passes) {

@@ -34,7 +34,7 @@ class RestartTaskTest {
   }
 
   private static StoreTaskSpec restart(@Nullable List<String> members) {
-    return new StoreTaskSpec("config", null, new Restart(members), null, null, null);
+    return new StoreTaskSpec("config", null, new Restart(members), null, null, null, null, null);
   }
 
   private List<String> acts(int passes) {

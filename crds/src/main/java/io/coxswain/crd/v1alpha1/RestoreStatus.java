@@ -1,0 +1,40 @@
+package io.coxswain.crd.v1alpha1;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Pattern;
+import io.fabric8.generator.annotation.Size;
+import org.jspecify.annotations.Nullable;
+
+/// The last restore. It is written before the operator acts on it.
+@JsonIgnoreProperties(ignoreUnknown = true)
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record RestoreStatus(
+    @JsonPropertyDescription("Names its pod, and its directories on the first volume.")
+        @Size(max = 32) @Pattern("^[0-9a-z]+$") String id,
+    @JsonPropertyDescription("The StoreTask that asked for it; absent: the spec did.")
+        @Size(max = 64) @Nullable String taskUid,
+    @JsonPropertyDescription("When it began.") @Size(max = 32) String startedAt,
+    @JsonPropertyDescription(
+            "Running: no member runs. Succeeded: the members start from it. Failed: they start from"
+                + " what they had.")
+        Phase phase,
+    @JsonPropertyDescription("What was restored, or why nothing was.") @Size(max = 1024) String message) {
+  /// Where a restore is.
+  public enum Phase {
+    @JsonProperty("Running")
+    RUNNING,
+    @JsonProperty("Succeeded")
+    SUCCEEDED,
+    @JsonProperty("Failed")
+    FAILED
+  }
+
+  /// The same, at its end.
+  public RestoreStatus ended(Phase last, String words) {
+    return new RestoreStatus(
+        id, taskUid, startedAt, last, words.substring(0, Math.min(words.length(), 1024)));
+  }
+}

@@ -1,0 +1,118 @@
+package io.coxswain.operator.backup;
+
+import com.google.protobuf.util.Timestamps;
+import io.coxswain.api.backup.AgentReport;
+import io.coxswain.api.backup.Manifest;
+import io.coxswain.crd.v1alpha1.BackupSpec;
+import io.coxswain.crd.v1alpha1.StoreBackupStatus;
+import io.coxswain.crd.v1alpha1.StoreBackupStatus.Phase;
+import io.coxswain.operator.observe.BackupView;
+import io.coxswain.operator.observe.ClusterView;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/// The changes by which a cluster's StoreBackups come to say what is in its storage.
+///
+/// @param request UIDs of those that the agent has to hear of
+/// @param create ids of scheduled snapshots, by the name of their StoreBackup
+public record BackupRecords(
+    List<String> request,
+    Map<String, String> create,
+    Map<BackupView, StoreBackupStatus> update,
+    List<BackupView> delete) {
+
+  /// @param trouble why no backup is taken, as far as is known
+  public static BackupRecords of(ClusterView view, String trouble) {
+    BackupRecords changes =
+        new BackupRecords(
+            new ArrayList<>(), new TreeMap<>(), new LinkedHashMap<>(), new ArrayList<>());
+    BackupSpec spec = view.spec().backup();
+    if (spec == null || view.helpers().backups().isEmpty()) {
+      return changes;
+    }
+    AgentReport report = Backups.report(view).orElse(AgentReport.getDefaultInstance());
+    report.getBackupsList().stream()
+        .filter(snapshot -> snapshot.getRequest().isEmpty())
+        .forEach(snapshot -> changes.create.put(name(view, snapshot), snapshot.getId()));
+    for (BackupView backup : view.helpers().backups().get()) {
+      changes.create.remove(backup.name());
+      if (backup.cluster().equals(view.names())) {
+        changes.compare(backup, spec, report, trouble);
+      }
+    }
+    changes
+        .update
+        .entrySet()
+        .removeIf(change -> change.getKey().status().equals(change.getValue()));
+    return changes;
+  }
+
+  /// Such as `config-20261225-040000`.
+  private static String name(ClusterView view, Manifest snapshot) {
+    return view.names().name() + "-" + snapshot.getId().replace('T', '-').replaceFirst("\\..*", "");
+  }
+
+  private void compare(BackupView backup, BackupSpec spec, AgentReport report, String trouble) {
+    Optional<Manifest> found =
+        report.getBackupsList().stream()
+            .filter(one ->
+                one.getRequest().equals(backup.uid())
+                    || backup.scheduledId().equals(Optional.of(one.getId())))
+            .findFirst();
+    StoreBackupStatus.Snapshot known = backup.status().snapshot();
+    boolean gone =
+        report.getListed()
+            && (known == null
+                || (known.location().equals(report.getLocation())
+                    && report.getBackupsList().stream()
+                        .map(Manifest::getId)
+                        .noneMatch(known.id()::equals)));
+    if (found.isPresent()) {
+      if (backup.status().phase() != Phase.VERIFIED) {
+        update.put(backup, verified(found.get(), spec, report));
+      }
+    } else if (backup.scheduledId().isPresent()) {
+      if (gone) {
+        delete.add(backup);
+      }
+    } else if (backup.isOpen()) {
+      if (!report.getRequestsList().contains(backup.uid())) {
+        request.add(backup.uid());
+      }
+      update.put(
+          backup,
+          new StoreBackupStatus(
+              Phase.PENDING, trouble.isEmpty() ? report.getProgress() : trouble, null));
+    } else if (gone && known != null) {
+      update.put(
+          backup,
+          new StoreBackupStatus(
+              Phase.EXPIRED, "it is no longer in the storage: see spec.backup.retention", known));
+    }
+  }
+
+  private static StoreBackupStatus verified(
+      Manifest snapshot, BackupSpec spec, AgentReport report) {
+    return new StoreBackupStatus(
+        Phase.VERIFIED,
+        null,
+        new StoreBackupStatus.Snapshot(
+            snapshot.getId(),
+            report.getClusterId(),
+            report.getLocation(),
+            spec.storage(),
+            Timestamps.toString(snapshot.getTakenAt()),
+            snapshot.getRevision(),
+            snapshot.getStoredBytes(),
+            snapshot.getSha256()));
+  }
+
+  /// Whether Kubernetes is written to.
+  public boolean writes() {
+    return !create.isEmpty() || !update.isEmpty() || !delete.isEmpty();
+  }
+}

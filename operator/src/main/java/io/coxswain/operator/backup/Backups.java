@@ -1,0 +1,79 @@
+package io.coxswain.operator.backup;
+
+import com.google.protobuf.util.Timestamps;
+import io.coxswain.api.backup.AgentReport;
+import io.coxswain.crd.v1alpha1.BackupStatus;
+import io.coxswain.operator.observe.ClusterView;
+import io.coxswain.operator.observe.Fingerprint;
+import io.coxswain.operator.observe.Helper;
+import io.coxswain.operator.observe.HelpersView.HelperPod;
+import io.coxswain.operator.observe.ObjectView;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// The backup agent of a cluster.
+public final class Backups {
+  private Backups() {}
+
+  /// Why it does not run now; empty: it should.
+  public static Optional<String> rest(ClusterView view) {
+    if (view.spec().hibernates()) {
+      return Optional.of("the members are stopped");
+    }
+    if (Imports.isFollowing(view)) {
+      return Optional.of("backups begin after the switch from etcd");
+    }
+    boolean replaced = view.pods().isEmpty() && Restores.running(view).isPresent();
+    return view.status().clusterId() == null || replaced || Restores.toStartFrom(view).isPresent()
+        ? Optional.of("backups begin when the cluster serves")
+        : Optional.empty();
+  }
+
+  /// Tells the agent of the present spec from one that is being replaced.
+  public static String revision(ClusterView view) {
+    return Fingerprint.of(Arrays.asList(view.spec().backup(), view.status().clusterId()));
+  }
+
+  public static Optional<HelperPod> agent(ClusterView view) {
+    return view.helpers()
+        .staying(Helper.BACKUP)
+        .filter(found -> found.pod().template().revision().equals(revision(view)));
+  }
+
+  /// Empty: it does not answer.
+  public static Optional<AgentReport> report(ClusterView view) {
+    return agent(view).flatMap(found -> found.report(AgentReport.class));
+  }
+
+  /// Null only once the agent is gone: by this the operator knows that there is one to look for.
+  public static @Nullable BackupStatus status(ClusterView view) {
+    ObjectView.Key agent = new ObjectView.Key("Deployment", Helper.BACKUP.objectName(view.names()));
+    if (view.spec().backup() == null
+        && !view.unreadable().containsKey(agent)
+        && view.objects().stream()
+            .filter(view::owns)
+            .map(ObjectView::key)
+            .noneMatch(agent::equals)) {
+      return null;
+    }
+    return report(view)
+        .filter(AgentReport::getListed)
+        .map(report -> {
+          List<String> times =
+              report.getBackupsList().stream()
+                  .map(backup -> Timestamps.toString(backup.getTakenAt()))
+                  .toList();
+          return new BackupStatus(
+              report.getLocation(),
+              times.size(),
+              times.isEmpty() ? null : times.getFirst(),
+              times.isEmpty() ? null : times.getLast());
+        })
+        .orElse(
+            Objects.requireNonNullElse(
+                view.status().backup(), new BackupStatus(null, null, null, null)));
+  }
+}

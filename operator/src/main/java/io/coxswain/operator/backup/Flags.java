@@ -1,0 +1,33 @@
+package io.coxswain.operator.backup;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// The flags of a command; what the spec leaves out is left to the command's default.
+public final class Flags {
+  private final List<String> flags = new ArrayList<>();
+
+  public Flags(String... words) {
+    flags.addAll(List.of(words));
+  }
+
+  @CanIgnoreReturnValue
+  public Flags add(String name, @Nullable Object value) {
+    if (value != null && !value.toString().isEmpty()) {
+      flags.add("--%s=%s".formatted(name, value));
+    }
+    return this;
+  }
+
+  @CanIgnoreReturnValue
+  public Flags addAll(List<String> more) {
+    flags.addAll(more);
+    return this;
+  }
+
+  public List<String> list() {
+    return List.copyOf(flags);
+  }
+}

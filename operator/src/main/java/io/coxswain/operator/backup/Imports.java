@@ -1,0 +1,67 @@
+package io.coxswain.operator.backup;
+
+import io.coxswain.api.migration.ImportReport;
+import io.coxswain.crd.v1alpha1.ImportStatus;
+import io.coxswain.operator.observe.ClusterView;
+import io.coxswain.operator.observe.Helper;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// A cluster that takes over from an etcd.
+public final class Imports {
+  private Imports() {}
+
+  /// Whether it has not taken over yet, as far as status says.
+  public static boolean isFollowing(ClusterView view) {
+    return view.spec().importFrom() != null && !isOpen(view);
+  }
+
+  public static boolean isOpen(ClusterView view) {
+    return view.status().imported() != null
+        && view.status().imported().phase() == ImportStatus.Phase.OPEN;
+  }
+
+  /// Empty: the importer does not answer.
+  public static Optional<ImportReport> report(ClusterView view) {
+    return view.helpers().staying(Helper.IMPORT).flatMap(found -> found.report(ImportReport.class));
+  }
+
+  /// Whether the importer passes changes on, and has no trouble.
+  public static boolean isWell(ClusterView view) {
+    return report(view)
+        .filter(report ->
+            report.getPhase() == ImportReport.Phase.FOLLOWING && report.getProblemsCount() == 0)
+        .isPresent();
+  }
+
+  /// Where it stands, in words that don't change with every revision.
+  public static String describe(ClusterView view) {
+    if (isWell(view)) {
+      return "it follows etcd, and takes no writes until a StoreTask with finishImport: {} switches"
+          + " over";
+    }
+    return "the importer: "
+        + report(view)
+            .map(report ->
+                report.getProblemsCount() > 0
+                    ? String.join("; ", report.getProblemsList())
+                    : report.getPhase() == ImportReport.Phase.STARTING
+                        ? "it saves a snapshot of etcd"
+                        : "it waits for the members")
+            .orElseGet(() -> view.helpers().silence(Helper.IMPORT, view.names()));
+  }
+
+  public static @Nullable ImportStatus status(ClusterView view) {
+    if (!isFollowing(view)) {
+      return view.status().imported();
+    }
+    ImportReport report = report(view).orElse(ImportReport.getDefaultInstance());
+    if (report.getPhase() == ImportReport.Phase.FINISHED) {
+      return new ImportStatus(ImportStatus.Phase.OPEN, null, report.getLastSwitch().getMessage());
+    }
+    return new ImportStatus(
+        ImportStatus.Phase.FOLLOWING,
+        isWell(view) ? Math.max(0, report.getSourceRevision() - report.getTargetRevision()) : null,
+        null);
+  }
+}

@@ -1,0 +1,72 @@
+package io.coxswain.operator.backup;
+
+import io.coxswain.api.migration.ImportReport;
+import io.coxswain.crd.v1alpha1.BackupStorageSpec;
+import io.coxswain.crd.v1alpha1.RestoreSpec;
+import io.coxswain.crd.v1alpha1.StoreBackupStatus;
+import io.coxswain.operator.observe.ClusterView;
+import io.coxswain.operator.observe.Helper;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/// Where a restore takes its data from.
+public sealed interface RestoreSource {
+  /// @param flags of `coxswain-store backup restore`, which choose among what is in the storage
+  record Found(BackupStorageSpec storage, List<String> flags) implements RestoreSource {}
+
+  /// Nowhere, or not yet.
+  record Missing(String why) implements RestoreSource {}
+
+  /// The snapshot on the importer's volume.
+  static RestoreSource ofImport(ClusterView view) {
+    return Imports.report(view)
+            .filter(report -> report.getPhase() != ImportReport.Phase.STARTING)
+            .isPresent()
+        ? new Found(
+            new BackupStorageSpec(null, Helper.IMPORT.objectName(view.names()), null),
+            List.of("--file=snapshot.db", "--bump-revision=0"))
+        : new Missing(Imports.describe(view));
+  }
+
+  static RestoreSource of(ClusterView view, RestoreSpec spec) {
+    RestoreSpec.From from =
+        Objects.requireNonNullElse(spec.from(), new RestoreSpec.From(null, null, null, null));
+    Flags flags = new Flags().add("bump-revision", spec.bumpRevision());
+    Optional.ofNullable(spec.at())
+        .ifPresent(at -> flags.add("time", at.time()).add("revision", at.revision()));
+    if (from.backup() != null) {
+      return ofBackup(view, from.backup(), flags);
+    }
+    flags.add("file", from.file());
+    if (from.storage() != null) {
+      return new Found(from.storage(), flags.add("cluster-id", from.clusterId()).list());
+    }
+    return view.spec().backup() == null
+        ? new Missing("restore.from needs a backup or a storage, since there is no spec.backup")
+        : new Found(
+            view.spec().backup().storage(),
+            flags
+                .add(
+                    "cluster-id",
+                    from.clusterId() == null ? view.status().clusterId() : from.clusterId())
+                .list());
+  }
+
+  private static RestoreSource ofBackup(ClusterView view, String name, Flags flags) {
+    return view.helpers().backups().orElse(List.of()).stream()
+        .filter(backup ->
+            backup.name().equals(name)
+                && backup.status().phase() == StoreBackupStatus.Phase.VERIFIED)
+        .findFirst()
+        .map(backup -> backup.status().snapshot())
+        .<RestoreSource>map(found ->
+            new Found(
+                found.storage(),
+                flags.add("cluster-id", found.clusterId()).add("backup", found.id()).list()))
+        .orElseGet(() ->
+            new Missing(
+                "there is no verified StoreBackup %s: see kubectl -n %s get storebackups"
+                    .formatted(name, view.names().namespace())));
+  }
+}

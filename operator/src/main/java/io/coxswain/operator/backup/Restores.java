@@ -1,0 +1,107 @@
+package io.coxswain.operator.backup;
+
+import io.coxswain.crd.v1alpha1.AuthSpec;
+import io.coxswain.crd.v1alpha1.RecoveryStatus;
+import io.coxswain.crd.v1alpha1.RestoreSpec;
+import io.coxswain.crd.v1alpha1.RestoreStatus;
+import io.coxswain.crd.v1alpha1.RestoreStatus.Phase;
+import io.coxswain.crd.v1alpha1.StoreClusterSpec;
+import io.coxswain.operator.assess.MadeFrom;
+import io.coxswain.operator.observe.ClusterView;
+import io.coxswain.operator.observe.Fingerprint;
+import io.coxswain.operator.observe.Helper;
+import io.coxswain.operator.observe.PodView;
+import io.coxswain.operator.observe.VolumeView;
+import java.util.Arrays;
+import java.util.Optional;
+
+/// A restore is staged on the first member's volume by a pod of its own. That member starts from it alone, and the others join as they always do.
+public final class Restores {
+  private static final int ID_LETTERS = 10;
+
+  private Restores() {}
+
+  public static Optional<RestoreStatus> running(ClusterView view) {
+    return in(view, Phase.RUNNING);
+  }
+
+  private static Optional<RestoreStatus> in(ClusterView view, Phase phase) {
+    return Optional.ofNullable(view.status().restore()).filter(restore -> restore.phase() == phase);
+  }
+
+  /// The one that has succeeded, until its cluster has been seen to serve.
+  public static Optional<RestoreStatus> toStartFrom(ClusterView view) {
+    return in(view, Phase.SUCCEEDED)
+        .filter(restore ->
+            !view.bootstrapped()
+                || view.status()
+                    .openRecovery()
+                    .filter(recovery -> isOf(view, recovery))
+                    .isPresent());
+  }
+
+  /// Whether a cluster was given up for the last restore, and not for a lost quorum.
+  public static boolean isOf(ClusterView view, RecoveryStatus recovery) {
+    return in(view, Phase.SUCCEEDED)
+        .filter(restore -> restore.startedAt().equals(recovery.startedAt()))
+        .isPresent();
+  }
+
+  /// The id of the one that the birth waits for: another with each correction of the spec. Empty: it waits for none.
+  public static Optional<String> atBirth(ClusterView view) {
+    StoreClusterSpec spec = view.spec();
+    boolean waits =
+        spec.bringsData()
+            && !view.hasFormed()
+            && view.pods().values().stream().noneMatch(PodView::ready)
+            && in(view, Phase.SUCCEEDED).isEmpty();
+    return waits
+        ? Optional.of(
+            id(
+                Arrays.asList(
+                    view.uid(),
+                    spec.restore(),
+                    spec.backup(),
+                    users(view),
+                    MadeFrom.fingerprint(spec))))
+        : Optional.empty();
+  }
+
+  /// Names the restore that something asks for.
+  public static String id(Object cause) {
+    return Fingerprint.of(cause).substring(0, ID_LETTERS);
+  }
+
+  /// As the store's `--users` has it. Imported users stay as they are; only with TLS is the operator known among them.
+  public static String users(ClusterView view) {
+    AuthSpec auth = view.spec().auth();
+    if (Imports.isFollowing(view) || auth == null) {
+      return Imports.isFollowing(view) && view.spec().tls() != null ? "keep" : "keep-if-off";
+    }
+    return auth.judgesCallers() ? "lock" : "lock-and-off";
+  }
+
+  /// Empty: nobody asks for that restore any more.
+  public static Optional<RestoreSource> source(ClusterView view, RestoreStatus restore) {
+    if (restore.taskUid() != null) {
+      return view.tasks().stream()
+          .filter(task -> task.uid().equals(restore.taskUid()))
+          .findFirst()
+          .map(task -> task.spec().restore())
+          .map(spec -> RestoreSource.of(view, spec));
+    }
+    RestoreSpec spec = view.spec().restore();
+    return atBirth(view)
+        .filter(restore.id()::equals)
+        .map(_ -> spec == null ? RestoreSource.ofImport(view) : RestoreSource.of(view, spec));
+  }
+
+  public static String podName(ClusterView view, RestoreStatus restore) {
+    return Helper.RESTORE.objectName(view.names()) + "-" + restore.id();
+  }
+
+  /// That of the first member; empty: there is none.
+  public static Optional<VolumeView> volume(ClusterView view) {
+    return Optional.ofNullable(view.volumes().get(view.names().volume(view.names().pod(0))));
+  }
+}

@@ -1,0 +1,81 @@
+package io.coxswain.operator.controller;
+
+import io.coxswain.crd.v1alpha1.StoreBackup;
+import io.coxswain.crd.v1alpha1.StoreBackupSpec;
+import io.coxswain.crd.v1alpha1.StoreBackupStatus;
+import io.coxswain.operator.backup.BackupRecords;
+import io.coxswain.operator.backup.Backups;
+import io.coxswain.operator.backup.HelperAccess;
+import io.coxswain.operator.observe.ApiErrors;
+import io.coxswain.operator.observe.BackupView;
+import io.coxswain.operator.observe.ClusterNames;
+import io.coxswain.operator.observe.ClusterView;
+import io.coxswain.operator.status.BackupReadyCheck;
+import io.coxswain.operator.storeclient.HelperClient;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.util.concurrent.atomic.AtomicReference;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Keeps StoreBackups in step with the storage. They have no owner: a restore needs them when the cluster is gone. What is refused holds nobody up. Thread-safe.
+final class BackupMirror {
+  private static final Logger LOG = LoggerFactory.getLogger(BackupMirror.class);
+
+  private final KubernetesWriter kubernetes;
+  private final AtomicReference<String> told = new AtomicReference<>("");
+
+  BackupMirror(KubernetesWriter kubernetes) {
+    this.kubernetes = kubernetes;
+  }
+
+  /// Answers whether the view is outdated by it.
+  boolean update(ClusterView view) {
+    if (view.spec().backup() == null || !view.specProblems().isEmpty()) {
+      return false;
+    }
+    BackupRecords changes = BackupRecords.of(view, BackupReadyCheck.trouble(view));
+    Backups.agent(view)
+        .filter(agent -> agent.report().isPresent())
+        .flatMap(agent -> agent.pod().address())
+        .ifPresent(address ->
+            changes
+                .request()
+                .forEach(uid -> HelperClient.request(address, HelperAccess.token(view), uid)));
+    changes
+        .create()
+        .forEach(
+            (name, id) -> attempt(() -> kubernetes.createPlain(scheduled(view.names(), name, id))));
+    changes.update().forEach(this::write);
+    changes.delete().forEach(backup -> attempt(() -> kubernetes.delete(backup)));
+    return changes.writes();
+  }
+
+  void write(BackupView backup, StoreBackupStatus status) {
+    attempt(() -> kubernetes.writeStatus(backup, status));
+  }
+
+  static StoreBackup scheduled(ClusterNames cluster, String name, String id) {
+    StoreBackup backup = new StoreBackup();
+    backup.setMetadata(
+        new ObjectMetaBuilder()
+            .withNamespace(cluster.namespace())
+            .withName(name)
+            .addToLabels(cluster.selector())
+            .addToLabels(BackupView.SCHEDULED_LABEL, id)
+            .build());
+    backup.setSpec(new StoreBackupSpec(cluster.name()));
+    return backup;
+  }
+
+  private void attempt(Runnable write) {
+    try {
+      write.run();
+    } catch (KubernetesClientException refusal) {
+      String words = ApiErrors.describe(refusal);
+      if (!ApiErrors.isOutdated(refusal) && !words.equals(told.getAndSet(words))) {
+        LOG.warn("A StoreBackup can't be written: {}", words);
+      }
+    }
+  }
+}

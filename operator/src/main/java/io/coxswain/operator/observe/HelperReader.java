@@ -1,0 +1,165 @@
+package io.coxswain.operator.observe;
+
+import io.coxswain.crd.v1alpha1.RestoreSpec;
+import io.fabric8.kubernetes.api.model.ContainerState;
+import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
+import io.fabric8.kubernetes.api.model.Event;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodStatus;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Reads the helpers' pods, and StoreBackups. A cluster that has nothing to do with them costs no request.
+final class HelperReader {
+  private static final Logger LOG = LoggerFactory.getLogger(HelperReader.class);
+
+  private final KubernetesClient client;
+  private final AtomicReference<String> told = new AtomicReference<>("");
+
+  HelperReader(KubernetesClient client) {
+    this.client = client;
+  }
+
+  static boolean backsUp(StoreClusterView cluster) {
+    return cluster.spec().spec().backup() != null || cluster.status().backup() != null;
+  }
+
+  static boolean imports(StoreClusterView cluster) {
+    return cluster.spec().spec().importFrom() != null || cluster.status().imported() != null;
+  }
+
+  HelpersView read(
+      ClusterNames names, StoreClusterView cluster, List<TaskView> tasks, Instant now) {
+    Set<String> sources =
+        Stream.concat(
+                Stream.ofNullable(cluster.spec().spec().restore()),
+                tasks.stream().flatMap(task -> Stream.ofNullable(task.spec().restore())))
+            .flatMap(restore ->
+                Optional.ofNullable(restore.from()).map(RestoreSpec.From::backup).stream())
+            .collect(Collectors.toSet());
+    if (!backsUp(cluster)
+        && !imports(cluster)
+        && cluster.status().restore() == null
+        && sources.isEmpty()) {
+      return HelpersView.NONE;
+    }
+    List<HelpersView.HelperPod> pods = new ArrayList<>();
+    for (Pod pod :
+        client
+            .pods()
+            .inNamespace(names.namespace())
+            .withLabel(Helper.OF_LABEL, names.name())
+            .list()
+            .getItems()) {
+      Stream.of(Helper.values())
+          .filter(kind -> kind.word().equals(pod.getMetadata().getLabels().get(Helper.KIND_LABEL)))
+          .forEach(kind -> pods.add(view(kind, pod, now)));
+    }
+    return new HelpersView(
+        pods,
+        backups(() ->
+                client
+                    .resources(UntypedStoreBackup.class)
+                    .inNamespace(names.namespace())
+                    .list()
+                    .getItems())
+            .map(all ->
+                all.stream()
+                    .filter(
+                        backup -> backup.cluster().equals(names) || sources.contains(backup.name()))
+                    .toList()));
+  }
+
+  /// Those that people have asked for, and that wait.
+  ///
+  /// @param namespace empty: all
+  List<BackupView> requested(Optional<String> namespace) {
+    var all = client.resources(UntypedStoreBackup.class);
+    return backups(() ->
+            (namespace.isPresent() ? all.inNamespace(namespace.get()) : all.inAnyNamespace())
+                .withoutLabel(BackupView.SCHEDULED_LABEL)
+                .list()
+                .getItems())
+        .orElse(List.of())
+        .stream()
+        .filter(BackupView::isOpen)
+        .toList();
+  }
+
+  private Optional<List<BackupView>> backups(Supplier<List<UntypedStoreBackup>> list) {
+    try {
+      return Optional.of(list.get().stream().map(BackupView::of).toList());
+    } catch (KubernetesClientException unreadable) {
+      String why = ApiErrors.describe(unreadable);
+      if (!why.equals(told.getAndSet(why))) {
+        LOG.warn(
+            "StoreBackups can't be read: {}. If their definition is missing: {}",
+            why,
+            DefinitionCheck.REMEDY);
+      }
+      return Optional.empty();
+    }
+  }
+
+  private HelpersView.HelperPod view(Helper kind, Pod pod, Instant now) {
+    PodStatus status = Objects.requireNonNullElseGet(pod.getStatus(), PodStatus::new);
+    String phase = String.valueOf(status.getPhase());
+    String words =
+        Hindrances.of(List.of(pod), Map.of(), List.of(), now).values().stream()
+            .findFirst()
+            .or(() ->
+                status.getContainerStatuses().stream()
+                    .flatMap(container -> Stream.of(container.getState(), container.getLastState()))
+                    .filter(Objects::nonNull)
+                    .map(ContainerState::getTerminated)
+                    .filter(Objects::nonNull)
+                    .map(HelperReader::lastWords)
+                    .findFirst())
+            .or(() -> phase.equals("Pending") ? failedMount(pod) : Optional.empty())
+            .orElse("");
+    return new HelpersView.HelperPod(kind, Views.of(pod), phase, words, Optional.empty());
+  }
+
+  /// After a failure they may be the end of its log.
+  private static String lastWords(ContainerStateTerminated end) {
+    List<String> lines = Objects.requireNonNullElse(end.getMessage(), "").strip().lines().toList();
+    if (end.getExitCode() == 0) {
+      return String.join(" ", lines);
+    }
+    return end.getExitCode() == 1 && !lines.isEmpty()
+        ? lines.getLast()
+        : "it has ended with exit code %d (%s)".formatted(end.getExitCode(), end.getReason());
+  }
+
+  /// Only an Event tells of a Secret that is missing.
+  private Optional<String> failedMount(Pod pod) {
+    try {
+      return client
+          .v1()
+          .events()
+          .inNamespace(pod.getMetadata().getNamespace())
+          .withField("involvedObject.uid", pod.getMetadata().getUid())
+          .withField("reason", "FailedMount")
+          .list()
+          .getItems()
+          .stream()
+          .map(Event::getMessage)
+          .findFirst();
+    } catch (KubernetesClientException unknown) {
+      return Optional.empty();
+    }
+  }
+}

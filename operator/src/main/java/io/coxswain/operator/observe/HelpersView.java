@@ -1,0 +1,77 @@
+package io.coxswain.operator.observe;
+
+import com.google.protobuf.Message;
+import com.google.protobuf.MessageLite;
+import io.coxswain.api.backup.AgentReport;
+import io.coxswain.api.migration.ImportReport;
+import io.coxswain.operator.storeclient.HelperClient;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Backups, restore and import, as far as a cluster has to do with them.
+///
+/// @param backups its own StoreBackups, and those that it is to be restored from; empty: they are not known
+public record HelpersView(List<HelperPod> pods, Optional<List<BackupView>> backups) {
+  /// Of a cluster that has none.
+  public static final HelpersView NONE = new HelpersView(List.of(), Optional.empty());
+
+  /// One of their pods.
+  ///
+  /// @param phase as Kubernetes has it
+  /// @param words why it doesn't run, or what it said when it last ended; may be empty
+  /// @param report what it answers; empty: nothing
+  public record HelperPod(
+      Helper kind, PodView pod, String phase, String words, Optional<MessageLite> report) {
+    /// Whether it will never run again.
+    public boolean hasEnded() {
+      return hasSucceeded() || phase.equals("Failed");
+    }
+
+    public boolean hasSucceeded() {
+      return phase.equals("Succeeded");
+    }
+
+    public <R> Optional<R> report(Class<R> type) {
+      return report.map(type::cast);
+    }
+
+    HelperPod asked() {
+      return new HelperPod(
+          kind,
+          pod,
+          phase,
+          words,
+          pod.address()
+              .filter(_ -> pod.running() && !pod.deleting())
+              .flatMap(address ->
+                  HelperClient.<Message.Builder>report(
+                      address,
+                      kind == Helper.IMPORT ? ImportReport.newBuilder() : AgentReport.newBuilder()))
+              .map(Message.Builder::build));
+    }
+  }
+
+  public Stream<HelperPod> of(Helper kind) {
+    return pods.stream().filter(pod -> pod.kind() == kind);
+  }
+
+  /// The pod of a Deployment that is to stay.
+  public Optional<HelperPod> staying(Helper kind) {
+    return of(kind).filter(found -> !found.pod().deleting() && !found.hasEnded()).findFirst();
+  }
+
+  /// Why that one does not answer.
+  public String silence(Helper kind, ClusterNames names) {
+    return staying(kind)
+        .map(HelperPod::words)
+        .filter(words -> !words.isEmpty())
+        .orElse(
+            "its pod does not answer yet; if that lasts, see kubectl -n %s describe deployment,pod -l %s=%s"
+                .formatted(names.namespace(), Helper.OF_LABEL, names.name()));
+  }
+
+  HelpersView asked() {
+    return new HelpersView(pods.stream().map(HelperPod::asked).toList(), backups);
+  }
+}

@@ -1,0 +1,21 @@
+package io.coxswain.operator.plan;
+
+import io.coxswain.operator.backup.Imports;
+import io.coxswain.operator.decision.Decision;
+import io.coxswain.operator.decision.Rule;
+import io.coxswain.operator.decision.Situation;
+import io.coxswain.operator.event.Reason;
+import java.time.Duration;
+import java.util.Optional;
+
+/// A cluster that follows an etcd is not at rest.
+final class AwaitSwitch implements Rule {
+  private static final Duration RECHECK = Duration.ofSeconds(5);
+
+  @Override
+  public Optional<Decision> consider(Situation situation) {
+    return Optional.of(situation.view())
+        .filter(Imports::isFollowing)
+        .map(view -> new Decision.Wait(Reason.IMPORTING, Imports.describe(view), RECHECK));
+  }
+}

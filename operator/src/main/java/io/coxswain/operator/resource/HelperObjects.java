@@ -1,0 +1,161 @@
+package io.coxswain.operator.resource;
+
+import io.coxswain.crd.v1alpha1.BackupSpec;
+import io.coxswain.crd.v1alpha1.ImportSpec;
+import io.coxswain.crd.v1alpha1.RestoreStatus;
+import io.coxswain.operator.backup.Backups;
+import io.coxswain.operator.backup.Imports;
+import io.coxswain.operator.backup.RestoreSource;
+import io.coxswain.operator.backup.Restores;
+import io.coxswain.operator.observe.ClusterNames;
+import io.coxswain.operator.observe.ClusterView;
+import io.coxswain.operator.observe.Helper;
+import io.coxswain.operator.observe.ObjectView;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/// The backup agent, the importer, and the pod that restores.
+public final class HelperObjects {
+  /// Instead of five minutes: nothing is shipped meanwhile, and two agents do no harm.
+  private static final long SILENT_NODE_SECONDS = 15;
+
+  private HelperObjects() {}
+
+  /// Those that should be there now, but for the pod that restores, which is a step. Status must name an image.
+  static List<HasMetadata> of(ClusterView view) {
+    List<HasMetadata> wanted = new ArrayList<>();
+    // Status first: by it the agent is found when the spec no longer names one.
+    Optional.ofNullable(view.spec().backup())
+        .filter(_ -> view.status().backup() != null)
+        .ifPresent(spec -> wanted.add(agent(view, spec)));
+    ImportSpec spec = view.spec().importFrom();
+    if (spec != null && Imports.isFollowing(view)) {
+      wanted.add(importer(view, spec));
+      wanted.add(
+          StatefulSets.claim(view)
+              .edit()
+              .withMetadata(Ownership.metadata(view, Helper.IMPORT.objectName(view.names())))
+              .build());
+      if (spec.learner() != null) {
+        wanted.add(Services.importer(view));
+      }
+    }
+    return wanted;
+  }
+
+  /// The importer goes only when status says that it is done: its volume knows whether etcd is fenced.
+  static boolean isSurplus(ClusterView view, ObjectView object) {
+    return view.owns(object)
+        && ((object.name().equals(Helper.BACKUP.objectName(view.names()))
+                && view.spec().backup() == null)
+            || (object.name().equals(Helper.IMPORT.objectName(view.names()))
+                && Imports.isOpen(view)));
+  }
+
+  private static Deployment agent(ClusterView view, BackupSpec spec) {
+    HelperPodBuilder agent = new HelperPodBuilder(view, Helper.BACKUP, "backup", "run");
+    agent.storage(spec.storage());
+    agent.members();
+    for (String taint : List.of("not-ready", "unreachable")) {
+      agent
+          .pod
+          .addNewToleration()
+          .withKey("node.kubernetes.io/" + taint)
+          .withOperator("Exists")
+          .withEffect("NoExecute")
+          .withTolerationSeconds(SILENT_NODE_SECONDS)
+          .endToleration();
+    }
+    agent
+        .flags
+        .add("cluster-id", view.status().clusterId())
+        .add("cluster-name", view.names().namespace() + "/" + view.names().name())
+        .add("schedule", spec.schedule())
+        .add("snapshots-only", !spec.shipsLog())
+        .add("paused", spec.rests());
+    Optional.ofNullable(spec.retention())
+        .ifPresent(kept -> agent.flags.add("keep-count", kept.count()).add("keep-for", kept.age()));
+    return agent.deployment(Backups.rest(view).isEmpty(), Backups.revision(view));
+  }
+
+  private static Deployment importer(ClusterView view, ImportSpec spec) {
+    String name = Helper.IMPORT.objectName(view.names());
+    HelperPodBuilder importer = new HelperPodBuilder(view, Helper.IMPORT, "import");
+    importer.members();
+    importer
+        .flags
+        .add("directory", importer.claim("journal", name, "/import"))
+        .add("etcd-endpoints", String.join(",", spec.endpoints()));
+    importer.secret("etcd-credentials", spec.credentialsSecretName(), "");
+    ImportSpec.Learner learner = spec.learner();
+    if (learner != null) {
+      String usual =
+          "%s://%s.%s.svc:%d"
+              .formatted(
+                  learner.secretName() == null ? "http" : "https",
+                  name,
+                  view.names().namespace(),
+                  ClusterNames.PEER_PORT);
+      importer
+          .flags
+          .add("learner-url", Objects.requireNonNullElse(learner.peerURL(), usual))
+          .add("learner-port", ClusterNames.PEER_PORT);
+      importer.secret("learner-credentials", learner.secretName(), "");
+      importer.container.addToPorts(StorePorts.port("peer", ClusterNames.PEER_PORT));
+    }
+    return importer.deployment(true, "");
+  }
+
+  /// The kubelet starts it again, after growing pauses, until it succeeds.
+  public static Pod restoring(ClusterView view, RestoreStatus restore, RestoreSource.Found source) {
+    ClusterNames names = view.names();
+    String first = names.pod(0);
+    HelperPodBuilder helper = new HelperPodBuilder(view, Helper.RESTORE, "backup", "restore");
+    helper.storage(source.storage());
+    var _ = helper.claim(names.volumeClaimTemplate(), names.volume(first), StoreContainer.MOUNT);
+    helper
+        .flags
+        .add("result-file", "/dev/termination-log")
+        .addAll(source.flags())
+        .addAll(List.of("--"))
+        .add("stage", restore.id())
+        .add("data-dir", StoreContainer.DATA_DIR)
+        .add("name", first)
+        .add("initial-cluster", InitialCluster.of(view, List.of(first)))
+        .add("initial-cluster-token", restore.id())
+        .add("users", Restores.users(view))
+        .add("importing", Imports.isFollowing(view));
+    helper.pod.withRestartPolicy("OnFailure");
+    if (Imports.isFollowing(view)) {
+      // They share a volume.
+      helper
+          .pod
+          .editOrNewAffinity()
+          .withNewPodAffinity()
+          .addNewRequiredDuringSchedulingIgnoredDuringExecution()
+          .withTopologyKey("kubernetes.io/hostname")
+          .withNewLabelSelector()
+          .withMatchLabels(Helper.IMPORT.selector(names))
+          .endLabelSelector()
+          .endRequiredDuringSchedulingIgnoredDuringExecution()
+          .endPodAffinity()
+          .endAffinity();
+    }
+    PodTemplateSpec template = helper.template(restore.id());
+    return new PodBuilder()
+        .withNewMetadataLike(template.getMetadata())
+        .withNamespace(names.namespace())
+        .withName(Restores.podName(view, restore))
+        .withOwnerReferences(Ownership.owner(view))
+        .endMetadata()
+        .withSpec(template.getSpec())
+        .build();
+  }
+}

@@ -1,0 +1,165 @@
+package io.coxswain.operator.resource;
+
+import io.coxswain.crd.v1alpha1.BackupStorageSpec;
+import io.coxswain.operator.backup.Flags;
+import io.coxswain.operator.backup.HelperAccess;
+import io.coxswain.operator.observe.ClusterNames;
+import io.coxswain.operator.observe.ClusterView;
+import io.coxswain.operator.observe.Helper;
+import io.coxswain.operator.observe.SecretView;
+import io.coxswain.operator.storeclient.HelperClient;
+import io.fabric8.kubernetes.api.model.AffinityBuilder;
+import io.fabric8.kubernetes.api.model.ContainerBuilder;
+import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.PodSpecBuilder;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// Makes the pod of a helper: the store's image, with the members' memory and on their kind of node, since it loads their state.
+final class HelperPodBuilder {
+  /// It is idle for most of the time.
+  private static final Quantity MEMORY_REQUEST = new Quantity("192Mi");
+
+  /// A switch takes a minute at most.
+  private static final long STOP_SECONDS = 90;
+
+  final Flags flags;
+  final PodSpecBuilder pod;
+  final ContainerBuilder container;
+  private final ClusterView view;
+  private final Helper kind;
+
+  HelperPodBuilder(ClusterView view, Helper kind, String... command) {
+    this.view = view;
+    this.kind = kind;
+    this.flags = new Flags(command).add("port", HelperClient.PORT);
+    // Rules that keep members apart would leave no node for it.
+    this.pod =
+        StatefulSets.basePod(view)
+            .withTopologySpreadConstraints(List.of())
+            .withTerminationGracePeriodSeconds(STOP_SECONDS);
+    if (pod.hasAffinity()) {
+      pod.withAffinity(
+          new AffinityBuilder().withNodeAffinity(pod.buildAffinity().getNodeAffinity()).build());
+    }
+    this.container =
+        StoreContainer.base(view, Objects.requireNonNull(view.status().version()))
+            .withName(kind.word())
+            .withPorts(StorePorts.port("metrics", HelperClient.PORT))
+            .withEnv(PodSettings.of(view).env())
+            .addToEnv(new EnvVar("COXSWAIN_REQUEST_TOKEN", view.uid(), null))
+            .editResources()
+            .addToRequests("memory", MEMORY_REQUEST)
+            .endResources();
+  }
+
+  /// Mounts a Secret, if one is named, and gives a flag the path.
+  ///
+  /// @param entry the file in it; empty: the directory
+  void secret(String flag, @Nullable String secret, String entry) {
+    if (secret != null) {
+      pod.addNewVolume()
+          .withName(flag)
+          .withNewSecret()
+          .withSecretName(secret)
+          .withDefaultMode(StorePorts.MODE)
+          .endSecret()
+          .endVolume();
+      flags.add(flag, mount(flag, StorePorts.MOUNTS + flag) + "/" + entry);
+    }
+  }
+
+  /// Mounts a claim, and answers where.
+  String claim(String volume, String claim, String path) {
+    pod.addNewVolume()
+        .withName(volume)
+        .withNewPersistentVolumeClaim()
+        .withClaimName(claim)
+        .endPersistentVolumeClaim()
+        .endVolume();
+    return mount(volume, path);
+  }
+
+  private String mount(String volume, String path) {
+    container.addNewVolumeMount().withName(volume).withMountPath(path).endVolumeMount();
+    return path;
+  }
+
+  void storage(BackupStorageSpec storage) {
+    pod.addNewVolume().withName("scratch").withNewEmptyDir().endEmptyDir().endVolume();
+    flags.add("scratch", mount("scratch", "/scratch")).add("own-scratch", true);
+    secret("encryption-key", storage.encryptionSecretName(), "key");
+    Optional.ofNullable(storage.claimName())
+        .ifPresent(name -> flags.add("storage", claim("storage", name, "/claims/" + name)));
+    BackupStorageSpec.S3 s3 = storage.s3();
+    if (s3 != null) {
+      flags
+          .add(
+              "storage",
+              "s3://%s/%s".formatted(s3.bucket(), Objects.requireNonNullElse(s3.prefix(), "")))
+          .add("s3-endpoint", s3.endpoint())
+          .add("s3-region", s3.region())
+          .add("s3-path-style", s3.pathStyle())
+          .add("s3-sse", s3.serverSideEncryption())
+          .add("s3-kms-key-id", s3.kmsKeyId());
+      secret("s3-credentials", s3.credentialsSecretName(), "");
+      secret("s3-cacert", s3.caSecretName(), SecretView.TRUSTED);
+      Optional.ofNullable(s3.serviceAccountName()).ifPresent(pod::withServiceAccountName);
+    }
+  }
+
+  /// Lets it reach the members as the operator does.
+  void members() {
+    ClusterNames names = view.names();
+    boolean tls = HelperAccess.usesTls(view);
+    flags.add(
+        "endpoints",
+        "%s://%s:%d".formatted(tls ? "https" : "http", names.peerHost(), ClusterNames.CLIENT_PORT));
+    if (tls) {
+      flags.add("server-name", names.clientHost());
+      secret("credentials", names.operatorSecret(), "");
+      flags.add("request-token-from", StorePorts.MOUNTS + "credentials/" + SecretView.KEY);
+    }
+  }
+
+  /// @param revision see [ClusterNames#REVISION_ANNOTATION]
+  PodTemplateSpec template(String revision) {
+    return new PodTemplateSpecBuilder()
+        .withNewMetadata()
+        .withLabels(kind.selector(view.names()))
+        .withAnnotations(
+            PodSettings.of(view).annotations(Map.of(ClusterNames.REVISION_ANNOTATION, revision)))
+        .endMetadata()
+        .withSpec(pod.withContainers(container.withArgs(flags.list()).build()).build())
+        .build();
+  }
+
+  /// Of one pod at most.
+  Deployment deployment(boolean runs, String revision) {
+    return new DeploymentBuilder()
+        .withMetadata(Ownership.metadata(view, kind.objectName(view.names())))
+        .editMetadata()
+        .addToLabels(kind.selector(view.names()))
+        .endMetadata()
+        .withNewSpec()
+        .withReplicas(runs ? 1 : 0)
+        .withRevisionHistoryLimit(0)
+        .withNewStrategy()
+        .withType("Recreate")
+        .endStrategy()
+        .withNewSelector()
+        .withMatchLabels(kind.selector(view.names()))
+        .endSelector()
+        .withTemplate(template(revision))
+        .endSpec()
+        .build();
+  }
+}

@@ -1,0 +1,88 @@
+package io.coxswain.operator.status;
+
+import io.coxswain.api.backup.AgentReport;
+import io.coxswain.api.backup.Problem;
+import io.coxswain.crd.v1alpha1.BackupSpec;
+import io.coxswain.operator.backup.Backups;
+import io.coxswain.operator.event.Reason;
+import io.coxswain.operator.observe.ClusterView;
+import io.coxswain.operator.observe.Helper;
+import java.time.Duration;
+import java.time.Instant;
+
+/// `BackupReady`: could the cluster be restored as far as the spec asks for, if all of it were lost now?
+public final class BackupReadyCheck implements ConditionCheck {
+  /// Three times what is usual, so that the restart of a member raises no alarm.
+  private static final Duration BEHIND_MAX = Duration.ofSeconds(15);
+
+  BackupReadyCheck() {}
+
+  @Override
+  public String type() {
+    return "BackupReady";
+  }
+
+  @Override
+  public Finding check(StatusInput input) {
+    return of(input.view());
+  }
+
+  /// Why no snapshot can be taken now; empty: nothing is known to hinder it.
+  public static String trouble(ClusterView view) {
+    return Backups.report(view).filter(report -> report.getProblemsCount() == 0).isPresent()
+        ? ""
+        : Conditions.cut(of(view).message());
+  }
+
+  private static Finding of(ClusterView view) {
+    BackupSpec spec = view.spec().backup();
+    if (spec == null) {
+      return Finding.no(
+          Reason.NO_BACKUP, "spec.backup is not set: the data are on the members' volumes alone");
+    }
+    return Backups.rest(view)
+        .map(why -> Finding.no(Reason.BACKUP_PENDING, why))
+        .or(() -> Backups.report(view).map(report -> of(spec, report)))
+        .orElseGet(() ->
+            Finding.no(
+                Reason.BACKUP_AGENT_DOWN,
+                "the backup agent: " + view.helpers().silence(Helper.BACKUP, view.names())));
+  }
+
+  private static Finding of(BackupSpec spec, AgentReport report) {
+    boolean current =
+        spec.shipsLog()
+            && !spec.rests()
+            && !report.getGap()
+            && report.getNow().getSeconds() - report.getRestorableUntil().getSeconds()
+                < BEHIND_MAX.toSeconds();
+    String moment =
+        report.hasRestorableUntil()
+            ? "the newest restorable moment is "
+                + (current
+                    ? "a few seconds ago"
+                    : Instant.ofEpochSecond(report.getRestorableUntil().getSeconds()))
+            : "no backup is known";
+    if (report.getProblemsCount() > 0) {
+      Problem first = report.getProblems(0);
+      return Finding.no(
+          first.getKind() == Problem.Kind.STORAGE
+              ? Reason.BACKUP_STORAGE_FAILING
+              : Reason.BACKUP_FAILING,
+          moment + "; " + first.getMessage());
+    }
+    if (spec.rests()) {
+      return Finding.no(Reason.BACKUP_PAUSED, moment);
+    }
+    if (!report.hasRestorableUntil()) {
+      return Finding.no(Reason.BACKUP_PENDING, "the first snapshot is on its way");
+    }
+    if (report.getGap()) {
+      return Finding.no(
+          Reason.BACKUP_GAP, moment + "; the log after it has a gap, and a snapshot is on its way");
+    }
+    return current || !spec.shipsLog()
+        ? Finding.yes(Reason.BACKUP_CURRENT, moment)
+        : Finding.no(Reason.BACKUP_BEHIND, moment);
+  }
+}

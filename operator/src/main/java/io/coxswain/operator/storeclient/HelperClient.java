@@ -1,0 +1,79 @@
+package io.coxswain.operator.storeclient;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
+import com.google.protobuf.util.JsonFormat;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Speaks with the pods that back up, restore and import. Thread-safe, and never fails.
+public final class HelperClient {
+  /// Where they listen.
+  public static final int PORT = 2382;
+
+  private static final Logger LOG = LoggerFactory.getLogger(HelperClient.class);
+  private static final Duration CALL_MAX = Duration.ofSeconds(2);
+  private static final HttpClient HTTP =
+      HttpClient.newBuilder()
+          .version(HttpClient.Version.HTTP_1_1)
+          .proxy(HttpClient.Builder.NO_PROXY)
+          .build();
+
+  private HelperClient() {}
+
+  /// Fills in its report; empty: it doesn't answer.
+  public static <B extends Message.Builder> Optional<B> report(String address, B report) {
+    return send(to(address, "/status"))
+        .flatMap(json -> {
+          try {
+            JsonFormat.parser().ignoringUnknownFields().merge(json, report);
+            return Optional.of(report);
+          } catch (InvalidProtocolBufferException unreadable) {
+            LOG.debug("{} answers something else", address, unreadable);
+            return Optional.empty();
+          }
+        });
+  }
+
+  /// Orders a backup or a switch, which is carried out once for each name. Answers whether it was heard.
+  public static boolean request(String address, String token, String name) {
+    return send(to(address, "/requests/" + name)
+            .header("Authorization", "Bearer " + token)
+            .POST(HttpRequest.BodyPublishers.noBody()))
+        .isPresent();
+  }
+
+  private static HttpRequest.Builder to(String address, String path) {
+    return HttpRequest.newBuilder(
+        URI.create(
+            "http://%s:%d%s"
+                .formatted(address.contains(":") ? "[" + address + "]" : address, PORT, path)));
+  }
+
+  private static Optional<String> send(HttpRequest.Builder request) {
+    CompletableFuture<HttpResponse<String>> call =
+        HTTP.sendAsync(
+            request.build(),
+            HttpResponse.BodyHandlers.limiting(
+                HttpResponse.BodyHandlers.ofString(), Channels.INBOUND_BYTES_MAX));
+    try {
+      return Optional.of(call.copy().orTimeout(CALL_MAX.toMillis(), TimeUnit.MILLISECONDS).join())
+          .filter(answer -> answer.statusCode() < HttpURLConnection.HTTP_MULT_CHOICE)
+          .map(HttpResponse::body);
+    } catch (CompletionException silent) {
+      LOG.debug("{} does not answer", request.build().uri(), silent);
+      call.cancel(true);
+      return Optional.empty();
+    }
+  }
+}

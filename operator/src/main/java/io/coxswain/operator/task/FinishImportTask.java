@@ -1,0 +1,69 @@
+package io.coxswain.operator.task;
+
+import io.coxswain.api.migration.ImportReport;
+import io.coxswain.api.migration.Switch;
+import io.coxswain.crd.v1alpha1.ImportStatus;
+import io.coxswain.crd.v1alpha1.StoreTaskSpec;
+import io.coxswain.crd.v1alpha1.StoreTaskStatus.Begun;
+import io.coxswain.crd.v1alpha1.StoreTaskStatus.Phase;
+import io.coxswain.operator.backup.Imports;
+import io.coxswain.operator.decision.Decision;
+import io.coxswain.operator.decision.Situation;
+import io.coxswain.operator.decision.Step;
+import io.coxswain.operator.event.Reason;
+import io.coxswain.operator.observe.ClusterView;
+import io.coxswain.operator.observe.Helper;
+import io.coxswain.operator.operation.Operations;
+import java.util.Optional;
+
+/// Orders one attempt to switch over from etcd. The importer carries it to its end, whatever becomes of the operator or of this task.
+record FinishImportTask(String uid, StoreTaskSpec.FinishImport asked) implements TaskAct {
+  @Override
+  public TaskVerdict begin(Situation situation) {
+    ClusterView view = situation.view();
+    if (!Imports.isFollowing(view)) {
+      return TaskVerdict.reject("this cluster follows no etcd");
+    }
+    if (!Imports.isWell(view)) {
+      return TaskVerdict.hold(Imports.describe(view));
+    }
+    int needed = Boolean.TRUE.equals(asked.allowFewerMembers()) ? 1 : view.spec().wantedReplicas();
+    return situation.health().filter(health -> health.healthyCount() >= needed).isEmpty()
+        ? TaskVerdict.hold("the switch waits for %d healthy voters".formatted(needed))
+        : new TaskVerdict.Begin(
+            new Begun(Operations.timestamp(view.now()), null, null, null),
+            "switching over from etcd");
+  }
+
+  @Override
+  public TaskVerdict goOn(Situation situation, Begun begun) {
+    ClusterView view = situation.view();
+    if (Imports.isOpen(view)) {
+      return new TaskVerdict.End(
+          Phase.SUCCEEDED,
+          Optional.ofNullable(view.status().imported()).map(ImportStatus::message).orElse(""));
+    }
+    Optional<Switch> attempt =
+        Imports.report(view)
+            .map(ImportReport::getLastSwitch)
+            .filter(
+                last -> last.getRequest().equals(uid) || last.getStep() == Switch.Step.SUCCEEDED);
+    if (attempt.filter(last -> last.getStep() == Switch.Step.FAILED).isPresent()) {
+      return new TaskVerdict.End(Phase.FAILED, attempt.get().getMessage());
+    }
+    if (!Imports.isWell(view)) {
+      return TaskVerdict.hold(Imports.describe(view));
+    }
+    return view.helpers()
+        .staying(Helper.IMPORT)
+        .flatMap(importer -> importer.pod().address())
+        .filter(_ -> attempt.isEmpty())
+        .<TaskVerdict>map(address ->
+            new TaskVerdict.Next(
+                new Decision.Act(
+                    new Step.OrderSwitch(address, uid),
+                    Reason.IMPORTING,
+                    "the importer is to switch over")))
+        .orElseGet(() -> TaskVerdict.hold("the importer switches over"));
+  }
+}

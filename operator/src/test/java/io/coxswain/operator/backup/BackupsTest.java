@@ -1,0 +1,120 @@
+package io.coxswain.operator.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.TextFormat;
+import io.coxswain.api.backup.AgentReport;
+import io.coxswain.crd.v1alpha1.BackupSpec;
+import io.coxswain.crd.v1alpha1.StoreBackupStatus;
+import io.coxswain.crd.v1alpha1.StoreBackupStatus.Phase;
+import io.coxswain.operator.model.ModelCluster;
+import io.coxswain.operator.model.ModelHelpers;
+import io.coxswain.operator.model.ModelPod;
+import io.coxswain.operator.model.ModelViews;
+import io.coxswain.operator.model.ModelWorld;
+import io.coxswain.operator.observe.BackupView;
+import io.coxswain.operator.observe.ObjectView;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class BackupsTest {
+  private static final String ID = "20261225T040000.123Z";
+  private static final ObjectView.Key AGENT = new ObjectView.Key("Deployment", "config-backup");
+
+  private final ModelWorld world = new ModelWorld(ModelCluster.atRest(3));
+  private final ModelHelpers helpers = world.cluster.helpers;
+
+  BackupsTest() {
+    helpers.backup = new BackupSpec(RestoresTest.STORAGE, null, null, null, null);
+    helpers.agentRevision = Backups.revision(ModelViews.of(world.cluster));
+  }
+
+  private BackupRecords report(String text) throws IOException {
+    helpers.agent = TextFormat.parse("now {seconds: 100} " + text, AgentReport.class);
+    return BackupRecords.of(ModelViews.of(world.cluster), "");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "listed: true | BackupPending | first snapshot",
+            "restorable_until {seconds: 95} | BackupCurrent | a few seconds ago",
+            "restorable_until {seconds: 60} | BackupBehind | 00:01:00",
+        "restorable_until {seconds: 95} gap: true | BackupGap | 00:01:35",
+            "problems {kind: STORAGE message: 'full'} | BackupStorageFailing | full",
+            "problems {message: 'hash'} | BackupFailing | hash"
+      })
+  void theConditionSaysHowFarOneCouldGoBack(String report, String reason, String words)
+      throws IOException {
+    report(report);
+    world.pass();
+    assertThat(world.cluster.status.conditions())
+        .anyMatch(found ->
+            found.type().equals("BackupReady")
+                && found.reason().equals(reason)
+                && found.message().contains(words));
+  }
+
+  @Test
+  void theAgentComesAndGoesWithoutAMemberNoticing() {
+    Map<String, ModelPod> pods = Map.copyOf(world.cluster.pods);
+    world.pass();
+    assertThat(world.settle()).isTrue();
+    assertThat(world.cluster.objects).containsKey(AGENT);
+    helpers.backup = null;
+    world.pass();
+    assertThat(world.settle()).isTrue();
+    assertThat(world.cluster.objects).doesNotContainKey(AGENT);
+    assertThat(world.cluster.status.backup()).isNull();
+    assertThat(world.cluster.pods).isEqualTo(pods);
+  }
+
+  @Test
+  void anAgentThatIsRefusedKeepsNoMemberFromJoining() {
+    world.cluster.refusedKinds.add("Deployment");
+    world.cluster.replicas = 5;
+    for (int i = 0; i < 60; i++) {
+      world.breathe();
+      world.pass();
+    }
+    assertThat(world.cluster.status.ready()).isEqualTo("5/5");
+  }
+
+  @Test
+  void storeBackupsFollowTheStorageButNeverASilence() throws IOException {
+    String both =
+        "listed: true location: 'here' backups {id: '%s'} backups {id: 'x' request: 'asked'}"
+            .formatted(ID);
+    assertThat(report(both).create()).containsOnlyKeys("config-20261225-040000");
+    StoreBackupStatus none = new StoreBackupStatus(null, null, null);
+    helpers.backups.addAll(
+        List.of(
+            backup("config-20261225-040000", Optional.of(ID), none),
+            backup("asked", Optional.empty(), none)));
+    assertThat(report("").request()).containsExactly("asked");
+    Map<BackupView, StoreBackupStatus> verified = report(both).update();
+    helpers.backups.replaceAll(
+        one -> backup(one.name(), one.scheduledId(), verified.getOrDefault(one, none)));
+    assertThat(helpers.backups).allMatch(one -> one.status().phase() == Phase.VERIFIED);
+
+    for (String unchanged :
+        List.of(both, "location: 'here'", "listed: true location: 'of a later cluster'")) {
+      assertThat(report(unchanged).writes()).as(unchanged).isFalse();
+    }
+    BackupRecords gone = report("listed: true location: 'here'");
+    assertThat(gone.delete()).containsExactly(helpers.backups.getFirst());
+    assertThat(gone.update().values())
+        .extracting(StoreBackupStatus::phase)
+        .containsExactly(Phase.EXPIRED);
+  }
+
+  private BackupView backup(String name, Optional<String> scheduled, StoreBackupStatus status) {
+    return new BackupView(world.cluster.names, name, name, "1", scheduled, status);
+  }
+}

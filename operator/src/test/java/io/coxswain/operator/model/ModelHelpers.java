@@ -1,0 +1,154 @@
+package io.coxswain.operator.model;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coxswain.api.backup.AgentReport;
+import io.coxswain.api.migration.ImportReport;
+import io.coxswain.crd.v1alpha1.BackupSpec;
+import io.coxswain.crd.v1alpha1.ImportSpec;
+import io.coxswain.crd.v1alpha1.RestoreSpec;
+import io.coxswain.operator.assess.ByteSize;
+import io.coxswain.operator.assess.MadeFrom;
+import io.coxswain.operator.backup.Restores;
+import io.coxswain.operator.decision.Step;
+import io.coxswain.operator.observe.BackupView;
+import io.coxswain.operator.observe.Helper;
+import io.coxswain.operator.observe.HelpersView;
+import io.coxswain.operator.observe.HelpersView.HelperPod;
+import io.coxswain.operator.observe.PodView;
+import io.coxswain.operator.observe.TemplateMark;
+import io.coxswain.operator.observe.Transport;
+import io.coxswain.operator.observe.VolumeView;
+import io.coxswain.operator.resource.HelperObjects;
+import io.coxswain.operator.status.Outcome;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// The pods that back up, restore and import, and what a restore leaves on the first volume.
+public final class ModelHelpers {
+  private final ModelCluster cluster;
+  public @Nullable BackupSpec backup;
+  public @Nullable RestoreSpec restore;
+  public @Nullable ImportSpec importFrom;
+  public final List<BackupView> backups = new ArrayList<>();
+
+  /// Null: it does not answer.
+  public @Nullable AgentReport agent;
+
+  public @Nullable ImportReport importer;
+
+  /// The revision of the agent's pod.
+  public String agentRevision = "";
+
+  /// A restore with this among its flags fails.
+  public String failsWith = "--nothing";
+
+  /// The flags of every restore that a member has started from.
+  public final List<List<String>> taken = new ArrayList<>();
+
+  public final Set<String> switches = new HashSet<>();
+
+  private @Nullable Pod restoring;
+  private int attempts;
+  private boolean succeeded;
+  private List<String> staged = List.of();
+
+  ModelHelpers(ModelCluster cluster) {
+    this.cluster = cluster;
+  }
+
+  HelpersView view() {
+    List<HelperPod> pods = new ArrayList<>();
+    if (restoring != null) {
+      pods.add(
+          new HelperPod(
+              Helper.RESTORE,
+              pod(restoring.getMetadata().getName()),
+              succeeded ? "Succeeded" : "Running",
+              succeeded ? "restored" : attempts > 0 ? "no such moment" : "",
+              Optional.empty()));
+    }
+    if (agent != null) {
+      pods.add(new HelperPod(Helper.BACKUP, pod("agent"), "Running", "", Optional.of(agent)));
+    }
+    if (importer != null) {
+      pods.add(new HelperPod(Helper.IMPORT, pod("importer"), "Running", "", Optional.of(importer)));
+    }
+    return new HelpersView(pods, Optional.of(List.copyOf(backups)));
+  }
+
+  private PodView pod(String name) {
+    return new PodView(
+        name,
+        name,
+        Optional.empty(),
+        Optional.of("10.0.0.2"),
+        false,
+        false,
+        false,
+        attempts,
+        Optional.empty(),
+        new TemplateMark(agentRevision, "", Transport.PLAINTEXT));
+  }
+
+  Outcome run(Step step) {
+    String first = cluster.names.pod(0);
+    switch (step) {
+      case Step.CreateFirstVolume _ -> {
+        cluster.setStorage = cluster.spec().storage();
+        cluster.setVolumesFrom = Optional.of(MadeFrom.volumes(cluster.spec()));
+        cluster.volumes.putIfAbsent(
+            cluster.names.volume(first),
+            cluster.volume(first, ModelCluster.UID, ByteSize.parse(cluster.storage)));
+      }
+      case Step.StartRestore(var status, var source) -> {
+        assertThat(cluster.pods).as("members beside a restore").isEmpty();
+        restoring = HelperObjects.restoring(ModelViews.of(cluster), status, source);
+        attempts = 0;
+        succeeded = false;
+      }
+      case Step.DeleteRestorePod _ -> restoring = null;
+      case Step.OrderSwitch(String _, String request) -> switches.add(request);
+      default -> assertThat(step).isInstanceOf(Step.SetRestore.class);
+    }
+    return new Outcome.Done();
+  }
+
+  void work() {
+    if (restoring != null
+        && !succeeded
+        && Restores.volume(ModelViews.of(cluster)).filter(VolumeView::bound).isPresent()) {
+      List<String> flags = restoring.getSpec().getContainers().getFirst().getArgs();
+      attempts++;
+      succeeded = !flags.contains(failsWith);
+      staged = succeeded ? flags : List.of();
+    }
+  }
+
+  /// As the store's `--take-staged` does.
+  boolean startsFromRestore(String pod) {
+    if (!pod.equals(cluster.names.pod(0))
+        || !staged.contains("--stage=" + cluster.membersConfig.get("take-staged"))) {
+      return false;
+    }
+    taken.add(staged);
+    staged = List.of();
+    if (!cluster.members.isEmpty()) {
+      cluster.recovery.by(pod);
+    }
+    return true;
+  }
+
+  boolean isBornRestored() {
+    if (cluster.spec().bringsData()) {
+      assertThat(taken).as("restores that the first member has").isNotEmpty();
+      assertThat(cluster.membersConfig).containsEntry("initial-cluster-state", "existing");
+    }
+    return !taken.isEmpty();
+  }
+}
