@@ -1,6 +1,7 @@
 package io.coxswain.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coxswain.crd.v1alpha1.StoreClusterStatus;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -14,8 +15,9 @@ import org.junit.jupiter.api.Test;
 @Story(
     value =
         "A kube-apiserver keeps its objects in a StoreCluster, as a user with a certificate, also"
-            + " when the leader is killed.",
-    seconds = 200)
+            + " when the leader is killed, and starts on a cluster that was restored from a"
+            + " volume.",
+    seconds = 400)
 class KubeApiserverTest {
   private static final String NAME = "registry";
   private static final String IMAGE = "docker.io/coxswain/kube-apiserver:1";
@@ -24,6 +26,8 @@ class KubeApiserverTest {
       storage: {size: 1Gi}
       tls: {}
       auth: {users: [{name: kube, root: true}]}
+      networkPolicy: {}
+      backup: {storage: {claimName: backups}}
       """;
 
   /// Its own flags for certificates, and nothing that is about us.
@@ -79,6 +83,10 @@ class KubeApiserverTest {
         StoreUnderTest store = StoreUnderTest.create(kubernetes, TestBed.NAMESPACE, NAME, SPEC)) {
       ProgramImage.load(IMAGE, TestBed.program("kube-apiserver"));
       kubernetes.resource(TOKENS).serverSideApply();
+      TestBed.type(
+          "echo '{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: backups}, spec:"
+              + " {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}' | sed '1i"
+              + " ---' | kubectl apply -f -");
       // It waits for its Secret, as any pod does.
       kubernetes.resource(API_SERVER).create();
       PodResource pod = kubernetes.pods().inNamespace(TestBed.NAMESPACE).withName("kube-apiserver");
@@ -104,11 +112,45 @@ class KubeApiserverTest {
                     .run("get", "/registry/configmaps/default/", "--prefix", "--keys-only"))
             .contains("/registry/configmaps/default/before");
         assertThat(pod.getLog()).doesNotContain("permission denied");
+        startsOnARestoredCluster(kubernetes, store, pod);
       } finally {
+        TestBed.type("kubectl delete pvc backups --wait=false");
         pod.withGracePeriod(0).delete();
         Await.until("the end of its pod", StoreUnderTest.PATIENCE, pod::get, gone -> gone == null);
       }
     }
+  }
+
+  private static void startsOnARestoredCluster(
+      KubernetesClient kubernetes, StoreUnderTest store, PodResource pod) {
+    EtcdctlPod root = new EtcdctlPod(kubernetes, NAME).with(NAME + "-root");
+    root.run("user", "add", "byhand:secret");
+    root.run("user", "grant-role", "byhand", "root");
+    TestBed.type(
+        "kubectl delete storebackups --all && printf 'apiVersion: coxswain.dev/v1alpha1\\nkind:"
+            + " StoreBackup\\nmetadata: {name: now}\\nspec: {cluster: registry}' | kubectl create"
+            + " -f -");
+    TestBed.type("kubectl wait storebackup/now --for=jsonpath='{.status.phase}'=Verified");
+    ask(pod, "create", "configmap", "later").ok();
+    TestBed.type("kubectl delete pod kube-apiserver --grace-period=1");
+    store.removeLeftovers();
+
+    store.createAgain(SPEC + "restore: {from: {backup: now}}");
+    store.awaitSettled(3);
+    assertThat(store.awaitReason("AuthReady", "AuthEnabled"))
+        .contains("locked, without any role: byhand");
+    assertThatThrownBy(
+            () -> root.with(NAME + "-client-tls").run("--user=byhand:secret", "get", "a"))
+        .hasMessageContaining("permission denied");
+    kubernetes.resource(API_SERVER).create();
+    assertThat(
+            Await.until(
+                "its objects",
+                StoreUnderTest.PATIENCE,
+                () -> ask(pod, "get", "configmaps", "--output=name").text(),
+                names -> names.contains("configmap/after")))
+        .doesNotContain("later");
+    ask(pod, "create", "configmap", "restored").ok();
   }
 
   private static Commands.Answer ask(PodResource apiServer, String... arguments) {

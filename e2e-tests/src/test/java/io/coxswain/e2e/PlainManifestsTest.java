@@ -38,6 +38,7 @@ class PlainManifestsTest {
             "namespace/coxswain-system",
             "customresourcedefinition.apiextensions.k8s.io/storeclusters.coxswain.dev",
             "customresourcedefinition.apiextensions.k8s.io/storetasks.coxswain.dev",
+            "customresourcedefinition.apiextensions.k8s.io/storebackups.coxswain.dev",
             "serviceaccount/coxswain",
             "clusterrole.rbac.authorization.k8s.io/coxswain",
             "clusterrole.rbac.authorization.k8s.io/coxswain-coxswain-system-nodes",

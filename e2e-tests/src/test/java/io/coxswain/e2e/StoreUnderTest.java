@@ -32,10 +32,30 @@ final class StoreUnderTest implements AutoCloseable {
   /// Creates it from YAML; `%s` in the text becomes the name.
   static StoreUnderTest create(
       KubernetesClient kubernetes, String namespace, String name, String spec) {
-    StoreUnderTest store = new StoreUnderTest(kubernetes, namespace, name);
-    store.removeLeftovers();
+    StoreUnderTest store = toCome(kubernetes, namespace, name);
     store.createAgain(spec);
     return store;
+  }
+
+  /// One that the story creates by itself.
+  static StoreUnderTest toCome(KubernetesClient kubernetes, String namespace, String name) {
+    StoreUnderTest store = new StoreUnderTest(kubernetes, namespace, name);
+    store.removeLeftovers();
+    return store;
+  }
+
+  /// Waits until a condition has this reason, and answers its message.
+  String awaitReason(String type, String reason) {
+    return condition(
+            await(
+                type + " " + reason,
+                status ->
+                    condition(status, type)
+                        .filter(found -> found.reason().equals(reason))
+                        .isPresent()),
+            type)
+        .orElseThrow()
+        .message();
   }
 
   /// Creates it once more, after it was deleted by hand.
@@ -188,7 +208,8 @@ final class StoreUnderTest implements AutoCloseable {
     removeLeftovers();
   }
 
-  private void removeLeftovers() {
+  /// Deletes it with its volumes.
+  void removeLeftovers() {
     resource().delete();
     Await.until("deletion of " + name, PATIENCE, this::leftPods, List::isEmpty);
     kubernetes

@@ -1,0 +1,192 @@
+package io.coxswain.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Story(
+    value =
+        "A cluster is backed up to S3 as the documentation says, and comes back by the runbooks:"
+            + " after all was lost, after keys were deleted, and elsewhere.",
+    seconds = 900)
+class BackupTest {
+  private static final String LOST = "docs/runbooks/everything-lost.md";
+  private static final String DELETED = "docs/runbooks/keys-deleted.md";
+  private static final String EXAMPLE_TIME = "2026-12-25T04:00:00Z";
+  private static final Duration LOST_MAX = Duration.ofSeconds(10);
+  private static final Duration OUTAGE = Duration.ofMinutes(2);
+
+  private final KubernetesClient kubernetes = TestBed.connect();
+  private final StoreUnderTest store =
+      StoreUnderTest.toCome(kubernetes, TestBed.NAMESPACE, "config");
+  private S3Server s3;
+
+  @BeforeEach
+  void backUp(@TempDir Path directory) throws IOException {
+    forgetSecretsAndRecords();
+    s3 = new S3Server(kubernetes, directory);
+    assertThat(Runbook.follow("docs/backup.md", "## Back up", s3.endpoint())).contains("Verified");
+  }
+
+  @AfterEach
+  void cleanUp() {
+    try (kubernetes;
+        S3Server _ = s3) {
+      store.close();
+      forgetSecretsAndRecords();
+    }
+  }
+
+  private static void forgetSecretsAndRecords() {
+    TestBed.type(
+        "kubectl delete storebackups,storetasks --all && kubectl delete secret s3 backup-key"
+            + " --ignore-not-found");
+  }
+
+  @Test
+  @Tag("ci")
+  void everythingIsLost() throws IOException {
+    String before = store.awaitSettled(3).clusterId();
+    Instant last = writeTheTimeFor(LOST_MAX.plusSeconds(3));
+    // Cut off first, the agent can say no goodbye.
+    s3.stop();
+    TestBed.type(
+        "kubectl delete stc config && kubectl delete storebackups --all && kubectl delete pod -l"
+            + " coxswain.dev/helper-of --force");
+    store.removeLeftovers();
+
+    Runbook.type(Runbook.steps(LOST, "## Restore").getFirst(), s3.endpoint());
+    assertThat(store.awaitReason("Ready", "RestoreFailing")).contains("s3://backups/stores/");
+    s3.start();
+    TestBed.type("kubectl delete pod -l app.kubernetes.io/component=restore");
+    assertThat(Runbook.follow(LOST, "## Restore", s3.endpoint()))
+        .contains("From cluster " + before, "revision 10000");
+
+    assertThat(store.awaitSettled(3).clusterId()).isNotEqualTo(before);
+    Duration lost = Duration.between(Instant.parse(value(store, "time")), last);
+    System.out.printf("lost with everything: the last %d ms%n", lost.toMillis());
+    assertThat(lost).isLessThan(LOST_MAX);
+    store.awaitReason("BackupReady", "BackupCurrent");
+  }
+
+  @Test
+  void aMomentAtWhichTheStorageWasAwayIsRestoredElsewhere() throws IOException {
+    String id = String.valueOf(store.awaitSettled(3).clusterId());
+    // Enough that a restore can be caught half-way.
+    for (int i = 0; i < 100; i++) {
+      Commands.run(store.etcdctlCommand("put", "large/" + i), "v".repeat(1 << 20)).ok();
+    }
+    s3.stop();
+    Instant moment;
+    try (Load load = Load.start(1, store::endpoints)) {
+      store.etcdctl("put", "app/a", "1").ok();
+      moment = writeTheTimeFor(OUTAGE.dividedBy(2));
+      store.etcdctl("del", "app/a").ok();
+      writeTheTimeFor(OUTAGE.dividedBy(2));
+      assertThat(store.awaitReason("BackupReady", "BackupStorageFailing"))
+          .contains("the newest restorable moment is 20");
+      assertThat(load.failures()).isZero();
+    }
+    s3.start();
+    store.awaitReason("BackupReady", "BackupCurrent");
+
+    Map<String, String> own = new HashMap<>(s3.endpoint());
+    own.putAll(Map.of(EXAMPLE_TIME, moment.toString(), "f2cb1557076fcb4d", id));
+    try (StoreUnderTest copy = StoreUnderTest.toCome(kubernetes, TestBed.NAMESPACE, "copy")) {
+      List<String> steps = Runbook.steps("docs/runbooks/restore-elsewhere.md", "## A copy");
+      Runbook.type(steps.getFirst(), own);
+      String pod =
+          "copy-restore-"
+              + Objects.requireNonNull(
+                      copy.await("a restore", status -> status.restore() != null).restore())
+                  .id();
+      TestBed.type(
+          "kubectl logs -f %s | { grep -m1 -q 'writing the state' && %s %s %s; }"
+              .formatted(pod, TestBed.script("crash"), TestBed.NAMESPACE, pod));
+      Runbook.type(steps.getLast(), own);
+      assertThat(Instant.parse(value(copy, "time"))).isBetween(moment.minusSeconds(3), moment);
+      Commands.run(
+          "timeout",
+          "5",
+          TestBed.etcdctl(),
+          "--endpoints=" + copy.endpoints().getFirst(),
+          "make-mirror",
+          "--prefix",
+          "app/",
+          store.endpoints().getFirst());
+      assertThat(value(store, "app/a")).isEqualTo("1");
+    }
+    wrongSecretsAreNamed();
+  }
+
+  private void wrongSecretsAreNamed() {
+    store.patch(
+        "{\"spec\":{\"backup\":{\"storage\":{\"s3\":{\"credentialsSecretName\":\"wrong\"}}}}}");
+    store.await(
+        "word of the Secret", status -> status.toString().contains("secret \"wrong\" not found"));
+    if (s3.checksCredentials) {
+      TestBed.type(
+          "kubectl create secret generic wrong --from-literal=AWS_ACCESS_KEY_ID=my-id"
+              + " --from-literal=AWS_SECRET_ACCESS_KEY=other");
+      assertThat(store.awaitReason("BackupReady", "BackupStorageFailing")).contains("403");
+      TestBed.type("kubectl delete secret wrong");
+    }
+    store.patch("{\"spec\":{\"backup\":null}}");
+    store.await("no agent", status -> status.backup() == null);
+  }
+
+  @Test
+  void deletedKeysComeBackInPlace() {
+    String before = store.awaitSettled(3).clusterId();
+    store.etcdctl("put", "app/a", "1").ok();
+    Instant moment = writeTheTimeFor(Duration.ofSeconds(3));
+    store.etcdctl("del", "--prefix", "app/").ok();
+
+    List<String> asking = Runbook.steps(DELETED, "## In place").subList(0, 3);
+    assertThat(
+            asking.stream()
+                .map(step -> Runbook.type(step, Map.of(EXAMPLE_TIME, "2020-01-01T00:00:00Z")))
+                .toList()
+                .getLast())
+        .contains("Failed", "no backup from before that moment");
+    assertThat(store.awaitSettled(3).clusterId()).isEqualTo(before);
+    TestBed.type("kubectl delete stt undo");
+
+    assertThat(Runbook.follow(DELETED, "## In place", Map.of(EXAMPLE_TIME, moment.toString())))
+        .contains("Succeeded");
+    assertThat(store.awaitSettled(3).clusterId()).isNotEqualTo(before);
+    assertThat(value(store, "app/a")).isEqualTo("1");
+    store.awaitReason("BackupReady", "BackupCurrent");
+  }
+
+  /// Answers the last one that was written.
+  private Instant writeTheTimeFor(Duration duration) {
+    Instant end = Instant.now().plus(duration);
+    return Await.until(
+        "the time",
+        StoreUnderTest.PATIENCE,
+        () -> {
+          Instant now = Instant.now();
+          store.etcdctl("put", "time", now.toString()).ok();
+          return now;
+        },
+        end::isBefore);
+  }
+
+  private static String value(StoreUnderTest cluster, String key) {
+    return cluster.etcdctl("get", key, "--print-value-only").ok().strip();
+  }
+}

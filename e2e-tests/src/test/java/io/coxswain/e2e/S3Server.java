@@ -1,0 +1,111 @@
+package io.coxswain.e2e;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.io.IOException;
+import java.net.DatagramSocket;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// An S3 server on this machine that pods reach, with the bucket `backups`: SeaweedFS where `weed` is on the PATH, else gofakes3, which checks no credentials.
+final class S3Server implements AutoCloseable {
+  private static final int PORT = 18333;
+
+  final boolean checksCredentials = Commands.run("sh", "-c", "command -v weed").exitCode() == 0;
+  private final Path directory;
+  private final String url;
+  private @Nullable Process process;
+
+  S3Server(KubernetesClient kubernetes, Path directory) throws IOException {
+    this.directory = directory;
+    try (DatagramSocket towardsPods = new DatagramSocket()) {
+      towardsPods.connect(
+          new InetSocketAddress(
+              kubernetes
+                  .pods()
+                  .inNamespace(TestBed.OPERATOR_NAMESPACE)
+                  .list()
+                  .getItems()
+                  .getFirst()
+                  .getStatus()
+                  .getPodIP(),
+              PORT));
+      String host = towardsPods.getLocalAddress().getHostAddress();
+      url = (host.contains(":") ? "http://[%s]:%d" : "http://%s:%d").formatted(host, PORT);
+    }
+    start();
+  }
+
+  /// In place of the documentation's.
+  Map<String, String> endpoint() {
+    return Map.of("https://s3.example.com", url);
+  }
+
+  void start() throws IOException {
+    ProcessBuilder server =
+        checksCredentials
+            ? new ProcessBuilder(
+                "weed",
+                "server",
+                "-dir=.",
+                "-ip=127.0.0.1",
+                "-s3",
+                "-s3.ip.bind=0.0.0.0",
+                "-s3.port=" + PORT,
+                "-volume.port=18330",
+                "-volume.max=100",
+                "-master.volumeSizeLimitMB=64")
+            : new ProcessBuilder(
+                Commands.run(TestBed.inRepository("e2e-tests/tools/build"), "gofakes3")
+                        .ok()
+                        .lines()
+                        .toList()
+                        .getLast()
+                    + "/gofakes3",
+                "-backend=fs",
+                "-fs.path=objects",
+                "-fs.create",
+                "-host=:" + PORT);
+    server
+        .environment()
+        .putAll(Map.of("AWS_ACCESS_KEY_ID", "my-id", "AWS_SECRET_ACCESS_KEY", "my-secret"));
+    process =
+        server
+            .directory(directory.toFile())
+            .redirectErrorStream(true)
+            .redirectOutput(directory.resolve("s3.log").toFile())
+            .start();
+    Await.until(
+        "a bucket",
+        StoreUnderTest.PATIENCE,
+        () ->
+            Commands.run(
+                    "curl",
+                    "-s",
+                    "--noproxy",
+                    "*",
+                    "-X",
+                    "PUT",
+                    "-w",
+                    "%{http_code}",
+                    "--aws-sigv4",
+                    "aws:amz:us-east-1:s3",
+                    "-u",
+                    "my-id:my-secret",
+                    url + "/backups")
+                .text(),
+        answer -> answer.endsWith("200") || answer.endsWith("409"));
+  }
+
+  void stop() {
+    if (process != null) {
+      process.destroyForcibly().onExit().join();
+    }
+  }
+
+  @Override
+  public void close() {
+    stop();
+  }
+}
