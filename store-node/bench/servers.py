@@ -1,6 +1,8 @@
 """Servers under test: etcd and coxswain-store, started the same way on loopback, one member or three."""
 
+import base64
 import http.client
+import itertools
 import json
 import os
 import pathlib
@@ -10,9 +12,11 @@ import socket
 import ssl
 import subprocess
 import time
+import urllib.request
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 STARTUP_SECONDS_MAX = 60
+PORTS = itertools.count(20_000 + os.getpid() % 100 * 100)
 CLOCK_TICKS = os.sysconf("SC_CLK_TCK")
 
 
@@ -34,10 +38,17 @@ def binary(system):
     return ours
 
 
+def encoded(data):
+    return base64.b64encode(data).decode()
+
+
 def free_port():
-    with socket.socket() as probe:
-        probe.bind(("127.0.0.1", 0))
-        return probe.getsockname()[1]
+    """Below those that the kernel gives to connections, of which one might take it before its server starts."""
+    while True:
+        port = next(PORTS)
+        with socket.socket() as probe:
+            if probe.connect_ex(("127.0.0.1", port)) != 0:
+                return port
 
 
 def certificate(folder):
@@ -55,13 +66,13 @@ class Member:
 
     With a certificate its clients use https."""
 
-    def __init__(self, system, name, folder, tls=None):
-        self.system, self.name, self.folder, self.tls = system, name, folder, tls
+    def __init__(self, system, name, folder, tls=None, peer_tls=False):
+        self.system, self.name, self.folder, self.tls, self.peer_tls = system, name, folder, tls, peer_tls
         self.client_port, self.peer_port = free_port(), free_port()
         self.process = None
 
     def peer_url(self):
-        return f"http://127.0.0.1:{self.peer_port}"
+        return f"http{'s' if self.peer_tls else ''}://127.0.0.1:{self.peer_port}"
 
     def client_url(self):
         return f"http{'s' if self.tls else ''}://127.0.0.1:{self.client_port}"
@@ -82,6 +93,8 @@ class Member:
         }
         if self.tls:
             flags |= {"cert-file": self.tls[0], "key-file": self.tls[1]}
+        if self.peer_tls:
+            flags |= {"peer-cert-file": self.tls[0], "peer-key-file": self.tls[1], "peer-trusted-ca-file": self.tls[0]}
         log = open(self.folder / f"{self.name}.log", "ab")
         command = [binary(self.system)] + [f"--{flag}={value}" for flag, value in flags.items()]
         self.process = subprocess.Popen(command, stdout=log, stderr=log)
@@ -106,6 +119,9 @@ class Member:
             raise OSError(str(broken)) from broken
         finally:
             connection.close()
+
+    def put(self, key, value, seconds=60):
+        return self.call("/v3/kv/put", {"key": encoded(key), "value": encoded(value)}, seconds)
 
     def await_healthy(self):
         deadline = time.monotonic() + STARTUP_SECONDS_MAX
@@ -144,16 +160,56 @@ class Member:
                 self.process.wait()
 
 
+class Helper(Member):
+    """The backup agent or the importer; its status port takes the place of the client port."""
+
+    PATIENCE_SECONDS = 900
+
+    def __init__(self, folder, *arguments):
+        super().__init__("coxswain", "helper", folder)
+        self.command = [binary(self.system), *arguments, f"--port={self.client_port}"]
+
+    def __enter__(self):
+        with open(self.folder / "helper.log", "ab") as log:
+            self.process = subprocess.Popen(self.command, stderr=log, env=os.environ | {"COXSWAIN_REQUEST_TOKEN": "secret"})
+        return self
+
+    def __exit__(self, failed, *_):
+        self.stop()
+        if failed:
+            print((self.folder / "helper.log").read_text()[-3000:])
+
+    def restart(self):
+        self.process.kill()
+        self.process.wait()
+        self.__enter__()
+
+    def request(self, name):
+        urllib.request.urlopen(urllib.request.Request(f"{self.client_url()}/requests/{name}", b"", {"Authorization": "Bearer secret"})).close()
+
+    def until(self, enough):
+        """Its first report that is enough."""
+        deadline = time.monotonic() + self.PATIENCE_SECONDS
+        while self.process.poll() is None and time.monotonic() < deadline:
+            try:
+                if enough(report := self.call("/status")):
+                    return report
+            except OSError:
+                pass
+            time.sleep(0.1)
+        raise SystemExit("the helper has ended, or does not get on")
+
+
 class Cluster:
     """One or three members of one system, in a folder of its own that is removed on exit."""
 
-    def __init__(self, system, size, folder, heartbeat=100, election=1000, tls=False):
+    def __init__(self, system, size, folder, heartbeat=100, election=1000, tls=False, peer_tls=False):
         self.system, self.heartbeat, self.election = system, heartbeat, election
         self.folder = pathlib.Path(folder) / f"{pathlib.Path(system).name}-{os.getpid()}-{heartbeat}-{size}"
         shutil.rmtree(self.folder, ignore_errors=True)
         self.folder.mkdir(parents=True)
         self.tls = certificate(self.folder) if tls else None
-        self.members = [Member(system, f"m{i}", self.folder, self.tls) for i in range(size)]
+        self.members = [Member(system, f"m{i}", self.folder, self.tls, peer_tls) for i in range(size)]
 
     def __enter__(self):
         try:
@@ -172,8 +228,13 @@ class Cluster:
         shutil.rmtree(self.folder, ignore_errors=True)
 
     def start(self, member):
-        initial = ",".join(f"{m.name}={m.peer_url()}" for m in self.members)
-        member.start(initial, self.heartbeat, self.election)
+        member.start(self.initial(), self.heartbeat, self.election)
+
+    def initial(self):
+        return ",".join(f"{m.name}={m.peer_url()}" for m in self.members)
+
+    def urls(self):
+        return ",".join(m.client_url() for m in self.members)
 
     def endpoints(self):
         return ",".join(f"127.0.0.1:{m.client_port}" for m in self.members)
