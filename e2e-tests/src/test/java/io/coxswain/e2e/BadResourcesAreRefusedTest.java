@@ -174,15 +174,20 @@ class BadResourcesAreRefusedTest {
   }
 
   static Stream<Row> backups() {
- String sized = "storage: {size: 1Gi}\n";
- return Stream.of(refused("nowhere", sized + "backup: {storage: {}}", Messages.BACKUP_STORAGE),
- refused("a URL as a bucket", sized + "backup: {storage: {s3: {bucket: 's3://a'}}}", SCHEMA),
- refused("no moment", sized + "restore: {at: {}}", Messages.RESTORE_AT),
- refused("yesterday", sized + "restore: {at: {time: yesterday}}", SCHEMA),
- refused("twice", sized + "restore: {from: {backup: a, file: b}}", Messages.RESTORE_FROM),
- refused("both", sized + "restore: {}\nimport: {endpoints: ['http://a']}", Messages.RESTORE_OR_IMPORT)); }
+    String sized = "storage: {size: 1Gi}\n";
+    return Stream.of(
+        refused("nowhere", sized + "backup: {storage: {}}", Messages.BACKUP_STORAGE),
+        refused("a URL as a bucket", sized + "backup: {storage: {s3: {bucket: 's3://a'}}}", SCHEMA),
+        refused("no moment", sized + "restore: {at: {}}", Messages.RESTORE_AT),
+        refused("yesterday", sized + "restore: {at: {time: yesterday}}", SCHEMA),
+        refused("twice", sized + "restore: {from: {backup: a, file: b}}", Messages.RESTORE_FROM),
+        refused(
+            "both",
+            sized + "restore: {}\nimport: {endpoints: ['http://a']}",
+            Messages.RESTORE_OR_IMPORT));
+  }
 
-static Stream<Row> users() {
+  static Stream<Row> users() {
     return Stream.of(
         accepted(
             "certificates of others", tls("server: {issuerRef: {name: a}}, peer: {secretName: b}")),
@@ -283,7 +288,9 @@ static Stream<Row> users() {
   }
 
   static Stream<Row> changesOfFull() {
-    return Stream.of( refused("no import any more", spec("\"import\":null"), Messages.IMPORT_AT_BIRTH), refused("another way", spec("\"import\":{\"learner\":{}}"), Messages.IMPORT_WAY),
+    return Stream.of(
+        refused("no import any more", spec("\"import\":null"), Messages.IMPORT_AT_BIRTH),
+        refused("another way", spec("\"import\":{\"learner\":{}}"), Messages.IMPORT_WAY),
         accepted("more members", spec("\"replicas\":3")),
         refused("an even number of members", spec("\"replicas\":2"), Messages.REPLICAS_ODD),
         accepted("more storage", storage("\"size\":\"3Gi\"")),
@@ -332,7 +339,8 @@ static Stream<Row> users() {
   }
 
   static Stream<Row> changesOfBare() {
-    return Stream.of( refused("a late restore", spec("\"restore\":{}"), Messages.RESTORE_AT_BIRTH),
+    return Stream.of(
+        refused("a late restore", spec("\"restore\":{}"), Messages.RESTORE_AT_BIRTH),
         accepted("a version", spec("\"version\":\"1.0.0\"")),
         accepted("an image", spec("\"image\":{\"tag\":\"1.0.0\"}")),
         accepted("a quota", spec("\"store\":{\"quota\":\"400Mi\"}")),
@@ -386,7 +394,14 @@ static Stream<Row> users() {
   @Test
   void everyRuleOfTheSchemaIsTriedHere() throws IOException {
     Set<String> tried =
-        Stream.of(specs(), quantities(), users(), backups(), changesOfFull(), changesOfBare(), names())
+        Stream.of(
+                specs(),
+                quantities(),
+                users(),
+                backups(),
+                changesOfFull(),
+                changesOfBare(),
+                names())
             .flatMap(rows -> rows)
             .map(Row::refusal)
             .collect(Collectors.toCollection(TreeSet::new));

@@ -184,10 +184,13 @@ final class ReconcilePass {
         .forEach(answer -> taskWriter.write(answer, view.now()));
     count(decision, outcome);
     tell(view, decision, outcome, status);
-    boolean recorded = backups.update(view); boolean unchanged = !recorded && desired.isNothing();
+    boolean recorded = backups.update(view);
+    boolean unchanged = !recorded && desired.isNothing();
     observer.keep(names, unchanged ? Freshness.of(view, decision, status) : Duration.ZERO);
     // A StoreBackup that was just made has no status yet.
-boolean soon = recorded && decision instanceof Decision.Rest; return Optional.of(new Result(view, soon ? AFTER_A_REFUSAL : comeAgain(view, decision, outcome)));
+    boolean soon = recorded && decision instanceof Decision.Rest;
+    return Optional.of(
+        new Result(view, soon ? AFTER_A_REFUSAL : comeAgain(view, decision, outcome)));
   }
 
   /// There is something to do: by what is so now, not by what was read before.

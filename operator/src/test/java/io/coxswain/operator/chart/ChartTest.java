@@ -151,7 +151,9 @@ class ChartTest {
   /// Helm refuses to install what another release owns, also one that was uninstalled and left it behind.
   @Test
   void noReleaseOwnsTheDefinitionsSoTheNextOneAnywhereCanBeInstalled() {
-    assertThat(Chart.all(CustomResourceDefinition.class, DEFAULTS)).hasSize(3).allSatisfy(definition ->
+    assertThat(Chart.all(CustomResourceDefinition.class, DEFAULTS))
+        .hasSize(3)
+        .allSatisfy(definition ->
             assertThat(definition.getMetadata().getAnnotations())
                 .containsEntry("helm.sh/resource-policy", "keep"));
     assertThat(Chart.owned("red", EVERYWHERE))
@@ -179,7 +181,11 @@ class ChartTest {
   void leavesRightsToOthersOnRequest() {
     assertThat(Chart.objects(Map.of("rbac.create", false, "serviceAccount.create", false)))
         .extracting(HasMetadata::getKind)
-        .containsExactly("CustomResourceDefinition", "CustomResourceDefinition", "CustomResourceDefinition", "Deployment");
+        .containsExactly(
+            "CustomResourceDefinition",
+            "CustomResourceDefinition",
+            "CustomResourceDefinition",
+            "Deployment");
   }
 
   @ParameterizedTest(name = "{0}={1}")
@@ -198,13 +204,22 @@ class ChartTest {
     assertThatThrownBy(() -> Chart.text(Map.of(name, value))).hasMessageContaining(named);
   }
 
-  @Test void bringsAlertsOnRequest() { assertThat(Chart.one(GenericKubernetesResource.class, Map.of("prometheusRule.enabled", true)).<List<Object>>get("spec", "groups", 0, "rules")).hasSize(3); }
+  @Test
+  void bringsAlertsOnRequest() {
+    assertThat(
+            Chart.one(GenericKubernetesResource.class, Map.of("prometheusRule.enabled", true))
+                .<List<Object>>get("spec", "groups", 0, "rules"))
+        .hasSize(3);
+  }
 
-@Test
+  @Test
   void isScrapedByThePrometheusOperatorOnRequest() {
     assertThat(Chart.all(GenericKubernetesResource.class, DEFAULTS)).isEmpty();
     GenericKubernetesResource monitor =
-        Chart.all(GenericKubernetesResource.class, Map.of("podMonitor.enabled", true, "podMonitor.labels.release", "prometheus")).getFirst();
+        Chart.all(
+                GenericKubernetesResource.class,
+                Map.of("podMonitor.enabled", true, "podMonitor.labels.release", "prometheus"))
+            .getFirst();
     assertThat(monitor.getKind()).isEqualTo("PodMonitor");
     assertThat(monitor.getMetadata().getLabels()).containsEntry("release", "prometheus");
     Deployment operator = Chart.one(Deployment.class, DEFAULTS);

@@ -84,7 +84,7 @@ public final class ModelActs {
           cluster.tasks.tell(answer)
               ? new Outcome.Done()
               : new Outcome.NotDone("the task has changed");
-      
+
       case Step.CreateStatefulSet(int replicas) -> create(replicas);
       case Step.DeleteStatefulSet _ -> {
         boolean works =
@@ -144,7 +144,9 @@ public final class ModelActs {
             })
             .orElse(ANOTHER_VOLUME);
       }
-      case Step.GrowVolume(VolumeView volume, String size) -> grow(volume, size); default -> cluster.helpers.run(step); };
+      case Step.GrowVolume(VolumeView volume, String size) -> grow(volume, size);
+      default -> cluster.helpers.run(step);
+    };
   }
 
   private Outcome create(int replicas) {
