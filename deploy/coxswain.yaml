@@ -258,13 +258,12 @@ spec:
                             maxLength: 253
                             pattern: "^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$"
                             type: "string"
-                        required:
-                        - "bucket"
                         type: "object"
                     type: "object"
                     x-kubernetes-validations:
-                    - message: "name exactly one of s3 and claimName"
-                      rule: "has(self.s3) != has(self.claimName)"
+                    - message: "name exactly one of s3.bucket and claimName"
+                      rule: "has(self.s3) ? has(self.s3.bucket) && !has(self.claimName)\
+                        \ : has(self.claimName)"
                 required:
                 - "storage"
                 type: "object"
@@ -728,13 +727,12 @@ spec:
                                 maxLength: 253
                                 pattern: "^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$"
                                 type: "string"
-                            required:
-                            - "bucket"
                             type: "object"
                         type: "object"
                         x-kubernetes-validations:
-                        - message: "name exactly one of s3 and claimName"
-                          rule: "has(self.s3) != has(self.claimName)"
+                        - message: "name exactly one of s3.bucket and claimName"
+                          rule: "has(self.s3) ? has(self.s3.bucket) && !has(self.claimName)\
+                            \ : has(self.claimName)"
                     type: "object"
                     x-kubernetes-validations:
                     - message: "a StoreBackup knows where it lies: leave out storage,\
@@ -1775,13 +1773,12 @@ spec:
                                 maxLength: 253
                                 pattern: "^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$"
                                 type: "string"
-                            required:
-                            - "bucket"
                             type: "object"
                         type: "object"
                         x-kubernetes-validations:
-                        - message: "name exactly one of s3 and claimName"
-                          rule: "has(self.s3) != has(self.claimName)"
+                        - message: "name exactly one of s3.bucket and claimName"
+                          rule: "has(self.s3) ? has(self.s3.bucket) && !has(self.claimName)\
+                            \ : has(self.claimName)"
                     type: "object"
                     x-kubernetes-validations:
                     - message: "a StoreBackup knows where it lies: leave out storage,\
@@ -1960,7 +1957,7 @@ spec:
             x-kubernetes-validations:
             - message: "a StoreBackup is taken once and can't be changed: create another\
                 \ one"
-              rule: "self == oldSelf"
+              rule: "self.cluster == oldSelf.cluster"
           status:
             properties:
               message:
@@ -2076,22 +2073,16 @@ spec:
                             maxLength: 253
                             pattern: "^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$"
                             type: "string"
-                        required:
-                        - "bucket"
                         type: "object"
                     type: "object"
                     x-kubernetes-validations:
-                    - message: "name exactly one of s3 and claimName"
-                      rule: "has(self.s3) != has(self.claimName)"
+                    - message: "name exactly one of s3.bucket and claimName"
+                      rule: "has(self.s3) ? has(self.s3.bucket) && !has(self.claimName)\
+                        \ : has(self.claimName)"
                   takenAt:
                     description: "Nothing in it is younger."
                     maxLength: 32
                     type: "string"
-                required:
-                - "clusterId"
-                - "id"
-                - "location"
-                - "storage"
                 type: "object"
             type: "object"
         required:

@@ -240,13 +240,12 @@ spec:
                                 maxLength: 253
                                 pattern: "^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$"
                                 type: "string"
-                            required:
-                            - "bucket"
                             type: "object"
                         type: "object"
                         x-kubernetes-validations:
-                        - message: "name exactly one of s3 and claimName"
-                          rule: "has(self.s3) != has(self.claimName)"
+                        - message: "name exactly one of s3.bucket and claimName"
+                          rule: "has(self.s3) ? has(self.s3.bucket) && !has(self.claimName)\
+                            \ : has(self.claimName)"
                     type: "object"
                     x-kubernetes-validations:
                     - message: "a StoreBackup knows where it lies: leave out storage,\

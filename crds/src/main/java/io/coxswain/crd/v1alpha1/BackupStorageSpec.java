@@ -4,7 +4,6 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Pattern;
-import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import org.jspecify.annotations.Nullable;
@@ -12,7 +11,9 @@ import org.jspecify.annotations.Nullable;
 /// Where backups lie, and what it takes to read them.
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
-@ValidationRule(value = "has(self.s3) != has(self.claimName)", message = Messages.BACKUP_STORAGE)
+@ValidationRule(
+    value = "has(self.s3) ? has(self.s3.bucket) && !has(self.claimName) : has(self.claimName)",
+    message = Messages.BACKUP_STORAGE)
 public record BackupStorageSpec(
     @JsonPropertyDescription("A bucket of AWS, or of any server that speaks S3.") @Nullable S3 s3,
     @JsonPropertyDescription("Instead: a PersistentVolumeClaim of yours in this namespace.")
@@ -29,7 +30,6 @@ public record BackupStorageSpec(
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record S3(
       @JsonPropertyDescription("Its name, without s3://. It has to exist.")
-          @Required
           @Size(min = 3, max = 63) @Pattern("^[-_.A-Za-z0-9]+$") String bucket,
       @JsonPropertyDescription(
               "Each cluster writes below PREFIX/CLUSTER_ID, so many can share one.")

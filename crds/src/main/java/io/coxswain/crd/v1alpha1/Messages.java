@@ -66,7 +66,7 @@ public final class Messages {
   public static final String TASK_FIXED =
       "a StoreTask is carried out once and can't be changed: delete it and create another one";
 
-  public static final String BACKUP_STORAGE = "name exactly one of s3 and claimName";
+  public static final String BACKUP_STORAGE = "name exactly one of s3.bucket and claimName";
   public static final String BACKUP_FIXED =
       "a StoreBackup is taken once and can't be changed: create another one";
   public static final String RESTORE_FROM =

@@ -11,7 +11,7 @@ import io.fabric8.generator.annotation.ValidationRule;
 /// Asks for one backup.
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
-@ValidationRule(value = "self == oldSelf", message = Messages.BACKUP_FIXED)
+@ValidationRule(value = "self.cluster == oldSelf.cluster", message = Messages.BACKUP_FIXED)
 public record StoreBackupSpec(
     @JsonPropertyDescription(
             "The StoreCluster of the same namespace; its spec.backup says where to.")

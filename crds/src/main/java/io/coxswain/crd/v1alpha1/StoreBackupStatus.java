@@ -4,7 +4,6 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import org.jspecify.annotations.Nullable;
 
@@ -34,10 +33,10 @@ public record StoreBackupStatus(
   @JsonIgnoreProperties(ignoreUnknown = true)
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record Snapshot(
-      @JsonPropertyDescription("Its name in the storage.") @Required @Size(max = 32) String id,
-      @JsonPropertyDescription("The cluster that it is of.") @Required @Size(max = 16) String clusterId,
-      @JsonPropertyDescription("That cluster's directory.") @Required @Size(max = 512) String location,
-      @JsonPropertyDescription("As spec.backup had it.") @Required BackupStorageSpec storage,
+      @JsonPropertyDescription("Its name in the storage.") @Size(max = 32) String id,
+      @JsonPropertyDescription("The cluster that it is of.") @Size(max = 16) String clusterId,
+      @JsonPropertyDescription("That cluster's directory.") @Size(max = 512) String location,
+      @JsonPropertyDescription("As spec.backup had it.") BackupStorageSpec storage,
       @JsonPropertyDescription("Nothing in it is younger.") @Size(max = 32) @Nullable String takenAt,
       @JsonPropertyDescription("Of the store.") long revision,
       @JsonPropertyDescription("As it is stored.") long sizeBytes,

@@ -72,7 +72,7 @@ public record BackupRecords(
                         .map(Manifest::getId)
                         .noneMatch(known.id()::equals)));
     if (found.isPresent()) {
-      if (backup.status().phase() != Phase.VERIFIED) {
+      if (backup.status().phase() != Phase.VERIFIED || known == null) {
         update.put(backup, verified(found.get(), spec, report));
       }
     } else if (backup.scheduledId().isPresent()) {

@@ -8,7 +8,7 @@ import java.util.Optional;
 /// One StoreBackup.
 ///
 /// @param scheduledId the snapshot that the operator has made it for; empty: somebody asks for one by it
-/// @param status without a phase if it can't be understood
+/// @param status as far as it can be understood
 public record BackupView(
     ClusterNames cluster,
     String name,
@@ -27,9 +27,7 @@ public record BackupView(
   static BackupView of(UntypedStoreBackup backup) {
     ObjectMeta metadata = backup.getMetadata();
     ObjectNode status = StoreClusterReader.object(backup.getStatus());
-    if (!SchemaCheck.prune(SchemaCheck.BACKUP, "status", status).isEmpty()) {
-      status.removeAll();
-    }
+    StatusCheck.pruneBackup(status);
     return new BackupView(
         new ClusterNames(
             metadata.getNamespace(),

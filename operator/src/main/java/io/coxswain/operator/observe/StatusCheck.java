@@ -3,6 +3,7 @@ package io.coxswain.operator.observe;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.coxswain.crd.v1alpha1.StoreBackupStatus;
 import io.coxswain.crd.v1alpha1.StoreClusterStatus;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
@@ -44,6 +45,12 @@ final class StatusCheck {
       check.keepEach("status.members", members, member -> ours.test(member.path("name")));
     }
     return List.copyOf(check.dropped);
+  }
+
+  /// The same for a StoreBackup, of which nobody is told.
+  static void pruneBackup(ObjectNode status) {
+    var _ = SchemaCheck.prune(SchemaCheck.BACKUP, "status", status);
+    var _ = new StatusCheck().complete("status", StoreBackupStatus.class, status);
   }
 
   private void keep(ObjectNode json, String name, Predicate<JsonNode> sound) {

@@ -95,12 +95,7 @@ public final class ModelActs {
         cluster.setReplicas = Optional.empty();
         yield new Outcome.Done();
       }
-      case Step.OrphanPods _ -> {
-        cluster.setReplicas = Optional.empty();
-        cluster.orphaned = true;
-        cluster.objects.remove(ModelCluster.SET);
-        yield new Outcome.Done();
-      }
+      case Step.OrphanPods _ -> orphan();
       case Step.ResizeStatefulSet(var present, int replicas) ->
           resize(present.resourceVersion(), replicas);
       case Step.SetVersion(var version) -> new Outcome.VersionSet(version);
@@ -147,6 +142,13 @@ public final class ModelActs {
       case Step.GrowVolume(VolumeView volume, String size) -> grow(volume, size);
       default -> cluster.helpers.run(step);
     };
+  }
+
+  private Outcome orphan() {
+    cluster.setReplicas = Optional.empty();
+    cluster.orphaned = true;
+    cluster.objects.remove(ModelCluster.SET);
+    return new Outcome.Done();
   }
 
   private Outcome create(int replicas) {

@@ -77,6 +77,7 @@ class ProtocolFactsTest {
                 .map(FieldDescriptor::getFullName))
         .containsExactlyInAnyOrder(
             "etcdserverpb.InternalRaftRequest.coxswain_timing",
+            "etcdserverpb.InternalRaftRequest.coxswain_import",
             "etcdserverpb.RequestHeader.coxswain_member_id",
             "etcdserverpb.RequestHeader.coxswain_own");
   }
