@@ -1,7 +1,7 @@
 // An older etcd, to move from and to exchange snapshots with.
 module coxswain.dev/e2e-tests/tools/etcd-3.6
 
-go 1.26
+go 1.26.8
 
 tool (
 	go.etcd.io/etcd/etcdutl/v3

@@ -84,6 +84,8 @@ final class RunCommand implements Callable<Integer> {
         new Agent(
             new Agent.Parts(source, archive, engine.replicas(), scratch, InstantSource.system()),
             policy);
+    // Else half-sent requests could take all connections. The importer takes snapshots, and can't.
+    System.setProperty("sun.net.httpserver.maxReqTime", "10");
     try (StatusServer server = new StatusServer(port, agent::report)) {
       server.show("/metrics", new AgentMetrics(agent, policy)::page);
       cluster.requestToken().ifPresent(token -> server.takeRequests(token, agent::request));

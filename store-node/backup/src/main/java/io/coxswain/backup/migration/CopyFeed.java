@@ -48,7 +48,7 @@ public final class CopyFeed implements Feed {
 
   @Override
   public boolean hasBegun() {
-    return recorder.head() > 0;
+    return recorder.hasBegun();
   }
 
   @Override

@@ -27,6 +27,7 @@ final class WatchRecorder {
   private final WatchResponse.Builder revision = WatchResponse.newBuilder();
   private @Nullable BlockingClientCall<WatchRequest, WatchResponse> watch;
   private volatile long head;
+  private volatile boolean created;
 
   WatchRecorder(Remote etcd, Journal journal) throws IOException {
     this.etcd = etcd;
@@ -37,6 +38,11 @@ final class WatchRecorder {
   /// The last revision in the journal, or the one before its first; 0: it has not begun.
   long head() {
     return head;
+  }
+
+  /// Whether etcd has confirmed a watch since the start.
+  boolean hasBegun() {
+    return created;
   }
 
   /// Takes one answer, or waits a second for it.
@@ -94,6 +100,9 @@ final class WatchRecorder {
     }
     if (answer.getCanceled()) {
       throw new IOException("etcd has ended the watch: " + answer.getCancelReason());
+    }
+    if (answer.getCreated()) {
+      created = true;
     }
     for (Event event : answer.getEventsList()) {
       if (event.getKv().getModRevision() > head + 1 && revision.getEventsCount() > 0) {

@@ -190,8 +190,9 @@ class ImportOracleTest {
     etcd.ask("LeaseGrant ID: 8 TTL: 600");
     etcd.ask("LeaseGrant ID: 7 TTL: 4");
     etcd.ask("Put key: 'short' lease: 7");
-    importer.await(_ -> holds(target, "short"));
-    importer.await(_ -> !holds(target, "short"));
+    importer.await(_ -> !holds(etcd, "short"));
+    awaitLevel(importer);
+    assertThat(holds(target, "short")).isFalse();
     etcd.ask("LeaseGrant ID: 9 TTL: 5");
     etcd.ask("Put key: 'last' lease: 9");
     assertThat(switchOver(importer, "one").getStep()).isEqualTo(Step.SUCCEEDED);
