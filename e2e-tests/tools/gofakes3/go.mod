@@ -1,4 +1,4 @@
-// gofakes3: a small S3 server for the tests of backups.
+// gofakes3: a small S3 server for the stories of backups.
 module coxswain.dev/e2e-tests/tools/gofakes3
 
 go 1.26

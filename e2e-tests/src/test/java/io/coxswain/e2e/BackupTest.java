@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
     value =
         "A cluster is backed up to S3 as the documentation says, and comes back by the runbooks:"
             + " after all was lost, after keys were deleted, and elsewhere.",
-    seconds = 900)
+    seconds = 500)
 class BackupTest {
   private static final String LOST = "docs/runbooks/everything-lost.md";
   private static final String DELETED = "docs/runbooks/keys-deleted.md";

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
         "A kube-apiserver keeps its objects in a StoreCluster, as a user with a certificate, also"
             + " when the leader is killed, and starts on a cluster that was restored from a"
             + " volume.",
-    seconds = 400)
+    seconds = 200)
 class KubeApiserverTest {
   private static final String NAME = "registry";
   private static final String IMAGE = "docker.io/coxswain/kube-apiserver:1";

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
     value =
         "100 000 keys are moved from a running etcd under load, by copy and as a learner, and back"
             + " by etcd's own command.",
-    seconds = 500)
+    seconds = 200)
 class MovedFromEtcdTest {
   private static final String PAGE = "docs/migrate-from-etcd.md";
   private static final String IMAGE = "docker.io/coxswain/etcd:1";

@@ -63,9 +63,8 @@ final class S3Server implements AutoCloseable {
                         .toList()
                         .getLast()
                     + "/gofakes3",
-                "-backend=fs",
-                "-fs.path=objects",
-                "-fs.create",
+                "-backend=bolt",
+                "-bolt.db=objects.db",
                 "-host=:" + PORT);
     server
         .environment()
