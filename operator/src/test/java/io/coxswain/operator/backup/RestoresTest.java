@@ -152,16 +152,21 @@ class RestoresTest {
     assertThat(world.cluster.status.clusterId()).isEqualTo(before);
   }
 
-  @Test
-  void anImportIsSwitchedOnlyWhenAskedAndItsImporterGoesOnlyAfterwards() {
+  @ParameterizedTest
+  @EnumSource(ModelWire.Break.class)
+  void anImportIsSwitchedOnlyWhenAskedAndItsImporterGoesOnlyAfterwards(ModelWire.Break how) {
+    var _ = ModelWire.breakingAtEach(how, RestoresTest::importAndSwitch);
+  }
+
+  private static void importAndSwitch(ModelWire wire) {
     ModelWorld world = new ModelWorld(ModelCluster.applied(3));
     ModelHelpers helpers = world.cluster.helpers;
     helpers.importFrom = new ImportSpec(List.of("http://etcd:2379"), null, null);
     helpers.importer = ImportReport.newBuilder().addProblems("etcd: refused").build();
-    assertThat(live(world).text()).contains("etcd: refused");
+    assertThat(live(world, wire, 40).text()).contains("etcd: refused");
     ImportReport.Builder report = ImportReport.newBuilder().setPhase(ImportReport.Phase.FOLLOWING);
     helpers.importer = report.build();
-    assertThat(live(world).why()).isEqualTo(Reason.IMPORTING);
+    assertThat(live(world, wire, 40).why()).isEqualTo(Reason.IMPORTING);
     assertThat(helpers.taken.getFirst()).contains("--importing=true", "--bump-revision=0");
     assertThat(helpers.switches).isEmpty();
 
@@ -170,7 +175,7 @@ class RestoresTest {
           end.name(),
           new StoreTaskSpec(
               "config", null, null, null, null, null, null, new StoreTaskSpec.FinishImport(null)));
-      live(world);
+      live(world, wire, 40);
       assertThat(helpers.switches).contains("uid-of-" + end);
       assertThat(world.cluster.objects)
           .containsKey(new ObjectView.Key("PersistentVolumeClaim", "config-import"));
@@ -179,9 +184,10 @@ class RestoresTest {
               .setLastSwitch(Switch.newBuilder().setRequest("uid-of-" + end).setStep(end))
               .setPhase(end == Switch.Step.FAILED ? report.getPhase() : ImportReport.Phase.FINISHED)
               .build();
-      live(world);
+      live(world, wire, 40);
       assertThat(world.cluster.tasks.all.getLast().status().phase()).hasToString(end.name());
     }
+    assertThat(helpers.steps).containsAll(ModelHelpers.STEPS);
     assertThat(world.cluster.objects.keySet()).noneMatch(key -> key.name().equals("config-import"));
   }
 }

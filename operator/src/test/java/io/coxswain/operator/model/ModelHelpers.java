@@ -31,6 +31,18 @@ import org.jspecify.annotations.Nullable;
 
 /// The pods that back up, restore and import, and what a restore leaves on the first volume.
 public final class ModelHelpers {
+  /// The steps that only a restore or an import takes.
+  public static final List<Class<?>> STEPS =
+      List.of(
+          Step.SetRestore.class,
+          Step.CreateFirstVolume.class,
+          Step.StartRestore.class,
+          Step.DeleteRestorePod.class,
+          Step.OrderSwitch.class);
+
+  /// Those that were taken.
+  public final Set<Class<?>> steps = new HashSet<>();
+
   private final ModelCluster cluster;
   public @Nullable BackupSpec backup;
   public @Nullable RestoreSpec restore;
@@ -97,6 +109,7 @@ public final class ModelHelpers {
   }
 
   Outcome run(Step step) {
+    steps.add(step.getClass());
     String first = cluster.names.pod(0);
     switch (step) {
       case Step.CreateFirstVolume _ -> {
