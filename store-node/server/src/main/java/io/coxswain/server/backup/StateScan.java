@@ -109,7 +109,7 @@ final class StateScan implements Scan {
     return true;
   }
 
-  /// Garbage is what makes writes wait meanwhile.
+  /// Zeros of the same length where that is enough: it saves a copy of every value.
   private ByteString message(StateStore.Cursor record, Sink sink) {
     if (!sink.measures) {
       return HistoryExport.message(record.value());
