@@ -1,5 +1,6 @@
 package io.coxswain.server.admin;
 
+import java.util.function.BooleanSupplier;
 import io.coxswain.api.migration.ImportGrpc;
 import io.coxswain.api.migration.ImportRequest;
 import io.coxswain.api.migration.ImportResponse;
@@ -12,16 +13,21 @@ import io.grpc.stub.StreamObserver;
 /// `coxswain.migration.v1.Import`.
 public final class ImportService extends ImportGrpc.ImportImplBase {
   private final long clusterId;
-  private final Proposals proposals;
+  private final Proposals proposals; private final BooleanSupplier importing;
 
-  public ImportService(long clusterId, Proposals proposals) {
+  public ImportService(long clusterId, Proposals proposals, BooleanSupplier importing) { this.importing = importing;
     this.clusterId = clusterId;
     this.proposals = proposals;
   }
 
   @Override
   public void apply(ImportRequest request, StreamObserver<ImportResponse> client) {
-    try {
+    boolean asksOnly = request.getChangesCount() == 0 && request.getEndedLeasesCount() == 0;
+if (!asksOnly && !importing.getAsBoolean()) {
+client.onError(Status.FAILED_PRECONDITION.withDescription("this cluster does not import, or not any more").asRuntimeException());
+return;
+}
+try {
       Answers.send(
           client,
           proposals

@@ -55,7 +55,7 @@ final class Administration {
     return List.of(
         admin(name, bootId),
         new LogService(this::readLog).bindService(),
-        new ImportService(core.clusterId(), core.requests()).bindService());
+        new ImportService(core.clusterId(), core.requests(), core.state()::isImporting).bindService());
   }
 
   private CompletableFuture<ReadLogResponse> readLog(long from) {

@@ -1,5 +1,7 @@
 package io.coxswain.server.training;
 
+import io.coxswain.api.etcd.SnapshotRequest;
+import io.coxswain.api.etcd.MaintenanceGrpc;
 import com.google.protobuf.ByteString;
 import io.coxswain.api.etcd.Compare;
 import io.coxswain.api.etcd.DeleteRangeRequest;
@@ -27,7 +29,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /// The load itself: bursts of puts, transactions as Kubernetes sends them, reads of both kinds, lists,
-/// deletions, leases, and a watcher that sees all of it.
+/// deletions, leases, snapshots, and a watcher that sees all of it.
 ///
 /// ```
 /// java -cp 'lib/*' io.coxswain.server.training.TrainingLoad HOST PORT
@@ -35,7 +37,7 @@ import java.util.stream.Stream;
 public final class TrainingLoad {
   private static final int CONNECTIONS = 4;
   private static final int KEYS = 10_000;
-  private static final int LIST_LIMIT = 50;
+  private static final int LIST_LIMIT = 50; private static final int SNAPSHOTS = 3;
   private static final int LEASE_SECONDS = 3600;
   private static final ByteString VALUE = ByteString.copyFrom(new byte[256]);
   private static final long CLOSE_SECONDS_MAX = 5;
@@ -86,7 +88,10 @@ public final class TrainingLoad {
             .run();
     failed +=
         new Burst<LeaseGrantResponse>(500, 16, (_, end) -> leases.leaseGrant(lease(), end)).run();
-    return failed;
+    for (int i = 0; i < SNAPSHOTS; i++) {
+MaintenanceGrpc.newBlockingStub(channels.getFirst()).snapshot(SnapshotRequest.getDefaultInstance()).forEachRemaining(_ -> {});
+}
+return failed;
   }
 
   private static KVGrpc.KVStub one(List<KVGrpc.KVStub> stubs, int n) {
