@@ -1,5 +1,5 @@
 #!/bin/sh
-# Records an AOT cache in the package $1 by running the member once under load (TrainingLoad), so that it starts in
+# Records an AOT cache in the package $1 by running the member once under load (TrainingLoad, TrainingPeer), so that it starts in
 # half the time and is at full speed seconds later: the cache holds loaded classes and profiles of hot methods. It fits
 # only the Java that recorded it (JAVA_HOME) and jars of the same dates, so the image, which has both of its own,
 # records one too. A member without a cache works just the same, so a failure here only costs that.
@@ -24,13 +24,18 @@ until grep -qs 'ready to serve client requests' "$run/out"; do
   sleep 0.1
   waited=$((waited + 1))
 done
-port=$(sed -n 's/.*listening for clients.*"address":"[^"]*:\([0-9]*\)".*/\1/p' "$run/out" | head -n 1)
-"$JAVA_HOME/bin/java" -cp "$lib/*" --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED \
-  io.coxswain.server.training.TrainingLoad 127.0.0.1 "$port" >"$run/load" 2>&1 ||
-  {
-    echo "train-aot: the cache knows less than it could, because the load failed; see $run/load:"
-    tail -n 5 "$run/load"
-  } >&2
+port_for() { sed -n 's/.*listening for '"$1"'.*"address":"[^"]*:\([0-9]*\)".*/\1/p' "$run/out" | head -n 1; }
+train() {
+  "$JAVA_HOME/bin/java" -cp "$lib/*" -XX:TieredStopAtLevel=1 --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED \
+    "$@" >"$run/load" 2>&1 ||
+    {
+      echo "train-aot: the cache knows less than it could, because $1 failed:"
+      tail -n 12 "$run/load"
+    } >&2
+}
+train io.coxswain.server.training.TrainingLoad 127.0.0.1 "$(port_for clients)"
+export COXSWAIN_STORE_JAVA_OPTS=-XX:TieredStopAtLevel=1
+train io.coxswain.server.training.TrainingPeer "$(port_for clients)" "$(port_for peers)" "$1/bin/coxswain-store" "$run/peer"
 kill -TERM "$pid"
 wait "$pid" || true
 if [ -s "$lib/coxswain-store.aot" ]; then

@@ -1,7 +1,5 @@
 package io.coxswain.server.training;
 
-import io.coxswain.api.etcd.SnapshotRequest;
-import io.coxswain.api.etcd.MaintenanceGrpc;
 import com.google.protobuf.ByteString;
 import io.coxswain.api.etcd.Compare;
 import io.coxswain.api.etcd.DeleteRangeRequest;
@@ -10,11 +8,13 @@ import io.coxswain.api.etcd.KVGrpc;
 import io.coxswain.api.etcd.LeaseGrantRequest;
 import io.coxswain.api.etcd.LeaseGrantResponse;
 import io.coxswain.api.etcd.LeaseGrpc;
+import io.coxswain.api.etcd.MaintenanceGrpc;
 import io.coxswain.api.etcd.PutRequest;
 import io.coxswain.api.etcd.PutResponse;
 import io.coxswain.api.etcd.RangeRequest;
 import io.coxswain.api.etcd.RangeResponse;
 import io.coxswain.api.etcd.RequestOp;
+import io.coxswain.api.etcd.SnapshotRequest;
 import io.coxswain.api.etcd.TxnRequest;
 import io.coxswain.api.etcd.TxnResponse;
 import io.coxswain.api.etcd.WatchCreateRequest;
@@ -37,7 +37,8 @@ import java.util.stream.Stream;
 public final class TrainingLoad {
   private static final int CONNECTIONS = 4;
   private static final int KEYS = 10_000;
-  private static final int LIST_LIMIT = 50; private static final int SNAPSHOTS = 3;
+  private static final int LIST_LIMIT = 50;
+  private static final int SNAPSHOTS = 3;
   private static final int LEASE_SECONDS = 3600;
   private static final ByteString VALUE = ByteString.copyFrom(new byte[256]);
   private static final long CLOSE_SECONDS_MAX = 5;
@@ -89,9 +90,11 @@ public final class TrainingLoad {
     failed +=
         new Burst<LeaseGrantResponse>(500, 16, (_, end) -> leases.leaseGrant(lease(), end)).run();
     for (int i = 0; i < SNAPSHOTS; i++) {
-MaintenanceGrpc.newBlockingStub(channels.getFirst()).snapshot(SnapshotRequest.getDefaultInstance()).forEachRemaining(_ -> {});
-}
-return failed;
+      MaintenanceGrpc.newBlockingStub(channels.getFirst())
+          .snapshot(SnapshotRequest.getDefaultInstance())
+          .forEachRemaining(_ -> {});
+    }
+    return failed;
   }
 
   private static KVGrpc.KVStub one(List<KVGrpc.KVStub> stubs, int n) {
