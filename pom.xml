@@ -313,6 +313,11 @@
       </dependency>
       <dependency>
         <groupId>io.coxswain</groupId>
+        <artifactId>coxswain-diagnosis</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.coxswain</groupId>
         <artifactId>coxswain-history</artifactId>
         <version>${project.version}</version>
       </dependency>

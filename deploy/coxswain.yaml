@@ -849,7 +849,7 @@ spec:
                     type: "integer"
                   mode:
                     default: "Auto"
-                    description: "Auto: the operator sets both from what it measures.\
+                    description: "Auto: the leader sets both from what is measured.\
                       \ Fixed: the two numbers below, applied live. Observe: nothing\
                       \ is changed; status.timing.recommended says what Auto would\
                       \ do."
@@ -857,6 +857,14 @@ spec:
                     - "Auto"
                     - "Fixed"
                     - "Observe"
+                    type: "string"
+                  profile:
+                    description: "Standard (if absent): etcd's rule of ten round trips,\
+                      \ and one needless election in 30 days. Fast: five round trips,\
+                      \ heartbeats from 20 ms, and one a day."
+                    enum:
+                    - "Fast"
+                    - "Standard"
                     type: "string"
                 type: "object"
                 x-kubernetes-validations:
@@ -1430,12 +1438,45 @@ spec:
                   epoch:
                     description: "The number of the timing entry in force."
                     type: "integer"
+                  findings:
+                    description: "What the diagnosis has found, the most harmful first."
+                    items:
+                      properties:
+                        culprit:
+                          description: "A member, or the link between two."
+                          maxLength: 140
+                          type: "string"
+                        harmful:
+                          description: "False: worth knowing, but the timing covers\
+                            \ it."
+                          type: "boolean"
+                        message:
+                          description: "Which number against which limit, what was\
+                            \ done, and what to do."
+                          maxLength: 1024
+                          type: "string"
+                        reason:
+                          description: "Such as SlowDisk."
+                          maxLength: 64
+                          type: "string"
+                        since:
+                          description: "When it began."
+                          maxLength: 32
+                          type: "string"
+                      type: "object"
+                    maxItems: 16
+                    type: "array"
                   fsyncP99Micros:
                     description: "The slowest member's disk sync, 99th percentile."
                     type: "integer"
                   heartbeatMillis:
                     description: "Milliseconds between heartbeats."
                     type: "integer"
+                  leftOut:
+                    description: "Voters that the timing does not suit, because the\
+                      \ others need a far shorter one."
+                    maxLength: 512
+                    type: "string"
                   pauseP99Micros:
                     description: "The most paused member's pause, 99th percentile."
                     type: "integer"
@@ -1472,6 +1513,11 @@ spec:
                         maxLength: 140
                         type: "string"
                     type: "object"
+                  settlesAt:
+                    description: "When Auto takes its last step down, if all stays\
+                      \ calm."
+                    maxLength: 32
+                    type: "string"
                 type: "object"
               version:
                 description: "What the members run."

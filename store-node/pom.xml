@@ -14,6 +14,7 @@
     <module>api</module>
     <module>raft</module>
     <module>tempo</module>
+    <module>diagnosis</module>
     <module>history</module>
     <module>backup</module>
     <module>server</module>

@@ -29,6 +29,10 @@
     </dependency>
     <dependency>
       <groupId>io.coxswain</groupId>
+      <artifactId>coxswain-diagnosis</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.coxswain</groupId>
       <artifactId>coxswain-backup</artifactId>
     </dependency>
     <dependency>

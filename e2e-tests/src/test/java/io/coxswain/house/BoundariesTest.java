@@ -68,8 +68,27 @@ class BoundariesTest {
                 "java.util.function",
                 "java.util.stream",
                 "org.jspecify.annotations")
-            .because(
-                "the node and the operator must come to the same timing from the same numbers"));
+            .because("every leader must come to the same timing from the same numbers"));
+  }
+
+  @Test
+  void theDiagnosisIsPure() {
+    check(
+        classes()
+            .that()
+            .resideInAPackage("io.coxswain.diagnosis..")
+            .should()
+            .onlyDependOnClassesThat()
+            .resideInAnyPackage(
+                "io.coxswain.diagnosis..",
+                "io.coxswain.tempo..",
+                "io.coxswain.api.telemetry",
+                "java.lang..",
+                "java.util",
+                "java.util.function",
+                "java.util.stream",
+                "org.jspecify.annotations")
+            .because("a finding follows from telemetry alone"));
   }
 
   @Test

@@ -2,7 +2,6 @@ package io.coxswain.operator;
 
 import io.coxswain.operator.assess.PlanSettings;
 import io.coxswain.operator.controller.Rights;
-import io.coxswain.tempo.TempoWindows;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -34,9 +33,6 @@ record OperatorSettings(
   static final String HEALTH_PORT = "COXSWAIN_HEALTH_PORT";
   static final String JOIN_DEADLINE_SECONDS = "COXSWAIN_JOIN_DEADLINE_SECONDS";
 
-  /// Divides the windows of the timing planner: tests use it, production has no need to.
-  static final String TEMPO_SPEED = "COXSWAIN_TEMPO_SPEED";
-
   /// How log lines look; `logback.xml` reads it, too.
   static final String LOG_FORMAT = "COXSWAIN_LOG_FORMAT";
 
@@ -53,7 +49,6 @@ record OperatorSettings(
   private static final int DEFAULT_HEALTH_PORT = 8080;
   private static final int PORT_MAX = 65_535;
   private static final int DEADLINE_SECONDS_MAX = 86_400;
-  private static final int SPEED_MAX = 3600;
 
   static OperatorSettings from(Map<String, String> environment) {
     Reader reader = new Reader(environment);
@@ -63,7 +58,7 @@ record OperatorSettings(
           "%s is '%s', but must be text or json".formatted(LOG_FORMAT, logFormat));
     }
     String lease = reader.text(LEASE_NAME).orElse(OWN_NAME);
-    long speed = reader.number(TEMPO_SPEED, 1, 1, SPEED_MAX);
+
     return new OperatorSettings(
         Set.copyOf(reader.list(WATCH_NAMESPACES)),
         reader.text(POD_NAMESPACE).map(namespace -> new Rights.Lease(namespace, lease)),
@@ -80,18 +75,7 @@ record OperatorSettings(
                     1,
                     DEADLINE_SECONDS_MAX)),
             PlanSettings.REPLACEMENT_PAUSE,
-            faster(TempoWindows.STANDARD, speed),
             reader.text(POD_NAMESPACE)));
-  }
-
-  private static TempoWindows faster(TempoWindows windows, long speed) {
-    // Raising is fast enough for every test.
-    return new TempoWindows(
-        windows.raiseAfterMillis(),
-        windows.raiseEveryMillis(),
-        windows.lowerAfterMillis() / speed,
-        windows.lowerEveryMillis() / speed,
-        windows.leaderObservedMillis() / speed);
   }
 
   /// The version this operator was built as.

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
     message = Messages.BOUNDS_PROPORTION)
 public record TimingSpec(
     @JsonPropertyDescription(
-            "Auto: the operator sets both from what it measures. Fixed: the two numbers below,"
+            "Auto: the leader sets both from what is measured. Fixed: the two numbers below,"
                 + " applied live. Observe: nothing is changed; status.timing.recommended says what"
                 + " Auto would do.")
         @Default("Auto")
@@ -45,10 +45,15 @@ public record TimingSpec(
     @JsonPropertyDescription("The shortest heartbeat interval that Auto may choose.")
         @Min(20) @Max(10000) @Nullable Integer minHeartbeatMillis,
     @JsonPropertyDescription("The longest election timeout that Auto may choose.")
-        @Min(300) @Max(50000) @Nullable Integer maxElectionMillis) {
+        @Min(300) @Max(50000) @Nullable Integer maxElectionMillis,
+    @JsonPropertyDescription(
+            "Standard (if absent): etcd's rule of ten round trips, and one needless election in 30"
+                + " days. Fast: five round trips, heartbeats from 20 ms, and one a day.")
+        @Nullable Profile profile) {
 
   /// The timing of a spec that names none, as in the schema's default.
-  public static final TimingSpec AUTOMATIC = new TimingSpec(Mode.AUTO, null, null, null, null);
+  public static final TimingSpec AUTOMATIC =
+      new TimingSpec(Mode.AUTO, null, null, null, null, null);
 
   /// Who decides the timing.
   public enum Mode {
@@ -58,6 +63,14 @@ public record TimingSpec(
     FIXED,
     @JsonProperty("Observe")
     OBSERVE
+  }
+
+  /// How much risk of a needless election is taken for a quick fail-over.
+  public enum Profile {
+    @JsonProperty("Standard")
+    STANDARD,
+    @JsonProperty("Fast")
+    FAST
   }
 
   /// The mode, with the schema's default filled in.

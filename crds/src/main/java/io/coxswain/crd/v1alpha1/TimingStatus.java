@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Size;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Heartbeat and election timeouts in force, and the measurements behind them (two digits, renewed
@@ -27,7 +28,24 @@ public record TimingStatus(
             "How long the leader was out of touch with a quorum, 99.9th percentile.")
         @Nullable Long contactGapP999Micros,
     @JsonPropertyDescription("What Auto would set; only where that differs from what is in force.")
-        @Nullable Recommended recommended) {
+        @Nullable Recommended recommended,
+    @JsonPropertyDescription("When Auto takes its last step down, if all stays calm.")
+        @Size(max = 32) @Nullable String settlesAt,
+    @JsonPropertyDescription(
+            "Voters that the timing does not suit, because the others need a far shorter one.")
+        @Size(max = 512) @Nullable String leftOut,
+    @JsonPropertyDescription("What the diagnosis has found, the most harmful first.")
+        @Size(max = 16) @Nullable List<Finding> findings) {
+
+  /// One row of `docs/diagnosis.md`.
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  public record Finding(
+      @JsonPropertyDescription("Such as SlowDisk.") @Size(max = 64) String reason,
+      @JsonPropertyDescription("A member, or the link between two.") @Size(max = 140) String culprit,
+      @JsonPropertyDescription("False: worth knowing, but the timing covers it.") boolean harmful,
+      @JsonPropertyDescription("When it began.") @Size(max = 32) String since,
+      @JsonPropertyDescription("Which number against which limit, what was done, and what to do.")
+          @Size(max = 1024) String message) {}
 
   /// Round trips from the leader to the voters.
   @JsonInclude(JsonInclude.Include.NON_NULL)

@@ -64,7 +64,7 @@ class SerializationTest {
                     ImageSpec.PullPolicy.ALWAYS,
                     List.of(new ImageSpec.SecretName("registry"))),
                 new StorageSpec("1Gi", "fast", null, null),
-                new TimingSpec(TimingSpec.Mode.FIXED, 50, 500, null, null),
+                new TimingSpec(TimingSpec.Mode.FIXED, 50, 500, null, null, null),
                 new StoreSpec("400Mi", new CompactionSpec("1h")),
                 spec.pod(),
                 new UpdateSpec(UpdateSpec.Type.ON_DELETE, null, null),

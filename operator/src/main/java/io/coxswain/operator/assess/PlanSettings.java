@@ -1,6 +1,5 @@
 package io.coxswain.operator.assess;
 
-import io.coxswain.tempo.TempoWindows;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -12,7 +11,6 @@ import java.util.Optional;
 /// @param storePullSecrets credentials for it, for clusters that name none: Secrets in their namespaces
 /// @param joinDeadline how long a new member may take to catch up
 /// @param replacementPause how long after the last one another member may be replaced by itself
-/// @param tempoWindows how slowly the timing follows measurement
 /// @param operatorNamespace where the operator's own pod is; empty: outside of Kubernetes
 public record PlanSettings(
     String storeImage,
@@ -20,7 +18,6 @@ public record PlanSettings(
     List<String> storePullSecrets,
     Duration joinDeadline,
     Duration replacementPause,
-    TempoWindows tempoWindows,
     Optional<String> operatorNamespace) {
   /// How long a new member may take to catch up, unless settled otherwise.
   public static final Duration JOIN_DEADLINE = Duration.ofMinutes(10);

@@ -10,7 +10,6 @@ import io.coxswain.operator.observe.Recollection.Steady;
 import io.coxswain.operator.storeclient.MemberId;
 import io.coxswain.operator.storeclient.MemberReport;
 import io.coxswain.operator.user.Logins;
-import io.coxswain.tempo.TempoMemory;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -30,9 +29,7 @@ public final class Remembering {
   /// Adds what the view shows, and what the pass has done since.
   ///
   /// @param applied the objects applied in this pass, with the resourceVersion they have now
-  /// @param tempo what the timing planner wants to be remembered
-  public static Recollection of(
-      ClusterView view, Map<ObjectView.Key, String> applied, TempoMemory tempo) {
+  public static Recollection of(ClusterView view, Map<ObjectView.Key, String> applied) {
     Recollection before = view.memory();
     return new Recollection(
         steady(view),
@@ -50,8 +47,7 @@ public final class Remembering {
             .flatMap(leader ->
                 leader.auth().map(auth -> new SeenAuth(leader.report().clusterId(), auth)))
             .or(before::auth),
-        Logins.toCome(view),
-        tempo);
+        Logins.toCome(view));
   }
 
   private static Optional<Steady> steady(ClusterView view) {

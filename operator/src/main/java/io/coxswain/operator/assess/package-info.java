@@ -1,8 +1,8 @@
 /// **assess — what a view means.**
 ///
-/// Job: facts that both the plan and status go by: who is healthy, what a quorum bears, which version, space and timing are wanted, what
+/// Job: facts that both the plan and status go by: who is healthy, what a quorum bears, which version and space are wanted, what
 /// keeps a pod from running.
-/// May touch: the view's types, the custom resource's records, `tempo`.
+/// May touch: the view's types, the custom resource's records.
 /// Must not touch: clients, clocks, threads (an architecture test holds it to that), nor `plan`.
 /// Called by: `plan`, `resource`, `status`, `controller`.
 /// Invariants: pure functions; what is unknown is empty, never guessed.

@@ -8,8 +8,6 @@ import io.coxswain.operator.observe.ClusterView;
 import io.coxswain.operator.observe.ObjectView;
 import io.coxswain.operator.observe.Recollection;
 import io.coxswain.operator.status.Outcome;
-import io.coxswain.tempo.TempoMemory;
-import io.coxswain.tempo.TempoPlan;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -30,19 +28,14 @@ final class Memories {
 
   /// Notes who is well, before anything is written: what comes next may fail, and a voter that was missing meanwhile would not count.
   void note(ClusterView view) {
-    Recollection next = Remembering.of(view, Map.of(), view.memory().tempo());
+    Recollection next = Remembering.of(view, Map.of());
     byCluster.put(view.names(), new Entry(view.uid(), next));
   }
 
   /// Notes what came of the whole pass.
   void remember(
-      ClusterView view,
-      Map<ObjectView.Key, String> applied,
-      Decision decision,
-      Outcome outcome,
-      Optional<TempoPlan> tempo) {
-    TempoMemory memory = tempo.map(TempoPlan::memory).orElse(view.memory().tempo());
-    Recollection next = Remembering.of(view, applied, memory);
+      ClusterView view, Map<ObjectView.Key, String> applied, Decision decision, Outcome outcome) {
+    Recollection next = Remembering.of(view, applied);
     if (decision instanceof Decision.Act(var step, var _, var _)) {
       next = Refusals.noted(next, view, step, outcome.refusal());
     }

@@ -2,11 +2,11 @@ package io.coxswain.operator.controller;
 
 import io.coxswain.crd.v1alpha1.StoreClusterStatus;
 import io.coxswain.operator.assess.PlanSettings;
-import io.coxswain.operator.assess.TempoAdvice;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.decision.Refusals;
 import io.coxswain.operator.event.EventWriter;
 import io.coxswain.operator.event.Reason;
+import io.coxswain.operator.event.TimingEvents;
 import io.coxswain.operator.metrics.Metric;
 import io.coxswain.operator.metrics.OperatorMetrics;
 import io.coxswain.operator.observe.ApiErrors;
@@ -18,7 +18,6 @@ import io.coxswain.operator.plan.Planner;
 import io.coxswain.operator.resource.DesiredObjects;
 import io.coxswain.operator.status.Outcome;
 import io.coxswain.operator.status.StatusAssembler;
-import io.coxswain.tempo.TempoPlan;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
 import java.util.Map;
@@ -37,7 +36,7 @@ import org.slf4j.LoggerFactory;
 final class ReconcilePass {
   private static final Logger LOG = LoggerFactory.getLogger(ReconcilePass.class);
 
-  /// The timing planner looks this often; everything else is woken by events.
+  /// Timing and findings are looked at this often; everything else is woken by events.
   private static final Duration AT_REST = Duration.ofSeconds(10);
 
   private static final Duration AFTER_AN_ACT = Duration.ofMillis(200);
@@ -53,7 +52,6 @@ final class ReconcilePass {
   private final PlanSettings settings;
   private final Observer observer;
   private final Planner planner;
-  private final TempoAdvice advice;
   private final KubernetesWriter kubernetes;
   private final StepRunner runner;
   private final StatusWriter statusWriter;
@@ -83,7 +81,6 @@ final class ReconcilePass {
       PlanSettings settings,
       Observer observer,
       Planner planner,
-      TempoAdvice advice,
       KubernetesWriter kubernetes,
       StepRunner runner,
       EventWriter events,
@@ -93,7 +90,6 @@ final class ReconcilePass {
     this.settings = tools.settings();
     this.observer = tools.observer();
     this.planner = tools.planner();
-    this.advice = tools.advice();
     this.kubernetes = tools.kubernetes();
     this.runner = tools.runner();
     this.events = tools.events();
@@ -163,24 +159,23 @@ final class ReconcilePass {
     }
     memories.note(view);
     KubernetesWriter.Applied applied = kubernetes.apply(view, desired);
-    Optional<TempoPlan> tempo = advice.of(view);
-    Decision decision = planner.decide(view, tempo, applied.refused());
+    Decision decision = planner.decide(view, applied.refused());
     if (remembered && decision instanceof Decision.Act) {
       return lookAnew(names);
     }
     Outcome outcome = act(view, decision);
-    StoreClusterStatus status = StatusAssembler.assemble(view, decision, outcome, tempo);
+    StoreClusterStatus status = StatusAssembler.assemble(view, decision, outcome);
     try {
       write(view, decision, status);
     } catch (KubernetesClientException unwritten) {
       Outcome known = afterLostStatus(decision, outcome, unwritten);
-      memories.remember(view, applied.versions(), decision, known, tempo);
+      memories.remember(view, applied.versions(), decision, known);
       count(decision, known);
       throw unwritten;
     }
-    memories.remember(view, applied.versions(), decision, outcome, tempo);
+    memories.remember(view, applied.versions(), decision, outcome);
     planner
-        .answers(view, tempo, applied.refused(), decision)
+        .answers(view, applied.refused(), decision)
         .forEach(answer -> taskWriter.write(answer, view.now()));
     count(decision, outcome);
     tell(view, decision, outcome, status);
@@ -222,6 +217,8 @@ final class ReconcilePass {
   private void write(ClusterView view, Decision decision, StoreClusterStatus status) {
     Optional<UntypedStoreCluster> written = statusWriter.write(view, status);
     written.ifPresent(now -> observer.written(view.names(), now));
+    written.ifPresent(
+        _ -> TimingEvents.tell(events, subject(view), view.status().timing(), status.timing()));
     if (written.isPresent() && !view.specProblems().isEmpty()) {
       LOG.warn(decision.text());
     }
@@ -248,8 +245,7 @@ final class ReconcilePass {
   private void tell(
       ClusterView view, Decision decision, Outcome outcome, StoreClusterStatus status) {
     ClusterNames names = view.names();
-    EventWriter.Subject subject =
-        new EventWriter.Subject(names.namespace(), names.name(), view.uid());
+    EventWriter.Subject subject = subject(view);
     if (!view.bootstrapped() && Boolean.TRUE.equals(status.bootstrapped())) {
       events.normal(subject, Reason.CLUSTER_FORMED, "all first members have joined");
     }
@@ -263,6 +259,10 @@ final class ReconcilePass {
       return;
     }
     StepRunner.event(step).ifPresent(reason -> events.normal(subject, reason, message));
+  }
+
+  private static EventWriter.Subject subject(ClusterView view) {
+    return new EventWriter.Subject(view.names().namespace(), view.names().name(), view.uid());
   }
 
   private static Duration comeAgain(ClusterView view, Decision decision, Outcome outcome) {

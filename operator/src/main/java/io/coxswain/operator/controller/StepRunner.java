@@ -83,6 +83,9 @@ final class StepRunner {
         case Step.MoveLeader(String _, var to) ->
             atLeader(view, leader -> store.transferLeadership(leader, to), _ -> new Outcome.Done());
         case Step.SetTiming set -> retime(view, set);
+        case Step.SetTimingPolicy(var policy) ->
+            atLeader(
+                view, leader -> store.setTimingPolicy(leader, policy), _ -> new Outcome.Done());
         case Step.ChangeUsers(var task) -> changeUsers(view, task);
         case Step.ConfigureSpace(String pod, var settings) ->
             at(
@@ -125,6 +128,7 @@ final class StepRunner {
           Step.GrowVolume _,
           Step.ChangePeerUrl _,
           Step.ChangeUsers _,
+          Step.SetTimingPolicy _,
           Step.ConfigureSpace _ ->
           Optional.empty();
     };
@@ -170,7 +174,7 @@ final class StepRunner {
     return atLeader(
         view,
         leader -> store.setTiming(leader, set.expectedEpoch(), timing),
-        epoch -> new Outcome.Retimed(epoch, timing, set.binding(), set.reason()));
+        epoch -> new Outcome.Retimed(epoch, timing));
   }
 
   private static <T> Outcome atLeader(

@@ -1,7 +1,6 @@
 package io.coxswain.operator.controller;
 
 import io.coxswain.operator.assess.PlanSettings;
-import io.coxswain.operator.assess.TempoAdvice;
 import io.coxswain.operator.event.EventWriter;
 import io.coxswain.operator.metrics.OperatorMetrics;
 import io.coxswain.operator.observe.ClusterNames;
@@ -69,7 +68,6 @@ public final class StoreClusterController implements AutoCloseable {
                 settings,
                 observer,
                 new Planner(settings),
-                new TempoAdvice(settings),
                 writer,
                 new StepRunner(writer, store),
                 new EventWriter(client, clock),

@@ -84,6 +84,7 @@ public record RefusedObjects(Map<ObjectView.Key, String> words) {
           Step.ChangePeerUrl _,
           Step.MoveLeader _,
           Step.SetTiming _,
+          Step.SetTimingPolicy _,
           Step.ConfigureSpace _,
           Step.DeleteVolume _,
           Step.AdoptVolume _,

@@ -5,7 +5,6 @@ import io.coxswain.operator.assess.PlanSettings;
 import io.coxswain.operator.observe.ClusterView;
 import io.coxswain.operator.storeclient.MemberId;
 import io.coxswain.operator.storeclient.MemberReport;
-import io.coxswain.tempo.TempoPlan;
 import java.util.Map;
 import java.util.Optional;
 
@@ -16,7 +15,6 @@ import java.util.Optional;
 /// @param health who is healthy; empty: unknown
 /// @param members the listed members by pod; empty if the list is unknown
 /// @param wantedMembers how many members there should be now
-/// @param tempo what the timing planner thinks; empty: nobody leads
 /// @param refused the objects that can't be brought to what they should be
 public record Situation(
     ClusterView view,
@@ -24,17 +22,14 @@ public record Situation(
     Optional<Health> health,
     Map<String, MemberReport.Listed> members,
     int wantedMembers,
-    Optional<TempoPlan> tempo,
     RefusedObjects refused) {
-  public static Situation of(
-      ClusterView view, PlanSettings settings, Optional<TempoPlan> tempo, RefusedObjects refused) {
+  public static Situation of(ClusterView view, PlanSettings settings, RefusedObjects refused) {
     return new Situation(
         view,
         settings,
         Health.of(view),
         view.membersByPod(),
         VolumeMigration.wantedMembers(view),
-        tempo,
         refused);
   }
 

@@ -10,8 +10,8 @@ import io.coxswain.operator.observe.StatefulSetView;
 import io.coxswain.operator.observe.VolumeView;
 import io.coxswain.operator.storeclient.MemberId;
 import io.coxswain.operator.storeclient.SpaceSettings;
+import io.coxswain.operator.storeclient.Tuning;
 import io.coxswain.operator.user.UserPlan;
-import io.coxswain.tempo.Binding;
 import io.coxswain.tempo.Timing;
 import java.util.List;
 
@@ -91,8 +91,10 @@ public sealed interface Step {
   record MoveLeader(String toPod, MemberId to) implements Step {}
 
   /// Set heartbeat and election timeout.
-  record SetTiming(long expectedEpoch, Timing timing, Binding binding, String reason)
-      implements Step {}
+  record SetTiming(long expectedEpoch, Timing timing) implements Step {}
+
+  /// Tell the leader whether and within which bounds it tunes them.
+  record SetTimingPolicy(Tuning.Policy policy) implements Step {}
 
   /// Change the users and roles of the store.
   record ChangeUsers(UserPlan.Task task) implements Step {}
@@ -146,7 +148,8 @@ public sealed interface Step {
           case RemoveMember(String _, MemberId member, long _) -> member.toString();
           case ChangePeerUrl(String pod, MemberId _, String _, long _) -> pod;
           case MoveLeader(String _, MemberId to) -> to.toString();
-          case SetTiming(long _, Timing timing, Binding _, String _) -> timing.toString();
+          case SetTiming(long _, Timing timing) -> timing.toString();
+          case SetTimingPolicy(var policy) -> policy.toString();
           case ChangeUsers(UserPlan.Task task) -> task.user().orElse("");
           case ConfigureSpace(String pod, SpaceSettings _) -> pod;
           case DeleteVolume(VolumeView volume) -> volume.name();

@@ -34,7 +34,7 @@ public enum Reason {
       "Check the network and policies between the operator and port 2379 of the members."),
 
   SPACE_EXCEEDED(
-      Where.AVAILABLE_AND_DEGRADED,
+      Where.SPACE,
       "The store is full: reads, deletions and compactions work, other writes are refused with"
           + " NOSPACE.",
       "Raise store.quota or storage.size: writes go on by themselves once the data take less than"
@@ -165,30 +165,55 @@ public enum Reason {
       Where.HEARTBEAT,
       "There are too few measurements yet, or nobody leads.",
       "Wait a minute. If it lasts, see Available."),
+  DAMAGED_BYTES(
+      Where.FINDING,
+      "Messages between two members arrive changed, and are refused.",
+      "See [diagnosis](diagnosis.md#damagedbytes)."),
+  ONE_WAY_PATH(
+      Where.FINDING,
+      "A member can't connect to another one that runs.",
+      "See [diagnosis](diagnosis.md#onewaypath)."),
   SLOW_DISK(
-      Where.HEARTBEAT,
-      "A member's disk syncs so slowly that its votes come too late.",
-      "Give it a faster disk, or move what shares it. etcd recommends less than 10 ms."),
+      Where.FINDING,
+      "A member's disk syncs slowly, or stalls again and again.",
+      "See [diagnosis](diagnosis.md#slowdisk)."),
+  CPU_STARVED(
+      Where.FINDING,
+      "A member is throttled, or waits for a processor.",
+      "See [diagnosis](diagnosis.md#cpustarved)."),
   LONG_PAUSES(
-      Where.HEARTBEAT,
-      "A member stood still for a large part of its election timeout.",
-      "Give it more CPU; look for throttling, memory pressure and frozen virtual machines."),
-  NETWORK_SLOW(
-      Where.HEARTBEAT,
-      "The round trip between two members is long for the election timeout.",
-      "Use mode Auto, or an election timeout of at least 10 round trips."),
-  NETWORK_JITTER(
-      Where.HEARTBEAT,
-      "Some round trips between two members take much longer than usual.",
-      "Look for congestion between the named members."),
+      Where.FINDING,
+      "A member stands still again and again.",
+      "See [diagnosis](diagnosis.md#longpauses)."),
   PACKET_LOSS(
-      Where.HEARTBEAT,
-      "Heartbeats between two members get lost.",
-      "Look at the network between the named members."),
+      Where.FINDING,
+      "Packets between two members get lost.",
+      "See [diagnosis](diagnosis.md#packetloss)."),
+  NETWORK_SLOW(
+      Where.FINDING,
+      "The round trip between two members is long.",
+      "See [diagnosis](diagnosis.md#networkslow)."),
+  FLAPPING_MEMBER(
+      Where.FINDING,
+      "One member is behind nearly all campaigns.",
+      "See [diagnosis](diagnosis.md#flappingmember)."),
+  NETWORK_JITTER(
+      Where.FINDING,
+      "Some round trips between two members take much longer than usual.",
+      "See [diagnosis](diagnosis.md#networkjitter)."),
+  OVERLOADED(
+      Where.FINDING,
+      "Clients' requests wait long in a member's queues.",
+      "See [diagnosis](diagnosis.md#overloaded)."),
   TIMING_TOO_TIGHT(
-      Where.HEARTBEAT,
-      "The leader was nearly out of touch with its quorum for an election timeout.",
-      "Use mode Auto, or take over status.timing.recommended."),
+      Where.FINDING,
+      "The leader is nearly out of touch with its quorum, for no reason that is measured.",
+      "See [diagnosis](diagnosis.md#timingtootight)."),
+  OTHER_FINDING(
+      Where.FINDING,
+      "Members that are newer than the operator have found something.",
+      "Do what the message says."),
+  FINDING_ENDED(Where.EVENT, "What the diagnosis had found is over.", "Nothing."),
 
   VOLUMES_BOUND(Where.VOLUMES, "Every member has its volume.", "Nothing."),
   VOLUMES_PENDING(
@@ -382,6 +407,8 @@ public enum Reason {
     PAUSED("Paused"),
     DEGRADED("Degraded"),
     HEARTBEAT("HeartbeatHealthy"),
+    FINDING("HeartbeatHealthy, Event"),
+    SPACE("Available, Degraded, HeartbeatHealthy, Event"),
     VOLUMES("VolumesReady"),
     TOPOLOGY("TopologyHealthy"),
     CERTIFICATES("CertificatesReady"),
@@ -419,6 +446,14 @@ public enum Reason {
     return Arrays.stream(name().split("_", -1))
         .map(word -> word.charAt(0) + word.substring(1).toLowerCase(java.util.Locale.ROOT))
         .collect(Collectors.joining());
+  }
+
+  /// For a cause that the members' diagnosis names.
+  public static Reason ofFinding(String cause) {
+    return Arrays.stream(values())
+        .filter(reason -> reason.pascalCase().equals(cause))
+        .findFirst()
+        .orElse(OTHER_FINDING);
   }
 
   /// The condition types that use it, or Event.

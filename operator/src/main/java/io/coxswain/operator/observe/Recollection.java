@@ -3,7 +3,6 @@ package io.coxswain.operator.observe;
 import io.coxswain.operator.storeclient.AuthState;
 import io.coxswain.operator.storeclient.Credentials;
 import io.coxswain.operator.storeclient.MemberId;
-import io.coxswain.tempo.TempoMemory;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -23,7 +22,6 @@ import java.util.Set;
 ///     other means that somebody changed it since
 /// @param auth users and roles as they were last read; empty: they were not
 /// @param passwords those that are on their way into Secrets, by the name of the user in the spec
-/// @param tempo what the timing planner remembers
 public record Recollection(
     Optional<Steady> votersHealthy,
     boolean leaderMissed,
@@ -32,8 +30,7 @@ public record Recollection(
     Map<String, Refusal> refused,
     Map<ObjectView.Key, String> applied,
     Optional<SeenAuth> auth,
-    Map<String, Credentials> passwords,
-    TempoMemory tempo) {
+    Map<String, Credentials> passwords) {
   /// Nothing was seen yet.
   public static final Recollection EMPTY =
       new Recollection(
@@ -44,8 +41,7 @@ public record Recollection(
           Map.of(),
           Map.of(),
           Optional.empty(),
-          Map.of(),
-          TempoMemory.EMPTY);
+          Map.of());
 
   public Recollection {
     silentSinceMillis = Map.copyOf(silentSinceMillis);
@@ -75,14 +71,6 @@ public record Recollection(
   /// The same with other refusals.
   public Recollection withRefused(Map<String, Refusal> others) {
     return new Recollection(
-        votersHealthy,
-        leaderMissed,
-        silentSinceMillis,
-        caughtUp,
-        others,
-        applied,
-        auth,
-        passwords,
-        tempo);
+        votersHealthy, leaderMissed, silentSinceMillis, caughtUp, others, applied, auth, passwords);
   }
 }

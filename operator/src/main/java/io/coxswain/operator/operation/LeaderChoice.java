@@ -1,13 +1,14 @@
 package io.coxswain.operator.operation;
 
 import io.coxswain.crd.v1alpha1.LeadershipSpec;
-import io.coxswain.crd.v1alpha1.TimingSpec;
-import io.coxswain.operator.assess.SlowDisks;
 import io.coxswain.operator.decision.Situation;
 import io.coxswain.operator.observe.ClusterView;
 import io.coxswain.operator.observe.NodeView;
 import io.coxswain.operator.observe.PodView;
+import io.coxswain.operator.storeclient.MemberId;
+import io.coxswain.operator.storeclient.Tuning;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -15,8 +16,7 @@ import java.util.Set;
 public final class LeaderChoice {
   /// What speaks against a member, the weightiest first.
   public enum Objection {
-    LEFT_OUT(16, "the others need a far shorter timing than %s", "set timing.mode to Fixed"),
-    SLOW_DISK(8, "the disk of %s is slow, and every write waits for it", "see to its disk"),
+    UNFIT(8, "the diagnosis finds %s unfit to lead", "see to what status.timing names"),
     CORDONED(4, "the node of %s is cordoned", "uncordon it"),
     AVOIDED(2, "%s is in leadership.avoid", "change that"),
     ELSEWHERE(1, "%s is in none of leadership.preferredZones", "change that");
@@ -52,12 +52,13 @@ public final class LeaderChoice {
             .flatMap(PodView::node)
             .map(name -> view.nodes().get(name));
     Set<Objection> found = EnumSet.noneOf(Objection.class);
-    boolean auto = view.spec().wantedTiming().wantedMode() == TimingSpec.Mode.AUTO;
-    if (auto && situation.tempo().filter(plan -> plan.leftOut().contains(pod)).isPresent()) {
-      found.add(Objection.LEFT_OUT);
-    }
-    if (SlowDisks.hinders(view, pod)) {
-      found.add(Objection.SLOW_DISK);
+    List<MemberId> unfit =
+        view.confirmedLeader()
+            .flatMap(leader -> leader.report().tuning())
+            .map(Tuning::unfit)
+            .orElse(List.of());
+    if (unfit.stream().map(situation::podOf).anyMatch(pod::equals)) {
+      found.add(Objection.UNFIT);
     }
     if (node.filter(NodeView::cordoned).isPresent()) {
       found.add(Objection.CORDONED);

@@ -136,6 +136,7 @@ public final class Operations {
           Step.UpdateTemplate _,
           Step.EvictPod _,
           Step.SetTiming _,
+          Step.SetTimingPolicy _,
           Step.ConfigureSpace _,
           Step.ChangePeerUrl _,
           Step.AdoptVolume _,

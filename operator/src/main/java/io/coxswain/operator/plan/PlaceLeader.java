@@ -14,8 +14,8 @@ import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
 
-/// Moves the lead to a member that suits better ([LeaderChoice]): off one that would slow every write down, off a node that is about to be
-/// drained, to where the user wants it. Comes last, so that a transfer that fails again and again holds nothing up.
+/// Moves the lead to a member that suits better ([LeaderChoice]): off a node that is about to be
+/// drained, to where the user wants it. Comes last, so that a transfer that fails again and again holds nothing up. An unfit leader goes by itself.
 final class PlaceLeader implements Rule {
   /// The user's wishes wait until a member that has just come back has proved itself.
   private static final Set<Objection> PATIENT = EnumSet.of(Objection.AVOIDED, Objection.ELSEWHERE);
@@ -34,6 +34,7 @@ final class PlaceLeader implements Rule {
     boolean settled =
         situation.view().votersHealthyFor(situation.view().spec().wantedUpdate().stable());
     return LeaderChoice.reasonToMove(situation, leader.pod(), pod)
+        .filter(objection -> objection != Objection.UNFIT)
         .filter(objection -> settled || !PATIENT.contains(objection))
         .map(objection ->
             new Decision.Act(

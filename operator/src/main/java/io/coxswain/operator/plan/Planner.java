@@ -9,7 +9,6 @@ import io.coxswain.operator.decision.Situation;
 import io.coxswain.operator.decision.TaskAnswer;
 import io.coxswain.operator.observe.ClusterView;
 import io.coxswain.operator.task.CarryOutTask;
-import io.coxswain.tempo.TempoPlan;
 import java.util.List;
 import java.util.Optional;
 
@@ -51,10 +50,9 @@ public final class Planner {
 
   /// What to do now.
   ///
-  /// @param tempo what the timing planner thinks of the same view
   /// @param refused the objects that can't be brought to what they should be
-  public Decision decide(ClusterView view, Optional<TempoPlan> tempo, RefusedObjects refused) {
-    Decision decision = first(Situation.of(view, settings, tempo, refused));
+  public Decision decide(ClusterView view, RefusedObjects refused) {
+    Decision decision = first(Situation.of(view, settings, refused));
     // Refused objects are told unless something is done, or a person has to do something first.
     return decision instanceof Decision.Act || decision instanceof Decision.Blocked
         ? decision
@@ -62,9 +60,8 @@ public final class Planner {
   }
 
   /// What the open StoreTasks should be told after a decision on the same view.
-  public List<TaskAnswer> answers(
-      ClusterView view, Optional<TempoPlan> tempo, RefusedObjects refused, Decision decision) {
-    Situation situation = Situation.of(view, settings, tempo, refused);
+  public List<TaskAnswer> answers(ClusterView view, RefusedObjects refused, Decision decision) {
+    Situation situation = Situation.of(view, settings, refused);
     // A task waits for whoever has the last word before it, or for what its own rule says, and
     // never for another rule's troubles.
     Decision told =

@@ -1,35 +1,70 @@
 package io.coxswain.operator.plan;
 
+import io.coxswain.crd.v1alpha1.TimingSpec;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.decision.Rule;
 import io.coxswain.operator.decision.Situation;
 import io.coxswain.operator.decision.Step;
 import io.coxswain.operator.event.Reason;
-import io.coxswain.operator.observe.ClusterView;
-import io.coxswain.tempo.TimingDecision;
+import io.coxswain.operator.observe.LeaderView;
+import io.coxswain.operator.storeclient.MemberReport;
+import io.coxswain.operator.storeclient.Tuning;
+import io.coxswain.tempo.Timing;
+import java.util.Objects;
 import java.util.Optional;
 
-/// Carries out what the timing planner decided. Also while members are unhealthy: a longer timeout
-/// may be what they need.
+/// Carries `spec.timing` to the leader: first whether it tunes, so that it does not undo the user's own numbers, then those. Also while members
+/// are unhealthy: a longer timeout may be what they need.
 final class TuneTiming implements Rule {
   @Override
   public Optional<Decision> consider(Situation situation) {
-    ClusterView view = situation.view();
+    TimingSpec spec = situation.view().spec().wantedTiming();
+    return situation
+        .view()
+        .confirmedLeader()
+        .map(LeaderView::report)
+        .flatMap(leader -> policy(spec, leader).or(() -> fixed(spec, leader)));
+  }
+
+  private static Optional<Decision> policy(TimingSpec spec, MemberReport leader) {
+    Tuning.Policy wanted =
+        new Tuning.Policy(
+            spec.wantedMode() == TimingSpec.Mode.AUTO,
+            spec.profile() == TimingSpec.Profile.FAST,
+            Objects.requireNonNullElse(spec.minHeartbeatMillis(), 0),
+            Objects.requireNonNullElse(spec.maxElectionMillis(), 0));
+    return leader
+        .tuning()
+        .filter(tuning -> !tuning.policy().equals(wanted))
+        .map(_ ->
+            new Decision.Act(
+                new Step.SetTimingPolicy(wanted),
+                Reason.TUNING,
+                "telling the leader %s the timing"
+                    .formatted(wanted.automatic() ? "how to tune" : "not to tune")));
+  }
+
+  private static Optional<Decision> fixed(TimingSpec spec, MemberReport leader) {
     // A timing entry and a membership change are never pending together.
-    boolean settled = view.membership().filter(list -> !list.changing()).isPresent();
-    if (situation.tempo().isEmpty() || !settled) {
+    if (spec.wantedMode() != TimingSpec.Mode.FIXED
+        || spec.heartbeatMillis() == null
+        || spec.electionMillis() == null
+        || leader.membership().changing()) {
       return Optional.empty();
     }
-    long epoch = view.confirmedLeader().orElseThrow().report().timing().epoch();
-    return switch (situation.tempo().get().decision()) {
-      case TimingDecision.Hold _ -> Optional.empty();
-      case TimingDecision.Change change ->
-          Optional.of(
-              new Decision.Act(
-                  new Step.SetTiming(epoch, change.to(), change.binding(), change.reason()),
-                  Reason.TUNING,
-                  "setting heartbeat and election timeout to %s: %s"
-                      .formatted(change.to(), change.reason())));
-    };
+    Timing current = leader.timing().millis();
+    Timing wanted =
+        new Timing(
+            spec.heartbeatMillis(),
+            spec.electionMillis(),
+            Math.min(current.jitterMillis(), spec.electionMillis()));
+    return wanted.sameBeat(current)
+        ? Optional.empty()
+        : Optional.of(
+            new Decision.Act(
+                new Step.SetTiming(leader.timing().epoch(), wanted),
+                Reason.TUNING,
+                "setting heartbeat and election timeout to %s: the user's own numbers"
+                    .formatted(wanted)));
   }
 }

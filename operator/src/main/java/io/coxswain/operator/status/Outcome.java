@@ -1,7 +1,6 @@
 package io.coxswain.operator.status;
 
 import io.coxswain.crd.v1alpha1.VersionStatus;
-import io.coxswain.tempo.Binding;
 import io.coxswain.tempo.Timing;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +27,7 @@ public sealed interface Outcome {
   record VersionSet(VersionStatus version) implements Outcome {}
 
   /// New timing is in force under a new epoch.
-  record Retimed(long epoch, Timing timing, Binding binding, String reason) implements Outcome {}
+  record Retimed(long epoch, Timing timing) implements Outcome {}
 
   /// Why it was not done; empty: it was, or there was nothing to do.
   default Optional<String> refusal() {

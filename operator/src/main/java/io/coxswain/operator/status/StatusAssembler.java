@@ -16,7 +16,6 @@ import io.coxswain.operator.operation.Operations;
 import io.coxswain.operator.operation.Recoveries;
 import io.coxswain.operator.operation.Replacements;
 import io.coxswain.operator.storeclient.MemberReport;
-import io.coxswain.tempo.TempoPlan;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -29,11 +28,10 @@ public final class StatusAssembler {
   private StatusAssembler() {}
 
   /// The status after a pass.
-  public static StoreClusterStatus assemble(
-      ClusterView view, Decision decision, Outcome outcome, Optional<TempoPlan> tempo) {
+  public static StoreClusterStatus assemble(ClusterView view, Decision decision, Outcome outcome) {
     StoreClusterStatus before = view.status();
     boolean bootstrapped = view.hasFormed();
-    StatusInput input = new StatusInput(view, decision, outcome, tempo, bootstrapped);
+    StatusInput input = new StatusInput(view, decision, outcome, bootstrapped);
     Optional<List<MemberReport.Listed>> list =
         view.membership().map(MemberReport.Membership::members);
     int ready = (int) view.pods().values().stream().filter(PodView::ready).count();

@@ -8,6 +8,7 @@ import io.coxswain.operator.event.Reason;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// How much a status differs from the one that stands there. Status is not a metrics stream: a
 /// difference in numbers alone can wait.
@@ -16,7 +17,7 @@ public enum StatusChange {
   NONE,
   /// Measured numbers only.
   NUMBERS,
-  /// Also the judgement of heartbeats, which rests on such numbers and may waver with them.
+  /// Also whether heartbeats can be judged, or findings that do no harm.
   JUDGEMENT,
   /// Something a person or a program acts on.
   MEANINGFUL;
@@ -44,9 +45,11 @@ public enum StatusChange {
   }
 
   private static List<String> judgement(StoreClusterStatus status) {
-    return conditions(status)
-        .filter(condition -> condition.type().equals(MEASURED_CONDITION))
-        .flatMap(condition -> Stream.of(condition.status(), condition.reason()))
+    return Stream.concat(
+            conditions(status)
+                .filter(condition -> condition.type().equals(MEASURED_CONDITION))
+                .map(Condition::status),
+            findings(status.timing()).map(TimingStatus.Finding::reason))
         .toList();
   }
 
@@ -110,6 +113,16 @@ public enum StatusChange {
         null,
         null,
         null,
-        null);
+        null,
+        null,
+        timing.leftOut(),
+        findings(timing)
+            .filter(TimingStatus.Finding::harmful)
+            .map(one -> new TimingStatus.Finding(one.reason(), "", true, "", ""))
+            .toList());
+  }
+
+  private static Stream<TimingStatus.Finding> findings(@Nullable TimingStatus timing) {
+    return Optional.ofNullable(timing).map(TimingStatus::findings).orElse(List.of()).stream();
   }
 }

@@ -3,7 +3,6 @@ package io.coxswain.operator.status;
 import io.coxswain.operator.assess.Health;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.observe.ClusterView;
-import io.coxswain.tempo.TempoPlan;
 import java.util.Optional;
 
 /// What status is made from.
@@ -11,14 +10,9 @@ import java.util.Optional;
 /// @param view the world
 /// @param decision what the planner said
 /// @param outcome what came of its act
-/// @param tempo what the timing planner thinks; empty: nobody leads
 /// @param bootstrapped whether all first members have joined, as of this view
 public record StatusInput(
-    ClusterView view,
-    Decision decision,
-    Outcome outcome,
-    Optional<TempoPlan> tempo,
-    boolean bootstrapped) {
+    ClusterView view, Decision decision, Outcome outcome, boolean bootstrapped) {
   /// Health as the confirmed leader sees it.
   Optional<Health> health() {
     return Health.of(view);

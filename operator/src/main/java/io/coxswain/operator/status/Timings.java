@@ -1,26 +1,27 @@
 package io.coxswain.operator.status;
 
 import io.coxswain.crd.v1alpha1.TimingStatus;
-import io.coxswain.operator.assess.TempoAdvice;
 import io.coxswain.operator.observe.ClusterView;
 import io.coxswain.operator.observe.LeaderView;
 import io.coxswain.operator.operation.Operations;
 import io.coxswain.operator.storeclient.MemberId;
 import io.coxswain.operator.storeclient.MemberReport;
-import io.coxswain.tempo.Target;
-import io.coxswain.tempo.TempoPlan;
+import io.coxswain.operator.storeclient.Tuning;
+import io.coxswain.tempo.Binding;
 import io.coxswain.tempo.Timing;
+import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// The timing in force, why it is what it is, and the measurements behind it.
 final class Timings {
   private static final long NANOS_PER_MICRO = 1000;
   private static final long FIRST_EPOCH = 1;
-  private static final int REASON_CHARACTERS_MAX = 512;
 
   /// With fewer samples, the 99th percentile is but the slowest answer, mostly that of a process that has
   /// just been started.
@@ -28,20 +29,34 @@ final class Timings {
 
   private Timings() {}
 
+  /// The member whose word on timing counts: the leader, also one that can't be confirmed in time, as on a very slow network; else any that assesses.
+  static Optional<MemberReport> source(ClusterView view) {
+    return view.leader()
+        .map(LeaderView::report)
+        .or(() ->
+            view.answers().keySet().stream()
+                .sorted()
+                .flatMap(pod -> view.report(pod).stream())
+                .filter(report -> report.tuning().flatMap(Tuning::target).isPresent())
+                .findFirst());
+  }
+
   /// Null: never known.
   static @Nullable TimingStatus of(StatusInput input) {
     ClusterView view = input.view();
-    Optional<LeaderView> leader = view.confirmedLeader();
     TimingStatus before = view.status().timing();
-    if (leader.isEmpty()) {
-      return before;
-    }
-    MemberReport.TimingInForce reported = leader.get().report().timing();
-    Optional<Timing> inForce = TempoAdvice.inForce(reported);
-    if (inForce.isEmpty()) {
-      return before;
-    }
-    Why why = why(input, reported.epoch(), inForce.get());
+    return source(view)
+        .filter(report ->
+            view.confirmedLeader().isPresent()
+                || (before != null && report.timing().epoch() >= before.epoch()))
+        .map(report -> of(input, report))
+        .orElse(before);
+  }
+
+  private static TimingStatus of(StatusInput input, MemberReport source) {
+    ClusterView view = input.view();
+    Optional<Tuning> tuning = source.tuning();
+    Why why = why(input, source);
     return new TimingStatus(
         why.epoch(),
         (int) why.timing().heartbeatMillis(),
@@ -49,12 +64,45 @@ final class Timings {
         why.binding(),
         why.reason(),
         why.changedAt(),
-        applied(leader.get(), why.epoch()),
-        rtt(view, leader.get()),
-        worst(view, report -> report.disk().p99Nanos()),
-        worst(view, report -> report.pauses().p99Nanos()),
-        TwoDigits.of(reported.contactGap().p999Nanos() / NANOS_PER_MICRO),
-        recommended(input.tempo(), why.timing()));
+        source.raft().leading() ? applied(source, why.epoch()) : null,
+        rtt(view, source),
+        worst(view, MemberReport::syncP99Nanos),
+        worst(view, MemberReport::pauseP99Nanos),
+        TwoDigits.of(source.timing().contactGapP999Nanos() / NANOS_PER_MICRO),
+        tuning
+            .flatMap(Tuning::target)
+            .filter(target -> !target.sameBeat(why.timing()))
+            .map(target ->
+                new TimingStatus.Recommended(
+                    target.heartbeatMillis(), target.electionMillis(), target.reason()))
+            .orElse(null),
+        tuning
+            .flatMap(Tuning::settlesIn)
+            .map(
+                wait -> Operations.timestamp(view.now().plus(wait).truncatedTo(ChronoUnit.MINUTES)))
+            .orElse(null),
+        tuning.map(found -> leftOut(view, found)).filter(pods -> !pods.isEmpty()).orElse(null),
+        tuning.map(Timings::findings).filter(all -> !all.isEmpty()).orElse(null));
+  }
+
+  private static String leftOut(ClusterView view, Tuning tuning) {
+    return view.membersByPod().entrySet().stream()
+        .filter(member -> tuning.leftOut().contains(member.getValue().memberId()))
+        .map(Map.Entry::getKey)
+        .sorted()
+        .collect(Collectors.joining(", "));
+  }
+
+  private static List<TimingStatus.Finding> findings(Tuning tuning) {
+    return tuning.findings().stream()
+        .map(one ->
+            new TimingStatus.Finding(
+                one.cause(),
+                one.culprit(),
+                one.harmful(),
+                Operations.timestamp(one.since()),
+                one.message()))
+        .toList();
   }
 
   private record Why(
@@ -64,19 +112,25 @@ final class Timings {
       @Nullable String reason,
       @Nullable String changedAt) {}
 
-  private static Why why(StatusInput input, long epoch, Timing inForce) {
+  private static Why why(StatusInput input, MemberReport source) {
+    long epoch = source.timing().epoch();
+    Timing inForce = source.timing().millis();
     String now = Operations.timestamp(input.view().now());
     if (input.outcome() instanceof Outcome.Retimed set) {
-      return new Why(set.epoch(), set.timing(), set.binding().word(), cut(set.reason()), now);
+      return new Why(
+          set.epoch(), set.timing(), Binding.FIXED.word(), "the user's own numbers", now);
     }
     TimingStatus before = input.view().status().timing();
     if (before != null && before.epoch() == epoch) {
       return new Why(epoch, inForce, before.binding(), before.reason(), before.changedAt());
     }
-    Optional<Target> target = input.tempo().map(TempoPlan::target);
-    if (target.filter(found -> found.timing().sameBeat(inForce)).isPresent()) {
-      return new Why(
-          epoch, inForce, target.get().binding().word(), cut(target.get().reason()), now);
+    Optional<Tuning.Proposal> change =
+        source
+            .tuning()
+            .flatMap(Tuning::change)
+            .filter(last -> last.epoch() == epoch && last.sameBeat(inForce));
+    if (change.isPresent()) {
+      return new Why(epoch, inForce, change.get().binding(), change.get().reason(), now);
     }
     return new Why(
         epoch,
@@ -88,8 +142,7 @@ final class Timings {
         now);
   }
 
-  private static int applied(LeaderView leader, long epoch) {
-    MemberReport report = leader.report();
+  private static int applied(MemberReport report, long epoch) {
     long others =
         report.timing().acknowledged().stream()
             .filter(one -> one.epoch() >= epoch)
@@ -99,10 +152,10 @@ final class Timings {
     return (int) others + (leadersOwn ? 1 : 0);
   }
 
-  private static TimingStatus.@Nullable Rtt rtt(ClusterView view, LeaderView leader) {
+  private static TimingStatus.@Nullable Rtt rtt(ClusterView view, MemberReport source) {
     Map<MemberId, String> pods = new HashMap<>();
     view.membersByPod().forEach((pod, member) -> pods.put(member.memberId(), pod));
-    return leader.report().links().stream()
+    return source.links().stream()
         .filter(link -> link.connected() && link.samples() >= ROUND_TRIPS_MIN)
         .filter(link -> pods.containsKey(link.memberId()))
         .max(java.util.Comparator.comparingLong(MemberReport.Link::p99Nanos))
@@ -110,7 +163,9 @@ final class Timings {
             new TimingStatus.Rtt(
                 TwoDigits.of(link.p50Nanos() / NANOS_PER_MICRO),
                 TwoDigits.of(link.p99Nanos() / NANOS_PER_MICRO),
-                leader.pod() + " to " + pods.get(link.memberId())))
+                pods.getOrDefault(source.memberId(), "the leader")
+                    + " to "
+                    + pods.get(link.memberId())))
         .orElse(null);
   }
 
@@ -122,22 +177,5 @@ final class Timings {
                 .max()
                 .orElse(0)
             / NANOS_PER_MICRO);
-  }
-
-  private static TimingStatus.@Nullable Recommended recommended(
-      Optional<TempoPlan> tempo, Timing inForce) {
-    return tempo
-        .map(TempoPlan::target)
-        .filter(target -> !target.timing().sameBeat(inForce))
-        .map(target ->
-            new TimingStatus.Recommended(
-                (int) target.timing().heartbeatMillis(),
-                (int) target.timing().electionMillis(),
-                cut(target.reason())))
-        .orElse(null);
-  }
-
-  private static String cut(String text) {
-    return text.length() <= REASON_CHARACTERS_MAX ? text : text.substring(0, REASON_CHARACTERS_MAX);
   }
 }

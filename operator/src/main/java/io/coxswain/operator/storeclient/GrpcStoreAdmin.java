@@ -97,6 +97,14 @@ public final class GrpcStoreAdmin implements StoreAdmin {
   }
 
   @Override
+  public Answer<Tuning.Policy> setTimingPolicy(Endpoint leader, Tuning.Policy policy) {
+    return ask(() -> {
+      call(leader, actDeadline, AdminGrpc.getSetTimingPolicyMethod(), TuningWire.request(policy));
+      return policy;
+    });
+  }
+
+  @Override
   public Answer<Long> setTiming(Endpoint member, long expectedEpoch, Timing timing) {
     return ask(() ->
         call(

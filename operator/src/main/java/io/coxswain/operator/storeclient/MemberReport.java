@@ -1,5 +1,6 @@
 package io.coxswain.operator.storeclient;
 
+import io.coxswain.tempo.Timing;
 import java.util.List;
 import java.util.Optional;
 
@@ -11,8 +12,9 @@ import java.util.Optional;
 /// @param version Coxswain's version it runs
 /// @param raft its view of consensus
 /// @param links what it measured of its links, one per other member
-/// @param disk what it measured of its log's disk syncs
-/// @param pauses what it measured of its own standstills
+/// @param syncP99Nanos of its log's disk syncs
+/// @param pauseP99Nanos of its own standstills
+/// @param tuning its leader's assessment; empty: its version makes none
 /// @param timing the timing in force at it
 /// @param membership the member list it has applied
 /// @param space how much it holds; empty: its version does not say
@@ -25,8 +27,9 @@ public record MemberReport(
     String version,
     Raft raft,
     List<Link> links,
-    Disk disk,
-    Pauses pauses,
+    long syncP99Nanos,
+    long pauseP99Nanos,
+    Optional<Tuning> tuning,
     TimingInForce timing,
     Membership membership,
     Optional<Space> space,
@@ -65,45 +68,32 @@ public record MemberReport(
   /// A link to one other member.
   ///
   /// @param samples round trips that the rest rests on; at 0 it means nothing
-  /// @param loss share of heartbeats that were never answered, 0 to 1
   public record Link(
-      MemberId memberId,
-      boolean connected,
-      long samples,
-      long meanNanos,
-      long variationNanos,
-      long p50Nanos,
-      long p99Nanos,
-      long p999Nanos,
-      double loss) {}
-
-  /// Disk syncs of the log.
-  public record Disk(long samples, long p99Nanos, long p999Nanos) {}
-
-  /// Standstills of the process.
-  public record Pauses(long samples, long p99Nanos, long p999Nanos, long secondLargestNanos) {}
+      MemberId memberId, boolean connected, long samples, long p50Nanos, long p99Nanos) {}
 
   /// The timing in force.
   ///
   /// @param acknowledged leader only: which member has acknowledged which epoch
-  /// @param contactGap leader only: how long it was out of touch with a quorum; 0 samples otherwise
+  /// @param contactGapP999Nanos how long it was out of touch with a quorum when it led
   public record TimingInForce(
       long epoch,
       long heartbeatNanos,
       long electionNanos,
       long jitterNanos,
       List<Acknowledgement> acknowledged,
-      Gap contactGap) {
+      long contactGapP999Nanos) {
     public TimingInForce {
       acknowledged = List.copyOf(acknowledged);
+    }
+
+    /// In whole milliseconds.
+    public Timing millis() {
+      return Timing.ofNanos(heartbeatNanos, electionNanos, jitterNanos);
     }
   }
 
   /// A member has acknowledged an epoch.
   public record Acknowledgement(MemberId memberId, long epoch) {}
-
-  /// Time out of touch with a quorum.
-  public record Gap(long samples, long p999Nanos) {}
 
   /// The member list.
   ///

@@ -29,6 +29,9 @@ public interface StoreAdmin extends AutoCloseable {
   /// Sets the timing, if the epoch in force still is the expected one. Answers the new epoch.
   Answer<Long> setTiming(Endpoint member, long expectedEpoch, Timing timing);
 
+  /// Tells the leader whether and how to tune; answers what was set.
+  Answer<Tuning.Policy> setTimingPolicy(Endpoint leader, Tuning.Policy policy);
+
   /// Sets what the member may hold, live. Answers what is in force then.
   Answer<SpaceSettings> configureSpace(Endpoint member, SpaceSettings settings);
 

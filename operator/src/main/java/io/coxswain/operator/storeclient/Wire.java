@@ -50,18 +50,14 @@ final class Wire {
         new MemberId(response.getIdentity().getClusterId()),
         new MemberId(response.getIdentity().getMemberId()),
         response.getIdentity().getName(),
-        version(response.getIdentity().getVersion()),
+        cut(response.getIdentity().getVersion(), VERSION_CHARACTERS_MAX),
         raft(response.getRaft()),
         response.getLinksList().stream().map(Wire::link).toList(),
-        new MemberReport.Disk(
-            figure(response.getDisk().getFsyncSamples()),
-            figure(response.getDisk().getFsyncP99Nanos()),
-            figure(response.getDisk().getFsyncP999Nanos())),
-        new MemberReport.Pauses(
-            figure(response.getPause().getSamples()),
-            figure(response.getPause().getP99Nanos()),
-            figure(response.getPause().getP999Nanos()),
-            figure(response.getPause().getSecondLargestNanos())),
+        figure(response.getDisk().getFsyncP99Nanos()),
+        figure(response.getPause().getP99Nanos()),
+        response.hasAssessment()
+            ? Optional.of(TuningWire.tuning(response.getAssessment()))
+            : Optional.empty(),
         timing(response.getTiming()),
         membership(response.getMembership()),
         response.hasSpace() ? Optional.of(space(response.getSpace())) : Optional.empty(),
@@ -127,12 +123,8 @@ final class Wire {
         new MemberId(link.getMemberId()),
         link.getConnected(),
         figure(link.getSamples()),
-        figure(link.getRttMeanNanos()),
-        figure(link.getRttVariationNanos()),
         figure(link.getRttP50Nanos()),
-        figure(link.getRttP99Nanos()),
-        figure(link.getRttP999Nanos()),
-        link.getLoss() >= 0 && link.getLoss() <= 1 ? link.getLoss() : 0);
+        figure(link.getRttP99Nanos()));
   }
 
   /// Counts and durations are never negative. One that is means nothing, and must not cost the rest.
@@ -140,10 +132,8 @@ final class Wire {
     return Math.max(0, measured);
   }
 
-  private static String version(String told) {
-    return told.length() <= VERSION_CHARACTERS_MAX
-        ? told
-        : told.substring(0, VERSION_CHARACTERS_MAX);
+  static String cut(String told, int charactersMax) {
+    return told.length() <= charactersMax ? told : told.substring(0, charactersMax);
   }
 
   private static MemberReport.TimingInForce timing(TimingStatus timing) {
@@ -156,9 +146,7 @@ final class Wire {
             .map(one ->
                 new MemberReport.Acknowledgement(new MemberId(one.getMemberId()), one.getEpoch()))
             .toList(),
-        new MemberReport.Gap(
-            figure(timing.getContactGap().getSamples()),
-            figure(timing.getContactGap().getP999Nanos())));
+        figure(timing.getContactGap().getP999Nanos()));
   }
 
   static MemberReport.Membership membership(MembershipStatus membership) {

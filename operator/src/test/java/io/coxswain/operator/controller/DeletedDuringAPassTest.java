@@ -2,7 +2,6 @@ package io.coxswain.operator.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coxswain.operator.assess.TempoAdvice;
 import io.coxswain.operator.event.EventWriter;
 import io.coxswain.operator.metrics.OperatorMetrics;
 import io.coxswain.operator.model.ModelWorld;
@@ -55,7 +54,6 @@ class DeletedDuringAPassTest {
                     Clock.systemUTC(),
                     () -> 0),
                 new Planner(ModelWorld.SETTINGS),
-                new TempoAdvice(ModelWorld.SETTINGS),
                 writer,
                 new StepRunner(writer, store),
                 new EventWriter(client, Clock.systemUTC()),

@@ -31,7 +31,6 @@ import io.coxswain.operator.resource.StatefulSets;
 import io.coxswain.operator.status.Outcome;
 import io.coxswain.operator.status.StatusAssembler;
 import io.coxswain.operator.storeclient.GrpcStoreAdmin;
-import io.coxswain.tempo.TempoMemory;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -374,10 +373,7 @@ class ServerSideApplyTest {
     ClusterView seen = observer.observe(NAMES, _ -> memory).orElseThrow();
     StoreClusterStatus born =
         StatusAssembler.assemble(
-            seen,
-            new Decision.Rest("nothing"),
-            new Outcome.Latched(NAMES.pods(3), VERSION),
-            Optional.empty());
+            seen, new Decision.Rest("nothing"), new Outcome.Latched(NAMES.pods(3), VERSION));
     return new ClusterView(
         seen.now(),
         seen.upMillis(),
@@ -411,7 +407,7 @@ class ServerSideApplyTest {
         new KubernetesWriter(client)
             .apply(view, DesiredObjects.of(view, ModelWorld.SETTINGS))
             .versions();
-    return Remembering.of(view, applied, TempoMemory.EMPTY);
+    return Remembering.of(view, applied);
   }
 
   /// What would be applied now. Without the disruption budget, whose status its controller writes.

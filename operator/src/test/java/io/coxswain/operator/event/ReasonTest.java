@@ -84,9 +84,8 @@ class ReasonTest {
 
       `Ready`, `Reconciling` and `Stalled` sum up the others, with their reasons, in the words that Flux and Argo CD know: one of them is always true.
       `kubectl wait --for=condition=Available stc/NAME` waits until clients can work, `--for=condition=Ready` until
-      a change of the spec has been carried out as well. Every condition carries the generation it speaks of. `HeartbeatHealthy` is judged in a first form: one
-      measurement against one limit, the most telling first; it tells neither CPU throttling from
-      other pauses nor one-way paths from loss yet. No condition speaks of corrupt data yet.
+      a change of the spec has been carried out as well. Every condition carries the generation it speaks of. `HeartbeatHealthy` shows the
+      most harmful finding of the [diagnosis](diagnosis.md); `status.timing.findings` has them all. No condition speaks of corrupt data yet.
 
       | Reason | Where | What is so | What to do |
       |---|---|---|---|

@@ -124,6 +124,7 @@ public final class ModelActs {
       }
       case Step.MoveLeader(String pod, var to) -> moveLeader(pod, to);
       case Step.SetTiming set -> retime(set);
+      case Step.SetTimingPolicy(var policy) -> cluster.tuning.set(policy);
       case Step.ChangeUsers(var task) -> cluster.users.carryOut(task, cluster);
       case Step.ConfigureSpace(String pod, var settings) -> configure(pod, settings);
       case Step.DeleteVolume(VolumeView volume) -> delete(volume);
@@ -431,7 +432,7 @@ public final class ModelActs {
     cluster.epoch++;
     cluster.heartbeatMillis = timing.heartbeatMillis();
     cluster.electionMillis = timing.electionMillis();
-    return new Outcome.Retimed(cluster.epoch, timing, set.binding(), set.reason());
+    return new Outcome.Retimed(cluster.epoch, timing);
   }
 
   private Outcome configure(String pod, SpaceSettings settings) {

@@ -208,8 +208,7 @@ public final class ModelCluster {
   public long epoch = 1;
   public long heartbeatMillis = 100;
   public long electionMillis = 1000;
-  public double roundTripMillis = 0.5;
-  public long roundTrips = 500;
+  public final ModelTuning tuning = new ModelTuning();
   public long upMillis = 1_000_000;
   private int nextId = 1;
 

@@ -38,6 +38,7 @@ final class ModelFaults {
           Step.RemoveMember.class,
           Step.MoveLeader.class,
           Step.SetTiming.class,
+          Step.SetTimingPolicy.class,
           Step.UpdateTemplate.class,
           Step.EvictPod.class,
           Step.DeleteVolume.class);

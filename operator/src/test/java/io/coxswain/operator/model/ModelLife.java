@@ -84,7 +84,7 @@ public final class ModelLife {
   private final Set<Class<?>> steps = new HashSet<>();
 
   private static TimingSpec fixed(int heartbeat, int election) {
-    return new TimingSpec(TimingSpec.Mode.FIXED, heartbeat, election, null, null);
+    return new TimingSpec(TimingSpec.Mode.FIXED, heartbeat, election, null, null, null);
   }
 
   /// Lives it to the end.

@@ -36,14 +36,8 @@ public final class ModelMember {
   /// Whether its process runs and its peers reach it.
   public boolean up;
 
-  /// How long every round trip to and from it takes at least.
-  public double roundTripMillis;
-
-  /// How long it stands still now and then.
-  public double pauseMillis = 5;
-
-  /// How long its disk takes to sync the log, at worst.
-  public double syncMillis = 2;
+  /// The diagnosis finds that it should not lead.
+  public boolean unfit;
 
   /// How far it has copied the log.
   public long matchIndex;

@@ -119,11 +119,6 @@ public final class ModelViews {
                         Optional.of(cluster.users.state()))));
   }
 
-  private static MemberReport.Disk disk(ModelMember self) {
-    long nanos = Math.round(self.syncMillis * NANOS_PER_MILLI);
-    return new MemberReport.Disk(1000, nanos, nanos);
-  }
-
   private static MemberReport report(ModelCluster cluster, ModelMember self) {
     boolean leads = cluster.leader.equals(Optional.of(self.id));
     return new MemberReport(
@@ -140,15 +135,16 @@ public final class ModelViews {
             self.learner,
             leads ? progress(cluster, self) : List.of()),
         links(cluster, self),
-        disk(self),
-        pauses(self),
+        2 * NANOS_PER_MILLI,
+        NANOS_PER_MILLI,
+        Optional.of(cluster.tuning.of(cluster.members)),
         new MemberReport.TimingInForce(
             cluster.epoch,
             cluster.heartbeatMillis * NANOS_PER_MILLI,
             cluster.electionMillis * NANOS_PER_MILLI,
             100 * NANOS_PER_MILLI,
             leads ? acknowledged(cluster, self) : List.of(),
-            new MemberReport.Gap(leads ? 5000 : 0, 120 * NANOS_PER_MILLI)),
+            120 * NANOS_PER_MILLI),
         membership(cluster),
         Optional.of(
             new MemberReport.Space(
@@ -181,32 +177,11 @@ public final class ModelViews {
         .toList();
   }
 
-  private static MemberReport.Pauses pauses(ModelMember self) {
-    long pause = (long) (self.pauseMillis * NANOS_PER_MILLI);
-    return new MemberReport.Pauses(1000, pause / 5, pause, pause);
-  }
-
   private static List<MemberReport.Link> links(ModelCluster cluster, ModelMember self) {
     return cluster.members.stream()
         .filter(member -> member != self && member.up)
-        .map(member -> link(cluster, self, member))
+        .map(cluster.tuning::link)
         .toList();
-  }
-
-  private static MemberReport.Link link(ModelCluster cluster, ModelMember self, ModelMember peer) {
-    double millis =
-        Math.max(cluster.roundTripMillis, Math.max(self.roundTripMillis, peer.roundTripMillis));
-    long mean = (long) (millis * NANOS_PER_MILLI);
-    return new MemberReport.Link(
-        peer.id,
-        true,
-        cluster.roundTrips,
-        mean,
-        mean / 20,
-        mean,
-        mean * 11 / 10,
-        mean * 12 / 10,
-        0);
   }
 
   private static MemberReport.Membership membership(ModelCluster cluster) {

@@ -4,7 +4,6 @@ import io.coxswain.crd.v1alpha1.StoreClusterStatus;
 import io.coxswain.operator.assess.ByteSize;
 import io.coxswain.operator.assess.PlanSettings;
 import io.coxswain.operator.assess.Remembering;
-import io.coxswain.operator.assess.TempoAdvice;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.decision.Refusals;
 import io.coxswain.operator.decision.RefusedObjects;
@@ -18,8 +17,6 @@ import io.coxswain.operator.resource.DesiredObjects;
 import io.coxswain.operator.status.Outcome;
 import io.coxswain.operator.status.StatusAssembler;
 import io.coxswain.operator.status.TaskStatuses;
-import io.coxswain.tempo.TempoPlan;
-import io.coxswain.tempo.TempoWindows;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -42,7 +39,6 @@ public final class ModelWorld {
           List.of(),
           Duration.ofMinutes(1),
           Duration.ofSeconds(30),
-          TempoWindows.STANDARD,
           Optional.of("operators"));
 
   private static final String BUDGET = "PodDisruptionBudget";
@@ -61,7 +57,6 @@ public final class ModelWorld {
   public final ModelCluster cluster;
   public final ModelActs acts;
   private final Planner planner;
-  private final TempoAdvice advice;
   private final Deque<String> story = new ArrayDeque<>();
   private String lastEvent = "";
   private Optional<ClusterView> seen = Optional.empty();
@@ -74,7 +69,6 @@ public final class ModelWorld {
   public ModelWorld(ModelCluster cluster, PlanSettings settings) {
     this.cluster = cluster;
     this.planner = new Planner(settings);
-    this.advice = new TempoAdvice(settings);
     this.acts = new ModelActs(cluster);
   }
 
@@ -104,15 +98,14 @@ public final class ModelWorld {
   /// What the planner says of the world as it is.
   public Decision decide() {
     ClusterView view = ModelViews.of(cluster);
-    return planner.decide(view, advice.of(view), refused(DesiredObjects.of(view, SETTINGS)));
+    return planner.decide(view, refused(DesiredObjects.of(view, SETTINGS)));
   }
 
   /// A pass of a second operator that doesn't know yet that it lost its lease: it decides from what
   /// it saw a while ago, and its status write fails.
   public Decision stalePass() {
     ClusterView old = seen.orElseGet(() -> ModelViews.of(cluster));
-    Decision decision =
-        planner.decide(old, advice.of(old), refused(DesiredObjects.of(old, SETTINGS)));
+    Decision decision = planner.decide(old, refused(DesiredObjects.of(old, SETTINGS)));
     if (decision instanceof Decision.Act(var step, var _, var _)) {
       acts.run(step, false);
     }
@@ -132,13 +125,12 @@ public final class ModelWorld {
       seen = Optional.of(view);
       seenMillis = cluster.upMillis;
     }
-    Optional<TempoPlan> tempo = advice.of(view);
     DesiredObjects desired = DesiredObjects.of(view, SETTINGS);
-    Decision decision = planner.decide(view, tempo, refused(desired));
+    Decision decision = planner.decide(view, refused(desired));
     note("the operator, on a %s wire: %s".formatted(wire, brief(decision)));
-    cluster.memory = Remembering.of(view, Map.of(), view.memory().tempo());
+    cluster.memory = Remembering.of(view, Map.of());
     try {
-      carryOut(view, desired, decision, tempo, wire);
+      carryOut(view, desired, decision, wire);
     } catch (ModelWire.Broken broken) {
       if (broken.operatorDied()) {
         cluster.memory = Recollection.EMPTY;
@@ -148,11 +140,7 @@ public final class ModelWorld {
   }
 
   private void carryOut(
-      ClusterView view,
-      DesiredObjects desired,
-      Decision decision,
-      Optional<TempoPlan> tempo,
-      ModelWire wire) {
+      ClusterView view, DesiredObjects desired, Decision decision, ModelWire wire) {
     Map<ObjectView.Key, String> applied = new HashMap<>();
     for (HasMetadata object : desired.apply()) {
       if (!cluster.refusedKinds.contains(object.getKind())) {
@@ -169,16 +157,15 @@ public final class ModelWorld {
         decision instanceof Decision.Act(var step, var _, var _)
             ? act(step, wire)
             : new Outcome.Idle();
-    StoreClusterStatus next = StatusAssembler.assemble(view, decision, outcome, tempo);
+    StoreClusterStatus next = StatusAssembler.assemble(view, decision, outcome);
     if (!next.equals(cluster.status)) {
       cluster.status = wire.carry(() -> cluster.status = next);
     }
-    cluster.memory =
-        Remembering.of(view, applied, tempo.map(TempoPlan::memory).orElse(view.memory().tempo()));
+    cluster.memory = Remembering.of(view, applied);
     if (decision instanceof Decision.Act(var step, var _, var _)) {
       cluster.memory = Refusals.noted(cluster.memory, view, step, outcome.refusal());
     }
-    planner.answers(view, tempo, refused(desired), decision).stream()
+    planner.answers(view, refused(desired), decision).stream()
         .filter(answer -> !TaskStatuses.of(answer, view.now()).equals(answer.task().status()))
         .forEach(answer -> wire.carry(() -> cluster.tasks.tell(answer)));
   }

@@ -15,6 +15,7 @@ import io.coxswain.operator.storeclient.MembershipChange;
 import io.coxswain.operator.storeclient.ReadProof;
 import io.coxswain.operator.storeclient.SpaceSettings;
 import io.coxswain.operator.storeclient.StoreAdmin;
+import io.coxswain.operator.storeclient.Tuning;
 import io.coxswain.tempo.Timing;
 import java.util.List;
 import java.util.Optional;
@@ -99,6 +100,11 @@ class MemberPollTest {
     @Override
     public Answer<MemberId> transferLeadership(Endpoint leader, MemberId target) {
       return new Answer.NotAsked<>("not of interest here");
+    }
+
+    @Override
+    public Answer<Tuning.Policy> setTimingPolicy(Endpoint leader, Tuning.Policy policy) {
+      throw new UnsupportedOperationException();
     }
 
     @Override

@@ -95,14 +95,6 @@ class PlacesTest {
   }
 
   @Test
-  void theLeaderLeavesASlowDisk() {
-    letLead(podOn("a1"));
-    leader().syncMillis = 400;
-    assertThat(acts(20)).singleElement().asString().contains("is slow, and every write waits");
-    assertThat(leader().pod).isNotEqualTo(podOn("a1"));
-  }
-
-  @Test
   void aMemberIsReplacedWhoseNodeWasDeleted() {
     String lost = podOn("a1");
     cluster.nodes.remove("a1");

@@ -15,6 +15,7 @@ import io.coxswain.operator.model.ModelMember;
 import io.coxswain.operator.model.ModelWorld;
 import io.coxswain.operator.observe.VolumeView;
 import io.coxswain.operator.storeclient.SpaceSettings;
+import io.coxswain.operator.storeclient.Tuning;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -282,7 +283,7 @@ class PlannerTest {
     ModelCluster cluster = ModelCluster.atRest(5);
     cluster.replicas = 3;
     cluster.leaderConfirmed = false;
-    cluster.timing = new TimingSpec(TimingSpec.Mode.FIXED, 50, 500, null, null);
+    cluster.timing = new TimingSpec(TimingSpec.Mode.FIXED, 50, 500, null, null, null);
     assertThat(new ModelWorld(cluster).decide()).isInstanceOf(Decision.Wait.class);
   }
 
@@ -382,7 +383,8 @@ class PlannerTest {
   void theTimingIsSetWithTheEpochThatWasSeen() {
     ModelCluster cluster = ModelCluster.atRest(3);
     cluster.epoch = 9;
-    cluster.timing = new TimingSpec(TimingSpec.Mode.FIXED, 50, 500, null, null);
+    cluster.tuning.policy = new Tuning.Policy(false, false, 0, 0);
+    cluster.timing = new TimingSpec(TimingSpec.Mode.FIXED, 50, 500, null, null, null);
     assertThat(step(new ModelWorld(cluster)))
         .isInstanceOfSatisfying(
             Step.SetTiming.class,
@@ -395,8 +397,9 @@ class PlannerTest {
   @Test
   void theTimingWaitsForAMembershipChangeOnItsWay() {
     ModelCluster cluster = ModelCluster.atRest(3);
+    cluster.tuning.policy = new Tuning.Policy(false, false, 0, 0);
     cluster.membershipChanging = true;
-    cluster.timing = new TimingSpec(TimingSpec.Mode.FIXED, 50, 500, null, null);
+    cluster.timing = new TimingSpec(TimingSpec.Mode.FIXED, 50, 500, null, null, null);
     assertThat(new ModelWorld(cluster).decide()).isNotInstanceOf(Decision.Act.class);
   }
 
@@ -427,14 +430,12 @@ class PlannerTest {
   }
 
   @Test
-  void aLeaderBehindASlowLinkHandsOverAndTheTimingStaysShort() {
+  void anUnfitLeaderIsLeftToHandOverByItself() {
     ModelCluster cluster = ModelCluster.atRest(3);
     ModelMember slow = cluster.member(cluster.leader.orElseThrow()).orElseThrow();
-    slow.roundTripMillis = 5000;
+    slow.unfit = true;
 
-    assertThat(acts(cluster)).containsExactly("MoveLeader");
-    assertThat(cluster.leader).isPresent().isNotEqualTo(Optional.of(slow.id));
-    assertThat(cluster.electionMillis).isEqualTo(1000);
+    assertThat(acts(cluster)).isEmpty();
   }
 
   private static Step step(ModelWorld world) {

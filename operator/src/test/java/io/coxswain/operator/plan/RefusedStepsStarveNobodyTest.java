@@ -148,7 +148,7 @@ class RefusedStepsStarveNobodyTest {
   }
 
   private static TimingSpec fixed() {
-    return new TimingSpec(TimingSpec.Mode.FIXED, 50, 500, null, null);
+    return new TimingSpec(TimingSpec.Mode.FIXED, 50, 500, null, null, null);
   }
 
   private static long grown(ModelCluster cluster) {

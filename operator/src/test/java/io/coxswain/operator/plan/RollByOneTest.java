@@ -86,7 +86,7 @@ class RollByOneTest {
   @Test
   void theLeadNeverGoesToAMemberBehindASlowLink() {
     cluster.leader = Optional.of(cluster.require("config-2").id);
-    cluster.require("config-1").roundTripMillis = 5000;
+    cluster.require("config-1").unfit = true;
     cluster.pod = memory("1Gi");
     List<String> leaders = new ArrayList<>();
     for (int i = 0; i < 60; i++) {
@@ -235,7 +235,6 @@ class RollByOneTest {
             List.of(),
             ModelWorld.SETTINGS.joinDeadline(),
             ModelWorld.SETTINGS.replacementPause(),
-            ModelWorld.SETTINGS.tempoWindows(),
             ModelWorld.SETTINGS.operatorNamespace());
     ModelWorld upgraded = new ModelWorld(cluster, later);
     assertThat(upgraded.settle()).isTrue();

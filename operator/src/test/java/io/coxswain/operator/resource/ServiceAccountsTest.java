@@ -22,7 +22,6 @@ class ServiceAccountsTest {
             List.of("registry"),
             usual.joinDeadline(),
             usual.replacementPause(),
-            usual.tempoWindows(),
             usual.operatorNamespace());
     assertThat(
             ServiceAccounts.store(ModelViews.of(ModelCluster.applied(3)), settings)

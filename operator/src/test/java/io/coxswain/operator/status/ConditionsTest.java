@@ -11,6 +11,7 @@ import io.coxswain.operator.model.ModelCluster;
 import io.coxswain.operator.model.ModelMember;
 import io.coxswain.operator.model.ModelWorld;
 import io.coxswain.operator.observe.ObjectView;
+import io.coxswain.operator.storeclient.Tuning;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -301,47 +302,39 @@ class ConditionsTest {
   private static Stream<Arguments> whenHeartbeatsAreJudged() {
     return Stream.of(
         story(
-            "a long round trip, timing fixed",
+            "two findings",
             c -> {
-              c.roundTripMillis = 160;
-              fix(c);
+              c.tuning.find("SlowDisk", true);
+              c.tuning.find("PacketLoss", false);
             },
-            "HeartbeatHealthy",
-            "False",
-            "NetworkSlow",
-            "recommended is 160/1600 ms"),
-        story(
-            "one member behind a link of seconds",
-            c -> c.members.getLast().roundTripMillis = 5000,
-            "HeartbeatHealthy",
-            "False",
-            "NetworkSlow",
-            "left out of the timing: config-2 (round trips of 5000 ms"),
-        story(
-            "pauses that the timing reckons with",
-            c -> {
-              c.members.getLast().pauseMillis = 170;
-              c.heartbeatMillis = 50;
-              c.electionMillis = 400;
-            },
-            "HeartbeatHealthy",
-            "True",
-            "HeartbeatsInTime",
-            "50/400 ms"),
-        story(
-            "a disk that is slow, but soon enough for votes",
-            c -> c.members.getLast().syncMillis = 40,
-            "HeartbeatHealthy",
-            "True",
-            "HeartbeatsInTime",
-            "writes are slow, because the disk of config-2 syncs in 40 ms"),
-        story(
-            "a disk that is too slow for votes",
-            c -> c.members.getLast().syncMillis = 400,
             "HeartbeatHealthy",
             "False",
             "SlowDisk",
-            "the disk of config-2 syncs in 400 ms"));
+            "since 1970-01-01T00:00:00Z it shows SlowDisk. Also: PacketLoss (config-2)"),
+        story(
+            "a finding that the timing covers",
+            c -> c.tuning.find("NetworkSlow", false),
+            "HeartbeatHealthy",
+            "True",
+            "HeartbeatsInTime",
+            "status.timing.findings: NetworkSlow (config-2)"),
+        story(
+            "a network too slow to confirm the leader",
+            c -> {
+              c.tuning.find("NetworkSlow", true);
+              c.leaderConfirmed = false;
+            },
+            "HeartbeatHealthy",
+            "False",
+            "NetworkSlow",
+            "it shows NetworkSlow"),
+        story(
+            "a finding of a newer version",
+            c -> c.tuning.find("Sunspots", true),
+            "HeartbeatHealthy",
+            "False",
+            "OtherFinding",
+            "it shows Sunspots"));
   }
 
   @ParameterizedTest(name = "{0}: {2}={3}")
@@ -424,6 +417,7 @@ class ConditionsTest {
   }
 
   private static void fix(ModelCluster cluster) {
-    cluster.timing = new TimingSpec(TimingSpec.Mode.FIXED, 50, 500, null, null);
+    cluster.tuning.policy = new Tuning.Policy(false, false, 0, 0);
+    cluster.timing = new TimingSpec(TimingSpec.Mode.FIXED, 50, 500, null, null, null);
   }
 }

@@ -11,6 +11,8 @@ import io.coxswain.crd.v1alpha1.TimingSpec;
 import io.coxswain.crd.v1alpha1.TimingStatus;
 import io.coxswain.operator.model.ModelCluster;
 import io.coxswain.operator.model.ModelWorld;
+import io.coxswain.operator.storeclient.Tuning;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -98,7 +100,9 @@ class StatusAssemblerTest {
     assertThat(timing().appliedMembers()).isEqualTo(3);
     assertThat(Objects.requireNonNull(timing().rtt()).worstPair()).startsWith("config-0 to ");
 
-    cluster.timing = new TimingSpec(TimingSpec.Mode.FIXED, 50, 500, null, null);
+    cluster.timing = new TimingSpec(TimingSpec.Mode.FIXED, 50, 500, null, null, null);
+    world.pass();
+    assertThat(cluster.tuning.policy.automatic()).as("or the leader would undo it").isFalse();
     world.pass();
     assertThat(timing().epoch()).isEqualTo(2);
     assertThat(timing().heartbeatMillis()).isEqualTo(50);
@@ -112,31 +116,31 @@ class StatusAssemblerTest {
   }
 
   @Test
-  void recommendsWithoutSettingInModeObserve() {
-    cluster.timing = new TimingSpec(TimingSpec.Mode.OBSERVE, null, null, null, null);
-    cluster.roundTripMillis = 160;
-    for (int i = 0; i < 10; i++) {
-      cluster.advance(10_000);
-      world.pass();
-    }
-    assertThat(timing().electionMillis()).isEqualTo(1000);
-    TimingStatus.Recommended recommended = Objects.requireNonNull(timing().recommended());
-    assertThat(recommended.heartbeatMillis()).isEqualTo(160);
-    assertThat(recommended.electionMillis()).isEqualTo(1600);
-    assertThat(recommended.reason()).contains("mean round trip");
+  void showsWhatTheLeaderRecommendsAndThenWhyItHasSetIt() {
+    cluster.tuning.target = Optional.of(new Tuning.Proposal(50, 800, "Floor", "calm", 2));
+    cluster.tuning.settlesIn = Optional.of(Duration.ofMinutes(40));
+    cluster.require("config-2").unfit = true;
+    world.pass();
+    assertThat(timing().recommended()).isEqualTo(new TimingStatus.Recommended(50, 800, "calm"));
+    assertThat(timing().settlesAt()).isGreaterThan(timing().changedAt());
+    assertThat(timing().leftOut()).isEqualTo("config-2");
+
+    cluster.epoch = 2;
+    cluster.heartbeatMillis = 50;
+    cluster.electionMillis = 800;
+    world.pass();
+    assertThat(timing().recommended()).isNull();
+    assertThat(timing().binding()).isEqualTo("Floor");
+    assertThat(timing().reason()).isEqualTo("calm");
   }
 
   @Test
-  void setsTheTimingFromMeasurementWithinAMinute() {
-    cluster.roundTripMillis = 160;
-    for (int i = 0; i < 6; i++) {
-      cluster.advance(10_000);
-      world.pass();
-    }
-    assertThat(timing().heartbeatMillis()).isEqualTo(160);
-    assertThat(timing().electionMillis()).isEqualTo(1600);
-    assertThat(timing().binding()).isEqualTo("RoundTrip");
-    assertThat(timing().reason()).contains("10 x the mean round trip");
+  void membersThatWereAllDownAreToldThePolicyAgain() {
+    cluster.timing = new TimingSpec(null, null, null, 30, 4000, TimingSpec.Profile.FAST);
+    world.pass();
+    cluster.tuning.policy = new Tuning.Policy(false, false, 0, 0);
+    world.pass();
+    assertThat(cluster.tuning.policy).isEqualTo(new Tuning.Policy(true, true, 30, 4000));
   }
 
   private List<MemberStatus> members() {

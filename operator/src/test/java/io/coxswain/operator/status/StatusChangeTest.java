@@ -3,7 +3,6 @@ package io.coxswain.operator.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coxswain.crd.v1alpha1.StoreClusterStatus;
-import io.coxswain.crd.v1alpha1.TimingSpec;
 import io.coxswain.operator.model.ModelCluster;
 import io.coxswain.operator.model.ModelWorld;
 import java.util.Objects;
@@ -21,26 +20,26 @@ class StatusChangeTest {
 
   @Test
   void numbersAloneCanWait() {
-    cluster.roundTripMillis = 0.9;
+    cluster.tuning.roundTripMillis = 0.9;
     assertThat(next()).isEqualTo(StatusChange.NUMBERS);
   }
 
   @Test
   void theFirstRoundTripsMatterOnceThereAreEnough() {
-    cluster.roundTrips = 99;
+    cluster.tuning.roundTrips = 99;
     cluster.leader = Optional.of(cluster.require("config-2").id);
     world.pass();
     assertThat(Objects.requireNonNull(cluster.status.timing()).rtt()).as("99 round trips").isNull();
-    cluster.roundTrips = 100;
+    cluster.tuning.roundTrips = 100;
     assertThat(next()).isEqualTo(StatusChange.MEANINGFUL);
   }
 
   @Test
-  void aJudgementMayWaver() {
-    cluster.timing = new TimingSpec(TimingSpec.Mode.OBSERVE, null, null, null, null);
-    world.pass();
-    cluster.roundTripMillis = 160;
+  void aFindingMattersWhenItIsHarmful() {
+    cluster.tuning.find("NetworkSlow", false);
     assertThat(next()).isEqualTo(StatusChange.JUDGEMENT);
+    cluster.tuning.find("SlowDisk", true);
+    assertThat(next()).isEqualTo(StatusChange.MEANINGFUL);
   }
 
   @Test

@@ -57,7 +57,6 @@ class WireTest {
     Link link = Link.newBuilder().setMemberId(7).setRttP99Nanos(-1).setLoss(Double.NaN).build();
     MemberReport report = Wire.report(DescribeResponse.newBuilder().addLinks(link).build());
     assertThat(report.links().getFirst().p99Nanos()).isZero();
-    assertThat(report.links().getFirst().loss()).isZero();
   }
 
   @Test

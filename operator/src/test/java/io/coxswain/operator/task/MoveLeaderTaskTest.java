@@ -119,14 +119,14 @@ class MoveLeaderTaskTest {
   void whatCannotBeIsRejectedAtOnceWithWhatToDoInstead() {
     cluster.tasks.ask("typo", moveTo("config-7"));
     cluster.tasks.ask("done", moveTo("config-0"));
-    cluster.require("config-2").roundTripMillis = 5000;
+    cluster.require("config-2").unfit = true;
     passes(1);
     ends("typo", Phase.REJECTED, "config-7 is no member", "config-0, config-1, config-2");
     ends("done", Phase.SUCCEEDED, "config-0 leads already");
     passes(100);
     cluster.tasks.ask("slow", moveTo("config-2"));
     passes(5);
-    ends("slow", Phase.REJECTED, "a far shorter timing than config-2", "timing.mode to Fixed");
+    ends("slow", Phase.REJECTED, "finds config-2 unfit", "status.timing");
     ModelCluster single = ModelCluster.atRest(1);
     single.tasks.ask("alone", moveTo(null));
     new ModelWorld(single).pass();

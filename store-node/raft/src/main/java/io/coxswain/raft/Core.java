@@ -41,6 +41,7 @@ final class Core {
   /// of them even if the membership here doesn't know it.
   private final Set<Long> gone = new HashSet<>();
 
+  private List<Long> rankedLast = List.of();
   private long ignoredMessages;
 
   Core(RaftConfig config, Recovered recovered, RandomSource random, long nowNanos) {
@@ -81,6 +82,7 @@ final class Core {
       case Input.SnapshotFailed(SnapshotMeta meta) -> endInstalling(meta);
       case Input.Campaign _ -> preCampaign();
       case Input.WidenTimer(long electionNanos) -> timing.widen(electionNanos);
+      case Input.RankLast(List<Long> voters) -> rankedLast = voters;
       case Input.Hint hint -> {
         note(hint);
         role.hear(hint);
@@ -103,6 +105,10 @@ final class Core {
   /// Whether the process of `peer` is known to have ended. Nobody waits for the answers of such a peer.
   boolean isGone(long peer) {
     return gone.contains(peer);
+  }
+
+  boolean isRankedLast(long peer) {
+    return rankedLast.contains(peer);
   }
 
   /// A member that has left is never heard again, and nobody waits for it either.

@@ -5,8 +5,8 @@ package io.coxswain.raft;
 /// A number is used once in a term, so an answer proves that its sender followed this leader at some
 /// moment after the round began (a reused number would let an old answer confirm a new read).
 final class HeartbeatRounds {
-  /// Answers to older rounds than these still count as a sign of life, but give no time.
-  private static final int REMEMBERED = 64;
+  /// Answers to older rounds than these still count as a sign of life, but give no time. A voter that is seconds away is hundreds behind.
+  private static final int REMEMBERED = 1024;
 
   private final long[] sentNanos = new long[REMEMBERED];
   private long latest;

@@ -101,4 +101,11 @@ public sealed interface Input {
           electionNanos);
     }
   }
+
+  /// From now on, whenever this member leads, these voters are the last to succeed it. Only the order of timers depends on it.
+  record RankLast(List<Long> voters) implements Input {
+    public RankLast {
+      voters = List.copyOf(voters);
+    }
+  }
 }

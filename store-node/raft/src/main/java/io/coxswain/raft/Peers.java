@@ -99,12 +99,13 @@ final class Peers {
   }
 
   /// Voters in the order in which they should try to succeed this leader: who has more of the log goes
-  /// first, who isn't heard goes last.
+  /// first, who is unfit or isn't heard goes last.
   List<Long> succession(long windowNanos) {
     return byId.values().stream()
         .filter(peer -> core.conf().isVoter(peer.id))
         .sorted(
             Comparator.comparingInt((Peer peer) -> peer.isHeard(core.now(), windowNanos) ? 0 : 1)
+                .thenComparing(peer -> core.isRankedLast(peer.id))
                 .thenComparingLong(peer -> -peer.progress.match()))
         .map(peer -> peer.id)
         .toList();

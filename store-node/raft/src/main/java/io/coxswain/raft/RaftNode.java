@@ -98,6 +98,11 @@ public final class RaftNode {
     return core.role() instanceof Leader leader ? leader.peers.quorumContactGapNanos() : 0;
   }
 
+  /// Whether this member is a quorum by itself.
+  public boolean isOnlyVoter() {
+    return core.conf().voters().size() == 1 && core.conf().isVoter(core.id());
+  }
+
   /// Bytes of log entries in memory: at most [RaftConfig#tailBytesMax()] and what was taken in at once while there was
   /// room.
   public long logBytesInMemory() {

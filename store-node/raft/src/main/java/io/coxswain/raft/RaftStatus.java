@@ -54,14 +54,18 @@ public record RaftStatus(
     progress = Collections.unmodifiableMap(new TreeMap<>(progress));
   }
 
-  /// Leader: the other voter with the longest log among those that were heard of late. It loses no time if it leads next.
+  /// Leader: the other voter with the longest log among those that were heard of late. It loses no time if it leads next. One that is
+  /// ranked last comes after all others.
   ///
   /// @param except not this one; [MemberId#NONE] leaves nobody out
   public Optional<Long> furthestVoter(long except) {
     return progress.entrySet().stream()
         .filter(peer -> peer.getKey() != except)
         .filter(peer -> !peer.getValue().learner() && peer.getValue().recentlyActive())
-        .max(Comparator.comparingLong(peer -> peer.getValue().match()))
+        .max(
+            Map.Entry.comparingByValue(
+                Comparator.comparing((PeerProgress peer) -> !peer.rankedLast())
+                    .thenComparingLong(PeerProgress::match)))
         .map(Map.Entry::getKey);
   }
 
@@ -77,6 +81,7 @@ public record RaftStatus(
   /// @param inflightBytes bytes on the way
   /// @param pendingSnapshot least index of the snapshot on its way, 0 if none
   /// @param timingEpoch newest timing epoch it acts by, as far as heard
+  /// @param rankedLast see [Input.RankLast]
   public record PeerProgress(
       long match,
       long next,
@@ -87,7 +92,8 @@ public record RaftStatus(
       int inflightMessages,
       long inflightBytes,
       long pendingSnapshot,
-      long timingEpoch) {
+      long timingEpoch,
+      boolean rankedLast) {
     public static final long NEVER_HEARD = -1;
   }
 }

@@ -50,7 +50,8 @@ final class StatusReport {
               progress.inflightMessages(),
               progress.inflightBytes(),
               progress.pendingSnapshot(),
-              peer.timingEpoch()));
+              peer.timingEpoch(),
+              leader.core.isRankedLast(peer.id)));
     }
     return byId;
   }

@@ -12,8 +12,8 @@ final class Ladder {
   /// Milliseconds, rising. The last is the longest heartbeat worth having: with 5 of them to an
   /// election, a silent leader goes unnoticed for half a minute.
   private static final long[] HEARTBEAT_MILLIS = {
-    50, 65, 80, 100, 130, 160, 200, 250, 320, 400, 500, 650, 800, 1000, 1300, 1600, 2000, 2500,
-    3200, 4000, 5000
+    20, 25, 32, 40, 50, 65, 80, 100, 130, 160, 200, 250, 320, 400, 500, 650, 800, 1000, 1300, 1600,
+    2000, 2500, 3200, 4000, 5000
   };
 
   private Ladder() {}

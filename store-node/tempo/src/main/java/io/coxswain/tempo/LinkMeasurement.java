@@ -1,38 +1,27 @@
 package io.coxswain.tempo;
 
-/// One voter's measurement of its link to another, by timestamps echoed on heartbeats.
+/// One voter's measurement of its link to another.
 ///
-/// @param from the voter that measured
-/// @param to the voter at the other end
-/// @param samples how many round trips the percentile rests on, none of them from the first moments of
-///     either process; at 0 the figures mean nothing
-/// @param meanMillis smoothed round trip (RFC 6298's SRTT)
-/// @param variationMillis its smoothed deviation (RFC 6298's RTTVAR)
-/// @param p999Millis 99.9th percentile of the round trip
-/// @param loss share of heartbeats never answered, 0 to 1
+/// @param roundTripMillis the usual round trip: a median, so that no pause of either end shows in it
+/// @param jitterMillis by how much a round trip may be longer, where no pause or retransmission explains it
+/// @param loss share of the messages that TCP had to send again, 0 to 1
+/// @param rtoMillis TCP's retransmission timeout; 0: unknown
 public record LinkMeasurement(
     String from,
     String to,
-    long samples,
-    double meanMillis,
-    double variationMillis,
-    double p999Millis,
-    double loss) {
-  public LinkMeasurement {
-    if (samples < 0 || !(meanMillis >= 0) || !(variationMillis >= 0) || !(p999Millis >= 0)) {
-      throw new IllegalArgumentException(
-          "figures of link %s to %s must not be negative".formatted(from, to));
-    }
-    if (!(loss >= 0 && loss <= 1)) {
-      throw new IllegalArgumentException("loss must be from 0 to 1, was " + loss);
-    }
-  }
+    double roundTripMillis,
+    double jitterMillis,
+    double loss,
+    double rtoMillis) {
+  /// Linux waits for a round trip and this.
+  private static final double RTO_MARGIN_MILLIS = 200;
 
-  /// Round trips below which the figures say little.
-  static final long SAMPLES_MIN = 10;
+  /// Up to this, two losses in a row are not reckoned with; three never are.
+  private static final double RARE_LOSS = 1e-3;
 
-  /// Whether the figures rest on enough round trips to plan with.
-  public boolean measured() {
-    return samples >= SAMPLES_MIN;
+  /// How long a message may wait for its retransmissions, which back off by doubling.
+  public double retransmissionMillis() {
+    double rto = Math.max(rtoMillis, roundTripMillis + RTO_MARGIN_MILLIS);
+    return loss <= 0 ? 0 : loss <= RARE_LOSS ? rto : 3 * rto;
   }
 }

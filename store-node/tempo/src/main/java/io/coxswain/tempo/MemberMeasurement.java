@@ -1,22 +1,15 @@
 package io.coxswain.tempo;
 
-/// One voter's measurements of itself.
+/// One voter's measurements of itself, over the last hour.
 ///
-/// @param name the voter
-/// @param fsyncP999Millis 99.9th percentile of its log's disk sync
-/// @param pauseP999Millis 99.9th percentile, weighted by time, of how long it stood still
-/// @param secondLongestPauseMillis second longest pause of the last hour: the longest may have been
-///     a single accident, two are a habit
+/// @param observedMillis since its start
+/// @param syncMillis 99th percentile of its log's disk sync
+/// @param contactDelays by how much its gaps of contact with a quorum exceeded a heartbeat interval and a round trip, whenever it led
+/// @param timerShare how much of its election timeout passed between two heartbeats of late, from 0
 public record MemberMeasurement(
-    String name, double fsyncP999Millis, double pauseP999Millis, double secondLongestPauseMillis) {
-  public MemberMeasurement {
-    if (!(fsyncP999Millis >= 0) || !(pauseP999Millis >= 0) || !(secondLongestPauseMillis >= 0)) {
-      throw new IllegalArgumentException("figures of " + name + " must not be negative");
-    }
-  }
-
-  /// The pause to expect: a rare long one is one late sample in thousands, yet it is what elects.
-  public double pauseMillis() {
-    return Math.max(pauseP999Millis, secondLongestPauseMillis);
-  }
-}
+    String name,
+    long observedMillis,
+    double syncMillis,
+    Tail pauses,
+    Tail contactDelays,
+    double timerShare) {}

@@ -1,68 +1,79 @@
 package io.coxswain.tempo;
 
-import static java.util.stream.Collectors.toMap;
-
-import java.util.Collection;
+import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
-import java.util.Map;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Finds the voters that are left out of the timing, because the others need a far shorter one: with a single voter
 /// behind a link of seconds, the death of a leader would go unnoticed for most of a minute.
 ///
-/// Each voter is judged by its pairs: the election timeout that it needs with the middle one of the others. So a good
-/// voter is not blamed for a bad one at the other end of a link.
+/// Every choice that leaves a quorum is tried, and the smallest is taken that comes near the best.
 final class Outliers {
-  /// How many times the need of the typical voter makes an outlier. Distant regions stay well below it.
+  /// How many times the best timeout is still near. Distant regions stay below it.
   private static final double FACTOR = 10;
 
-  /// Measured needs below this are alike: no shorter timeout is ever chosen.
-  private static final double TYPICAL_MILLIS_MIN = 300;
+  /// The same for repeated pauses: those are nobody's choice.
+  private static final double PAUSE_FACTOR = 3;
+
+  /// A voter comes back when it is clearly below the limit.
+  private static final double RETURN_MARGIN = 0.7;
+
+  /// Bounds the search; it is all that nine voters can spare.
+  private static final int LEFT_OUT_MAX = 4;
 
   private Outliers() {}
 
-  /// At most as many as the cluster can spare, those that can't be reached at all included: whoever is needed for a
-  /// quorum is never left out.
-  static Set<String> of(Measurements measured) {
-    Map<String, Double> needs =
-        pairs(measured).entrySet().stream()
-            .collect(toMap(Map.Entry::getKey, pair -> lowerMedian(pair.getValue().values())));
-    int unreachable = measured.voters().size() - needs.size();
+  /// At most as many as the cluster can spare, those that can't be reached at all included.
+  ///
+  /// @param before those that were left out until now
+  static Set<String> of(Measurements measured, TempoBounds bounds, Set<String> before) {
+    List<String> reached =
+        measured.links().stream()
+            .flatMap(link -> Stream.of(link.from(), link.to()))
+            .distinct()
+            .sorted()
+            .toList();
+    int unreachable = measured.voters().size() - reached.size();
     int spare = (measured.voters().size() - 1) / 2 - unreachable;
-    if (spare <= 0) {
+    double margin = before.isEmpty() ? 1 : RETURN_MARGIN;
+    if (isNear(measured, bounds, margin * TempoFormula.ELECTION_MILLIS_MIN)) {
       return Set.of();
     }
-    double typical = Math.max(TYPICAL_MILLIS_MIN, lowerMedian(needs.values()));
-    return needs.entrySet().stream()
-        .filter(voter -> voter.getValue() > FACTOR * typical)
-        .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
-        .limit(spare)
-        .map(Map.Entry::getKey)
-        .collect(Collectors.toUnmodifiableSet());
+    List<Set<String>> choices = subsets(reached, Math.min(spare, LEFT_OUT_MAX));
+    double best =
+        choices.stream()
+            .mapToDouble(out -> new TempoFormula(measured.without(out), bounds).modelMillis())
+            .min()
+            .orElseThrow();
+    return choices.stream()
+        .filter(out -> isNear(measured.without(out), bounds, margin * best))
+        .min(
+            Comparator.<Set<String>>comparingInt(Set::size)
+                .thenComparing(out -> !out.equals(before))
+                .thenComparing(out -> measured.leader().filter(out::contains).isPresent()))
+        .orElse(Set.of());
   }
 
-  /// By voter and other voter, in milliseconds: the election timeout that the two need. Who has no measured link is not
-  /// there.
-  private static Map<String, Map<String, Double>> pairs(Measurements measured) {
-    Map<String, Double> pauses =
-        measured.members().stream()
-            .collect(toMap(MemberMeasurement::name, MemberMeasurement::pauseMillis, Math::max));
-    Map<String, Map<String, Double>> pairs = new HashMap<>();
-    for (LinkMeasurement link : measured.links()) {
-      if (link.measured()) {
-        double pause =
-            Math.max(pauses.getOrDefault(link.from(), 0.0), pauses.getOrDefault(link.to(), 0.0));
-        double need = TempoFormula.neededMillis(link, pause);
-        pairs.computeIfAbsent(link.from(), _ -> new HashMap<>()).merge(link.to(), need, Math::max);
-        pairs.computeIfAbsent(link.to(), _ -> new HashMap<>()).merge(link.from(), need, Math::max);
+  private static boolean isNear(Measurements kept, TempoBounds bounds, double bestMillis) {
+    return new TempoFormula(kept, bounds).modelMillis() <= FACTOR * bestMillis
+        && kept.worstMember(member -> member.pauses().secondLongestMillis())
+            <= PAUSE_FACTOR * bestMillis;
+  }
+
+  private static List<Set<String>> subsets(List<String> names, int sizeMax) {
+    List<Set<String>> all = new ArrayList<>(List.of(Set.of()));
+    for (String name : names) {
+      for (Set<String> smaller : List.copyOf(all)) {
+        if (smaller.size() < sizeMax) {
+          Set<String> larger = new HashSet<>(smaller);
+          larger.add(name);
+          all.add(larger);
+        }
       }
     }
-    return pairs;
-  }
-
-  private static double lowerMedian(Collection<Double> values) {
-    return values.stream().sorted().skip((values.size() - 1) / 2).findFirst().orElse(0.0);
+    return all;
   }
 }

@@ -5,22 +5,29 @@ package io.coxswain.tempo;
 /// @param heartbeatMillisMin the shortest heartbeat interval
 /// @param electionMillisMax the longest election timeout. Invariant: at least 5 times the shortest
 ///     heartbeat, or no timing would fit
-public record TempoBounds(long heartbeatMillisMin, long electionMillisMax) {
-  /// What the planner may choose if the user says nothing: heartbeats not denser than 50 ms, the
-  /// election timeout up to etcd's limit.
-  public static final TempoBounds STANDARD = new TempoBounds(50, Timing.ELECTION_MILLIS_MAX);
+public record TempoBounds(long heartbeatMillisMin, long electionMillisMax, Profile profile) {
 
   public TempoBounds {
     if (heartbeatMillisMin < 1) {
       throw new IllegalArgumentException(
           "heartbeatMillisMin must be >= 1, was " + heartbeatMillisMin);
     }
-    if (electionMillisMax < Timing.HEARTBEATS_PER_ELECTION * heartbeatMillisMin
+    if (electionMillisMax / Timing.HEARTBEATS_PER_ELECTION < heartbeatMillisMin
         || electionMillisMax > Timing.ELECTION_MILLIS_MAX) {
       throw new IllegalArgumentException(
           "electionMillisMax must be from 5 times heartbeatMillisMin to %d, was %d"
               .formatted(Timing.ELECTION_MILLIS_MAX, electionMillisMax));
     }
+  }
+
+  /// Either number may be 0: the user has not named it.
+  ///
+  /// @throws IllegalArgumentException if no timing fits
+  public static TempoBounds of(long heartbeatMillisMin, long electionMillisMax, Profile profile) {
+    return new TempoBounds(
+        heartbeatMillisMin == 0 ? profile.heartbeatMillisMin() : heartbeatMillisMin,
+        electionMillisMax == 0 ? Timing.ELECTION_MILLIS_MAX : electionMillisMax,
+        profile);
   }
 
   /// The timing nearest to the given one that these bounds allow.

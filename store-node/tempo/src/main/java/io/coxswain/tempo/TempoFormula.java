@@ -1,50 +1,82 @@
 package io.coxswain.tempo;
 
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
-import java.util.Optional;
 import java.util.function.Supplier;
 
 /// Which timing suits what was measured.
 ///
 /// ```
-/// m = longest mean round trip between two voters
+/// m = longest usual round trip between two voters
 /// h = m, at least 50 ms, at most 5 s, rounded up to the ladder           heartbeat
-/// N = largest of p99.9 and mean + 4 variations over the links           late round trip
-/// B = retransmissions of a lossy link: RTO (2^k - 1), RTO = max(200 ms, mean + 4 variations)
-/// P = longest pause to expect of a voter
-/// lateness = 1.25 (2h + m + sqrt((N - m)^2 + B^2 + P^2))
-/// E = largest of 10 m, 5 h, lateness, gap / 0.6, and 300 ms, rounded up to the ladder
+/// N, B, P = the worst jitter, wait for retransmissions, and pause
+/// lateness = 1.25 (2h + m + sqrt(N^2 + B^2 + P^2))
+/// gap      = (h + m + longest delay of contact with a quorum) / 0.6
+/// tail     = h + m + the pause or delay to expect once in 30 days
+/// E = largest of 10 m, 5 h, lateness, gap, tail, and 300 ms, rounded up to the ladder
 /// J = 4 (m + F), at least 50 ms, at most E                              spread of the timers
 /// ```
 ///
-/// `10 m`, `5 h` and 50 s are etcd's documented rules (its tuning guide). The root of squares adds
-/// what is independent: a lost packet and a pause rarely meet. `F`, the disk sync, is in the spread
-/// only: heartbeats don't wait for a disk, votes do.
+/// `10 m`, `5 h` and 50 s are etcd's documented rules (its tuning guide); a [Profile] changes 50 ms, 10 and 30 days. The root of squares adds
+/// what is independent: a lost packet and a pause rarely meet. `F`, the disk sync, is in the spread only: heartbeats don't wait for a disk,
+/// votes do.
 public final class TempoFormula {
-  private static final double ROUND_TRIPS_PER_ELECTION = 10;
-  private static final double ELECTION_MILLIS_MIN = 300;
+  static final double ELECTION_MILLIS_MIN = 300;
   private static final double LATENESS_MARGIN = 1.25;
-  private static final double RTO_MILLIS_MIN = 200;
-
-  /// How improbable the loss of a whole series of retransmissions must be.
-  private static final double RESIDUAL_LOSS = 1e-3;
-
-  /// Retransmissions beyond which TCP's back-off would outlast any election timeout worth having.
-  private static final int RETRANSMISSIONS_MAX = 2;
 
   /// Share of the election timeout that the contact gap may reach before it is a near miss.
-  static final double NEAR_MISS_SHARE = 0.6;
+  private static final double NEAR_MISS_SHARE = 0.6;
 
-  private TempoFormula() {}
+  private final Measurements measured;
+  private final TempoBounds bounds;
+  private final double roundTrip;
+  private final long heartbeat;
+
+  /// One lower limit of the election timeout; the words are only made for the one that decides.
+  private record Term(double millis, Binding binding, Supplier<String> reason) {}
+
+  TempoFormula(Measurements measured, TempoBounds bounds) {
+    this.measured = measured;
+    this.bounds = bounds;
+    this.roundTrip = measured.roundTripMillis();
+    this.heartbeat = Math.max(bounds.heartbeatMillisMin(), Ladder.heartbeatAtLeast(roundTrip));
+  }
+
+  /// The election timeout that outlasts a heartbeat which is late by `delayMillis`.
+  public static double latenessMillis(
+      long heartbeatMillis, double roundTripMillis, double delayMillis) {
+    return LATENESS_MARGIN * (2 * heartbeatMillis + roundTripMillis + delayMillis);
+  }
+
+  /// The election timeout under which such a delay of contact with a quorum is no near miss.
+  public static double contactMillis(
+      long heartbeatMillis, double roundTripMillis, double delayMillis) {
+    return (heartbeatMillis + roundTripMillis + delayMillis) / NEAR_MISS_SHARE;
+  }
+
+  /// Such as `0.4 ms` or `120 ms`.
+  public static String millis(double value) {
+    return value < 10 ? Math.round(value * 10) / 10.0 + " ms" : Math.round(value) + " ms";
+  }
 
   /// The timing that suits, within the bounds.
-  public static Target target(Measurements measured, TempoBounds bounds) {
-    Optional<LinkMeasurement> slowest = slowest(measured);
-    double mean = slowest.map(LinkMeasurement::meanMillis).orElse(0.0);
-    long heartbeat = heartbeat(slowest, bounds);
-    Term largest = largest(measured, slowest, heartbeat);
+  ///
+  /// @param floorMillis what false elections ask for; 0: nothing
+  Target target(long floorMillis) {
+    List<Term> terms = new ArrayList<>(List.of(distance(), heartbeats(), lateness()));
+    for (MemberMeasurement member : measured.members()) {
+      terms.add(gap(member));
+      terms.add(tail(member, member.pauses(), "pause"));
+      terms.add(tail(member, member.contactDelays(), "delay of contact with a quorum"));
+    }
+    terms.add(
+        new Term(
+            (double) floorMillis,
+            Binding.FALSE_ELECTION,
+            () -> "half as much again as when a leader was replaced that was alive"));
+    Term largest = Collections.max(terms, Comparator.comparingDouble(Term::millis));
     Term deciding =
         largest.millis() >= ELECTION_MILLIS_MIN
             ? largest
@@ -55,166 +87,91 @@ public final class TempoFormula {
                     "the shortest that is ever chosen; measurement would allow "
                         + millis(largest.millis()));
     long wanted = Ladder.electionAtLeast(deciding.millis());
-    Timing timing = bounds.nearest(heartbeat, wanted, jitter(measured, mean));
-    return describe(timing, largest.millis(), deciding, wanted);
+    long jitter = Math.round(4 * (roundTrip + measured.worstMember(MemberMeasurement::syncMillis)));
+    Timing timing = bounds.nearest(heartbeat, wanted, jitter);
+    return timing.electionMillis() < wanted
+        ? new Target(
+            timing,
+            largest.millis(),
+            Binding.BOUND,
+            "election timeout %d ms is the longest allowed; measurement asks for %d ms (%s)"
+                .formatted(timing.electionMillis(), wanted, deciding.reason().get()))
+        : new Target(
+            timing,
+            largest.millis(),
+            deciding.binding(),
+            "election timeout " + timing.electionMillis() + " ms: " + deciding.reason().get());
   }
 
-  /// The election timeout that two voters need, before floor, ladder and bounds.
-  ///
-  /// @param link what one measured of the other
-  /// @param pauseMillis the longest pause to expect of either
-  static double neededMillis(LinkMeasurement link, double pauseMillis) {
-    long heartbeat = heartbeat(Optional.of(link), TempoBounds.STANDARD);
-    double late =
-        latenessMillis(
-            heartbeat,
-            link.meanMillis(),
-            Math.max(0, lateMillis(link) - link.meanMillis()),
-            retransmissionMillis(link),
-            pauseMillis);
+  /// The election timeout that links and pauses ask for. Contact gaps don't say whose fault they are.
+  double modelMillis() {
     return Math.max(
-        late,
-        Math.max(
-            ROUND_TRIPS_PER_ELECTION * link.meanMillis(),
-            Timing.HEARTBEATS_PER_ELECTION * (double) heartbeat));
+        Math.max(ELECTION_MILLIS_MIN, heartbeats().millis()),
+        Math.max(distance().millis(), lateness().millis()));
   }
 
-  private static Optional<LinkMeasurement> slowest(Measurements measured) {
-    return measured.links().stream()
-        .filter(LinkMeasurement::measured)
-        .max(Comparator.comparingDouble(LinkMeasurement::meanMillis));
+  /// The election timeout under which no pause or contact gap that was seen is a near miss.
+  double nearMissMillis() {
+    return Math.max(
+        latenessMillis(heartbeat, roundTrip, pause()),
+        measured.worstMember(member -> gap(member).millis()));
   }
 
-  private static long heartbeat(Optional<LinkMeasurement> slowest, TempoBounds bounds) {
-    double mean = slowest.map(LinkMeasurement::meanMillis).orElse(0.0);
-    return Math.max(bounds.heartbeatMillisMin(), Ladder.heartbeatAtLeast(mean));
+  private Term distance() {
+    int times = bounds.profile().roundTrips();
+    return new Term(times * roundTrip, Binding.ROUND_TRIP, () -> times + " x " + slowestLink());
   }
 
-  private static Term largest(
-      Measurements measured, Optional<LinkMeasurement> slowest, long heartbeat) {
-    List<Term> terms =
-        List.of(
-            roundTrip(slowest),
-            new Term(
-                Timing.HEARTBEATS_PER_ELECTION * (double) heartbeat,
-                Binding.HEARTBEAT,
-                () -> "5 heartbeats of " + heartbeat + " ms"),
-            lateness(measured, slowest, heartbeat),
-            gap(measured.contactGap()));
-    return terms.stream().max(Comparator.comparingDouble(Term::millis)).orElse(terms.getFirst());
-  }
-
-  private static Target describe(Timing timing, double raw, Term deciding, long wanted) {
-    if (timing.electionMillis() < wanted) {
-      return new Target(
-          timing,
-          raw,
-          Binding.BOUND,
-          "election timeout %d ms is the longest allowed; measurement asks for %d ms (%s)"
-              .formatted(timing.electionMillis(), wanted, deciding.reason().get()));
-    }
-    return new Target(
-        timing,
-        raw,
-        deciding.binding(),
-        "election timeout %d ms: %s".formatted(timing.electionMillis(), deciding.reason().get()));
-  }
-
-  private static Term roundTrip(Optional<LinkMeasurement> slowest) {
-    return slowest
-        .map(link ->
-            new Term(
-                ROUND_TRIPS_PER_ELECTION * link.meanMillis(),
-                Binding.ROUND_TRIP,
-                () -> "10 x " + meanRoundTrip(link)))
-        .orElse(new Term(0, Binding.ROUND_TRIP, () -> "no round trip was measured"));
-  }
-
-  private static String meanRoundTrip(LinkMeasurement link) {
-    return "the mean round trip from %s to %s of %s"
-        .formatted(link.from(), link.to(), millis(link.meanMillis()));
-  }
-
-  private static Term lateness(
-      Measurements measured, Optional<LinkMeasurement> slowest, long heartbeat) {
-    double mean = slowest.map(LinkMeasurement::meanMillis).orElse(0.0);
-    double late =
-        measured.links().stream()
-            .filter(LinkMeasurement::measured)
-            .mapToDouble(TempoFormula::lateMillis)
-            .max()
-            .orElse(0);
-    double retransmission =
-        measured.links().stream()
-            .filter(LinkMeasurement::measured)
-            .mapToDouble(TempoFormula::retransmissionMillis)
-            .max()
-            .orElse(0);
-    double pause =
-        measured.members().stream().mapToDouble(MemberMeasurement::pauseMillis).max().orElse(0);
-    double spread = Math.max(0, late - mean);
-    double millis = latenessMillis(heartbeat, mean, spread, retransmission, pause);
+  private Term heartbeats() {
     return new Term(
-        millis,
+        Timing.HEARTBEATS_PER_ELECTION * (double) heartbeat,
+        Binding.HEARTBEAT,
+        () -> "5 heartbeats of " + heartbeat + " ms");
+  }
+
+  private String slowestLink() {
+    return measured.links().stream()
+        .max(Comparator.comparingDouble(LinkMeasurement::roundTripMillis))
+        .map(link ->
+            "the round trip from %s to %s of %s"
+                .formatted(link.from(), link.to(), millis(roundTrip)))
+        .orElse("its interval");
+  }
+
+  private double pause() {
+    return measured.worstMember(member -> member.pauses().expectedMillis());
+  }
+
+  private Term lateness() {
+    double jitter = measured.worstLink(LinkMeasurement::jitterMillis);
+    double retransmission = measured.worstLink(LinkMeasurement::retransmissionMillis);
+    return new Term(
+        latenessMillis(
+            heartbeat, roundTrip, Math.hypot(Math.hypot(jitter, retransmission), pause())),
         Binding.LATENESS,
         () ->
-            "a heartbeat may be late by %s on the network, %s in retransmissions and %s in pauses%s"
-                .formatted(
-                    millis(spread),
-                    millis(retransmission),
-                    millis(pause),
-                    slowest.map(link -> ", beyond " + meanRoundTrip(link)).orElse("")));
+            "a heartbeat may be late by %s on the network, %s in retransmissions and %s in pauses, beyond %s"
+                .formatted(millis(jitter), millis(retransmission), millis(pause()), slowestLink()));
   }
 
-  private static double latenessMillis(
-      long heartbeat, double mean, double spread, double retransmission, double pause) {
-    return LATENESS_MARGIN
-        * (2 * heartbeat
-            + mean
-            + Math.sqrt(spread * spread + retransmission * retransmission + pause * pause));
+  private Term gap(MemberMeasurement member) {
+    double needed = contactMillis(heartbeat, roundTrip, member.contactDelays().expectedMillis());
+    return new Term(
+        needed,
+        Binding.CONTACT_GAP,
+        () ->
+            "as the leader, %s was out of touch with a quorum for %s, which may be at most 60 %% of it"
+                .formatted(member.name(), millis(needed * NEAR_MISS_SHARE)));
   }
 
-  /// A late round trip.
-  private static double lateMillis(LinkMeasurement link) {
-    return Math.max(link.p999Millis(), link.meanMillis() + 4 * link.variationMillis());
+  private Term tail(MemberMeasurement member, Tail tail, String what) {
+    double level =
+        tail.returnLevelMillis(member.observedMillis(), bounds.profile().millisBetweenMistakes());
+    return new Term(
+        heartbeat + roundTrip + level,
+        Binding.TAIL,
+        () ->
+            "a %s of %s is to be expected of %s, whose longest in the last hour took %s"
+                .formatted(what, millis(level), member.name(), millis(tail.longestMillis())));
   }
-
-  private static double retransmissionMillis(LinkMeasurement link) {
-    if (link.loss() <= 0) {
-      return 0;
-    }
-    double rto = Math.max(RTO_MILLIS_MIN, link.meanMillis() + 4 * link.variationMillis());
-    double series =
-        link.loss() >= 1
-            ? RETRANSMISSIONS_MAX
-            : Math.min(
-                RETRANSMISSIONS_MAX, Math.ceil(Math.log(RESIDUAL_LOSS) / Math.log(link.loss())));
-    return rto * (Math.pow(2, series) - 1);
-  }
-
-  private static Term gap(Optional<ContactGap> gap) {
-    return gap.filter(ContactGap::measured)
-        .map(seen ->
-            new Term(
-                seen.p999Millis() / NEAR_MISS_SHARE,
-                Binding.CONTACT_GAP,
-                () ->
-                    "the leader was out of touch with a majority for "
-                        + millis(seen.p999Millis())
-                        + ", which may be at most 60 % of it"))
-        .orElse(new Term(0, Binding.CONTACT_GAP, () -> "no contact gap was measured"));
-  }
-
-  private static long jitter(Measurements measured, double mean) {
-    double fsync =
-        measured.members().stream().mapToDouble(MemberMeasurement::fsyncP999Millis).max().orElse(0);
-    return Math.round(4 * (mean + fsync));
-  }
-
-  private static String millis(double value) {
-    return String.format(Locale.ROOT, value < 10 ? "%.1f ms" : "%.0f ms", value);
-  }
-
-  /// One lower limit of the election timeout; the words are only made for the one that decides.
-  private record Term(double millis, Binding binding, Supplier<String> reason) {}
 }

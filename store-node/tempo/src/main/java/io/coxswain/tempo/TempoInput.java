@@ -1,16 +1,17 @@
 package io.coxswain.tempo;
 
+import java.util.Optional;
+
 /// Input of the planner.
 ///
-/// @param measured the measurements
 /// @param current the timing in force
-/// @param mode who decides
-/// @param changing whether members are being added, removed or restarted, or a snapshot is on its
-///     way: what is measured now says little about the time after
-/// @param nowMillis a clock that never jumps back; only differences count
+/// @param disturbed whether the leader is new, or a snapshot is on its way
+/// @param deposed a leader that was replaced although it was alive; told once for each election
+/// @param elapsedMillis since the last input
 public record TempoInput(
-    Measurements measured, Timing current, TempoMode mode, boolean changing, long nowMillis) {
-  TempoInput with(Measurements others) {
-    return new TempoInput(others, current, mode, changing, nowMillis);
-  }
-}
+    Measurements measured,
+    Timing current,
+    TempoBounds bounds,
+    boolean disturbed,
+    Optional<String> deposed,
+    long elapsedMillis) {}

@@ -1,17 +1,13 @@
 package io.coxswain.tempo;
 
-import java.util.Set;
+import java.util.Optional;
+import java.util.OptionalLong;
 
 /// Answer of the planner.
 ///
-/// @param decision what to do now
-/// @param target what it would set if time had no say: the recommendation in mode Observe
-/// @param leftOut voters that the target does not suit, because the others need a far shorter one; none of them should
-///     lead
+/// @param change to be set now; empty: the timing stays
+/// @param target what it would set if time had no say
+/// @param settlesInMillis until the last step down, if all stays calm; empty: none is to come
 /// @param memory to be given back at the next call
 public record TempoPlan(
-    TimingDecision decision, Target target, Set<String> leftOut, TempoMemory memory) {
-  public TempoPlan {
-    leftOut = Set.copyOf(leftOut);
-  }
-}
+    Optional<Target> change, Target target, OptionalLong settlesInMillis, TempoMemory memory) {}

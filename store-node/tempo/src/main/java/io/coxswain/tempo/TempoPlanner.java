@@ -1,182 +1,185 @@
 package io.coxswain.tempo;
 
-import java.util.HashSet;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
+import java.util.stream.LongStream;
 
 /// When to change the timing, and by how much: raise fast, lower slowly.
 ///
-/// - **Raise** when a longer timeout has been wanted for `raiseAfterMillis`, at once if the leader nearly
-///   lost touch; at most to twice the present one, at most once in `raiseEveryMillis`.
-/// - **Lower** one step when measurement has allowed it by a margin for `lowerAfterMillis` with every voter
-///   answering, one leader, and no membership change; at most once in `lowerEveryMillis`; and not before
-///   that leader was watched for `leaderObservedMillis`.
-/// - **Bounds and Fixed** are the user's word and are followed at once.
+/// - **Raise** when a longer timeout has been wanted for 10 s, at once after a near miss or a false election; at most once in 10 s, and
+///   to twice the present one unless the distance asks for more.
+/// - **Lower** one step in 10 minutes, when every voter has an hour of evidence, and a shorter timing would have done for 15 calm minutes.
+///   What was raised for a voter that is left out now is taken back after one.
+/// - **Bounds** are the user's word and are followed at once.
 public final class TempoPlanner {
-  /// How far below the next lower step the measured need must be before the step is taken: else a
-  /// value near a step would go up and down.
+  /// Pauses that elect come a few times an hour.
+  public static final long EVIDENCE_MILLIS = 60 * 60_000;
+
+  private static final long RAISE_MILLIS = 10_000;
+  private static final long CALM_MILLIS = 15 * 60_000;
+  private static final long STEP_MILLIS = 10 * 60_000;
+  private static final long TAKE_BACK_MILLIS = 60_000;
+
+  /// Below etcd's default nothing goes without the hour of evidence.
+  private static final long UNPROVEN_MILLIS_MIN = 1000;
+
+  /// How far below a lower step the measured need must be before the step is taken: else a value near a step would go up and down.
   private static final double LOWER_MARGIN = 0.9;
 
-  private static final int RAISE_FACTOR_MAX = 2;
+  private static final double NEAR_MISS_TIMER_SHARE = 0.8;
 
-  private final TempoWindows windows;
+  private final Timing current;
+  private final TempoBounds bounds;
+  private final Measurements kept;
+  private final TempoFormula formula;
+  private final Target target;
+  private final TempoMemory memory;
 
-  public TempoPlanner(TempoWindows windows) {
-    this.windows = windows;
+  private TempoPlanner(TempoInput input, TempoMemory before) {
+    current = input.current();
+    bounds = input.bounds();
+    Set<String> leftOut = Outliers.of(input.measured(), bounds, before.leftOut());
+    kept = input.measured().without(leftOut);
+    long elapsed = input.elapsedMillis();
+    TempoMemory.Penalty penalty =
+        input.deposed().filter(kept.voters()::contains).isPresent()
+            ? before.penalty().renewed(current.electionMillis())
+            : before.penalty().later(elapsed);
+    formula = new TempoFormula(kept, bounds);
+    target = formula.target(penalty.floorNowMillis());
+    boolean calm =
+        !isRaiseWanted()
+            && !target.timing().sameBeat(current)
+            && !input.disturbed()
+            && kept.complete();
+    memory =
+        new TempoMemory(
+            isRaiseWanted() ? before.raiseWantedMillis() + elapsed : 0,
+            calm ? before.calmMillis() + elapsed : 0,
+            before.unchangedMillis() + elapsed,
+            penalty,
+            leftOut);
   }
 
   /// Judges one set of measurements.
-  public TempoPlan plan(TempoInput whole, TempoMemory before) {
-    Set<String> leftOut = Outliers.of(whole.measured());
-    Set<String> kept = new HashSet<>(whole.measured().voters());
-    kept.removeAll(leftOut);
-    TempoInput input = whole.with(whole.measured().among(kept));
-    Target target = TempoFormula.target(input.measured(), input.mode().bounds());
-    TempoMemory memory = remember(input, target, before);
-    TimingDecision decision =
-        switch (input.mode()) {
-          case TempoMode.Fixed(Timing fixed, TempoBounds _) -> follow(input.current(), fixed);
-          case TempoMode.Observe _ ->
-              new TimingDecision.Hold("mode Observe changes nothing; " + target.reason());
-          case TempoMode.Auto(TempoBounds bounds) -> auto(input, target, bounds, memory);
-        };
-    return new TempoPlan(decision, target, leftOut, acted(decision, input, memory));
+  public static TempoPlan plan(TempoInput input, TempoMemory before) {
+    return new TempoPlanner(input, before).plan();
   }
 
-  private static TimingDecision follow(Timing current, Timing fixed) {
-    return current.sameBeat(fixed)
-        ? new TimingDecision.Hold("the user's own numbers are in force")
-        : new TimingDecision.Change(fixed, Binding.FIXED, "the user's own numbers");
+  private TempoPlan plan() {
+    Optional<Target> change = Optional.of(next()).filter(next -> !next.timing().sameBeat(current));
+    return new TempoPlan(
+        change,
+        target,
+        settlesInMillis(),
+        change.isEmpty()
+            ? memory
+            : new TempoMemory(
+                memory.raiseWantedMillis(),
+                memory.calmMillis(),
+                0,
+                memory.penalty(),
+                memory.leftOut()));
   }
 
-  private TimingDecision auto(
-      TempoInput input, Target target, TempoBounds bounds, TempoMemory memory) {
-    Timing current = input.current();
+  private Target next() {
     if (!bounds.allow(current)) {
-      Timing allowed =
+      return new Target(
           bounds.nearest(
-              current.heartbeatMillis(), current.electionMillis(), current.jitterMillis());
-      return new TimingDecision.Change(
-          allowed, Binding.BOUND, "the timing in force was outside the user's bounds");
+              current.heartbeatMillis(), current.electionMillis(), current.jitterMillis()),
+          target.rawElectionMillis(),
+          Binding.BOUND,
+          "the timing in force was outside the user's bounds");
     }
-    if (raiseWanted(current, target)) {
-      return raise(input, target, bounds, memory);
-    }
-    return lower(input, target, bounds, memory);
+    Timing next = isRaiseWanted() ? raised() : lowered();
+    return new Target(
+        next,
+        target.rawElectionMillis(),
+        target.binding(),
+        next.sameBeat(target.timing()) ? target.reason() : "a step towards " + target.reason());
   }
 
-  private TimingDecision raise(
-      TempoInput input, Target target, TempoBounds bounds, TempoMemory memory) {
-    long now = input.nowMillis();
-    boolean lastedLongEnough =
-        elapsed(memory.raiseWantedSinceMillis(), now, windows.raiseAfterMillis());
-    boolean raisedLately =
-        memory.raisedAtMillis().isPresent()
-            && !elapsed(memory.raisedAtMillis(), now, windows.raiseEveryMillis());
-    if (raisedLately || !(lastedLongEnough || nearMiss(input))) {
-      return new TimingDecision.Hold("waiting whether it lasts; " + target.reason());
-    }
-    Timing current = input.current();
-    long limit = Ladder.electionAtLeast(RAISE_FACTOR_MAX * (double) current.electionMillis());
-    long election =
-        Math.max(current.electionMillis(), Math.min(limit, target.timing().electionMillis()));
-    long heartbeat = Math.max(current.heartbeatMillis(), target.timing().heartbeatMillis());
-    Timing to =
-        bounds.nearest(
-            Math.min(heartbeat, election / Timing.HEARTBEATS_PER_ELECTION),
-            election,
-            target.timing().jitterMillis());
-    return to.sameBeat(current)
-        ? new TimingDecision.Hold(target.reason())
-        : new TimingDecision.Change(to, target.binding(), target.reason());
-  }
-
-  private TimingDecision lower(
-      TempoInput input, Target target, TempoBounds bounds, TempoMemory memory) {
-    Timing current = input.current();
-    Timing next = oneStepDown(current, target, bounds);
-    if (next.sameBeat(current)) {
-      return new TimingDecision.Hold(target.reason());
-    }
-    long now = input.nowMillis();
-    boolean loweredLately =
-        memory.loweredAtMillis().isPresent()
-            && !elapsed(memory.loweredAtMillis(), now, windows.lowerEveryMillis());
-    boolean watched = now - memory.leaderSinceMillis() >= windows.leaderObservedMillis();
-    if (!watched
-        || loweredLately
-        || !elapsed(memory.quietSinceMillis(), now, windows.lowerAfterMillis())) {
-      return new TimingDecision.Hold(
-          "%s would do, and is set when it has been quiet for long enough"
-              .formatted(target.timing()));
-    }
-    return new TimingDecision.Change(next, target.binding(), target.reason());
-  }
-
-  private static Timing oneStepDown(Timing current, Target target, TempoBounds bounds) {
-    long below = Ladder.electionBelow(current.electionMillis());
-    boolean clearlyLess =
-        below < current.electionMillis()
-            && below >= target.timing().electionMillis()
-            && target.rawElectionMillis() <= LOWER_MARGIN * below;
-    long election = clearlyLess ? below : current.electionMillis();
-    long heartbeat = Math.min(current.heartbeatMillis(), target.timing().heartbeatMillis());
-    return bounds.nearest(
-        Math.min(heartbeat, election / Timing.HEARTBEATS_PER_ELECTION),
-        election,
-        target.timing().jitterMillis());
-  }
-
-  private static boolean raiseWanted(Timing current, Target target) {
+  private boolean isRaiseWanted() {
     return target.timing().electionMillis() > current.electionMillis()
         || target.timing().heartbeatMillis() > current.heartbeatMillis();
   }
 
-  private static boolean nearMiss(TempoInput input) {
-    return input
-        .measured()
-        .contactGap()
-        .filter(ContactGap::measured)
-        .filter(gap ->
-            gap.p999Millis() > TempoFormula.NEAR_MISS_SHARE * input.current().electionMillis())
-        .isPresent();
+  private Timing raised() {
+    boolean lasted = memory.raiseWantedMillis() > RAISE_MILLIS;
+    boolean urgent = target.binding() != Binding.ROUND_TRIP && isNearMiss();
+    if (memory.unchangedMillis() < RAISE_MILLIS || !(lasted || urgent)) {
+      return current;
+    }
+    double distance = lasted ? bounds.profile().roundTrips() * kept.roundTripMillis() : 0;
+    long limit = Ladder.electionAtLeast(Math.max(2.0 * current.electionMillis(), distance));
+    return timing(
+        Math.max(current.heartbeatMillis(), target.timing().heartbeatMillis()),
+        Math.clamp(target.timing().electionMillis(), current.electionMillis(), limit));
   }
 
-  private static TempoMemory remember(TempoInput input, Target target, TempoMemory before) {
-    long now = input.nowMillis();
-    boolean sameLeader =
-        before.leader().isPresent() && before.leader().equals(input.measured().leader());
-    boolean wanted = raiseWanted(input.current(), target);
-    boolean quiet = sameLeader && !wanted && !input.changing() && input.measured().complete();
-    return new TempoMemory(
-        input.measured().leader(),
-        sameLeader ? before.leaderSinceMillis() : now,
-        wanted ? before.raiseWantedSinceMillis().or(() -> Optional.of(now)) : Optional.empty(),
-        quiet ? before.quietSinceMillis().or(() -> Optional.of(now)) : Optional.empty(),
-        before.raisedAtMillis(),
-        before.loweredAtMillis());
+  private boolean isNearMiss() {
+    return formula.nearMissMillis() > current.electionMillis()
+        || memory.penalty().floorNowMillis() > current.electionMillis()
+        || kept.worstMember(MemberMeasurement::timerShare) > NEAR_MISS_TIMER_SHARE;
   }
 
-  private static TempoMemory acted(TimingDecision decision, TempoInput input, TempoMemory memory) {
-    return switch (decision) {
-      case TimingDecision.Hold _ -> memory;
-      case TimingDecision.Change(Timing to, Binding _, String _) -> {
-        boolean raised =
-            to.electionMillis() > input.current().electionMillis()
-                || to.heartbeatMillis() > input.current().heartbeatMillis();
-        Optional<Long> now = Optional.of(input.nowMillis());
-        yield new TempoMemory(
-            memory.leader(),
-            memory.leaderSinceMillis(),
-            memory.raiseWantedSinceMillis(),
-            memory.quietSinceMillis(),
-            raised ? now : memory.raisedAtMillis(),
-            raised ? memory.loweredAtMillis() : now);
-      }
-    };
+  private Timing lowered() {
+    long ample =
+        Ladder.electionAtLeast(
+            Math.max(UNPROVEN_MILLIS_MIN, 2.0 * target.timing().electionMillis()));
+    if (!memory.leftOut().isEmpty()
+        && memory.calmMillis() >= TAKE_BACK_MILLIS
+        && current.electionMillis() > ample) {
+      return timing(lowerHeartbeat(), ample);
+    }
+    return untilNextStepMillis() > 0 ? current : stepDown(current);
   }
 
-  private static boolean elapsed(Optional<Long> sinceMillis, long nowMillis, long spanMillis) {
-    return sinceMillis.isPresent() && nowMillis - sinceMillis.get() >= spanMillis;
+  private long untilNextStepMillis() {
+    long evidence =
+        (long) kept.worstMember(member -> (double) (EVIDENCE_MILLIS - member.observedMillis()));
+    return LongStream.of(
+            evidence,
+            CALM_MILLIS - memory.calmMillis(),
+            STEP_MILLIS - memory.unchangedMillis(),
+            memory.penalty().remainingMillis())
+        .max()
+        .orElseThrow();
+  }
+
+  /// One rung; far above the need, to half.
+  private Timing stepDown(Timing from) {
+    long election = from.electionMillis();
+    long below =
+        election > 4 * target.timing().electionMillis()
+            ? Ladder.electionAtLeast(election / 2.0)
+            : Ladder.electionBelow(election);
+    boolean clearlyLess =
+        below >= target.timing().electionMillis()
+            && target.rawElectionMillis() <= LOWER_MARGIN * below;
+    return timing(lowerHeartbeat(), clearlyLess ? below : election);
+  }
+
+  private long lowerHeartbeat() {
+    return Math.min(
+        current.heartbeatMillis(), Ladder.heartbeatAtLeast(kept.roundTripMillis() / LOWER_MARGIN));
+  }
+
+  private OptionalLong settlesInMillis() {
+    int steps = 0;
+    for (Timing at = current; !isRaiseWanted() && !stepDown(at).sameBeat(at); at = stepDown(at)) {
+      steps++;
+    }
+    return steps == 0
+        ? OptionalLong.empty()
+        : OptionalLong.of(untilNextStepMillis() + (steps - 1) * STEP_MILLIS);
+  }
+
+  private Timing timing(long heartbeat, long election) {
+    return bounds.nearest(
+        Math.min(heartbeat, election / Timing.HEARTBEATS_PER_ELECTION),
+        election,
+        target.timing().jitterMillis());
   }
 }

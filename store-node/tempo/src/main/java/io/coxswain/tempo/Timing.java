@@ -34,6 +34,16 @@ public record Timing(long heartbeatMillis, long electionMillis, long jitterMilli
     }
   }
 
+  /// The nearest in whole milliseconds.
+  public static Timing ofNanos(long heartbeat, long election, long jitter) {
+    long millis =
+        Math.clamp(Math.round(election / 1e6), HEARTBEATS_PER_ELECTION, ELECTION_MILLIS_MAX);
+    return new Timing(
+        Math.clamp(Math.round(heartbeat / 1e6), 1, millis / HEARTBEATS_PER_ELECTION),
+        millis,
+        Math.clamp(Math.round(jitter / 1e6), 1, millis));
+  }
+
   /// The same heartbeat and election timeout, whatever the spread: a change of the spread alone is
   /// not worth a log entry.
   public boolean sameBeat(Timing other) {

@@ -3,196 +3,150 @@ package io.coxswain.tempo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Random;
-import java.util.stream.Stream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// A clock in milliseconds is carried along by hand; every call is one look at the cluster.
 class TempoPlannerTest {
-  private static final Timing CONFIGURED = new Timing(100, 1000, 100);
-  private static final TempoMode AUTO = new TempoMode.Auto(TempoBounds.STANDARD);
+  private final Cluster cluster = new Cluster();
 
-  /// A planner, its memory and the timing in force.
-  private static final class Watch {
-    private final TempoPlanner planner = new TempoPlanner(TempoWindows.STANDARD);
-    private TempoMemory memory = TempoMemory.EMPTY;
-    private Timing current = CONFIGURED;
-    private TempoMode mode = AUTO;
-    private boolean changing;
-    private long nowMillis = 5_000_000;
-    private Timing recommended = CONFIGURED;
+  @Test
+  void aLongerDistanceIsFollowedInOneStepIfItLasts() {
+    cluster.roundTrip = 250;
+    cluster.seconds(8);
+    cluster.roundTrip = 5;
+    cluster.seconds(2);
+    cluster.roundTrip = 250;
+    cluster.seconds(8);
+    assertThat(cluster.changes).isEmpty();
+    cluster.seconds(4);
+    assertThat(cluster.changes).containsExactly("250/2500");
+  }
 
-    TimingDecision look(Sample world) {
-      TempoPlan plan =
-          planner.plan(
-              new TempoInput(world.measurements(), current, mode, changing, nowMillis), memory);
-      memory = plan.memory();
-      recommended = plan.target().timing();
-      if (plan.decision() instanceof TimingDecision.Change(Timing to, Binding _, String _)) {
-        current = to;
-      }
-      return plan.decision();
+  @Test
+  void aNearMissDoublesAtOnceAndThenEveryTenSeconds() {
+    cluster.contactDelays = Cluster.twice(2900);
+    cluster.seconds(10);
+    assertThat(cluster.changes).containsExactly("100/2000");
+    cluster.seconds(12);
+    assertThat(cluster.changes).containsExactly("100/2000", "100/4000", "100/5000");
+  }
+
+  @Test
+  void aTimerThatNearlyRanOutIsANearMiss() {
+    cluster.jitter = 800;
+    cluster.timerShare = 0.85;
+    cluster.look();
+    assertThat(cluster.changes).containsExactly("100/1300");
+  }
+
+  @Test
+  void aCalmClusterSettlesWhenItSaidItWould() {
+    cluster.seconds(58);
+    assertThat(cluster.look().settlesInMillis()).hasValue(Duration.ofMinutes(99).toMillis());
+    cluster.minutes(58);
+    assertThat(cluster.changes).isEmpty();
+    cluster.minutes(40);
+    assertThat(cluster.changes).containsExactly("50/800", "50/650", "50/500", "50/400");
+    cluster.minutes(1);
+    assertThat(cluster.current).hasToString("50/300 ms");
+    assertThat(cluster.look().settlesInMillis()).isEmpty();
+  }
+
+  @Test
+  void aDisturbanceOrAMissingVoterStartsTheCalmOver() {
+    cluster.down = "c";
+    cluster.minutes(90);
+    cluster.down = "";
+    cluster.minutes(14);
+    cluster.disturbed = true;
+    cluster.look();
+    cluster.disturbed = false;
+    cluster.minutes(14);
+    assertThat(cluster.changes).isEmpty();
+    cluster.minutes(1);
+    assertThat(cluster.changes).containsExactly("50/800");
+  }
+
+  @Test
+  void aRoundTripThatWandersAroundARungMovesTheTimingOnce() {
+    for (int i = 0; i < 12; i++) {
+      cluster.roundTrip = i % 2 == 0 ? 95 : 105;
+      cluster.minutes(20 * i);
     }
+    assertThat(cluster.changes).containsExactly("130/1300");
+  }
 
-    /// Looks every ten seconds for so long.
-    void watch(Sample world, Duration span) {
-      for (long end = nowMillis + span.toMillis(); nowMillis < end; nowMillis += 10_000) {
-        look(world);
-      }
+  @Test
+  void falseElectionsRaiseByHalfAndHoldEverLonger() {
+    cluster.minutes(120);
+    for (int hours : new int[] {1, 2, 4}) {
+      cluster.changes.clear();
+      cluster.deposed = Optional.of("b");
+      cluster.minutes(60 * hours);
+      assertThat(cluster.changes).containsExactly("50/500");
+      cluster.minutes(30);
+      assertThat(cluster.current).hasToString("50/300 ms");
     }
   }
 
   @Test
-  void raisesWithinTwoLooksWhenTheRoundTripGrows() {
-    Watch watch = new Watch();
-    watch.watch(Sample.quiet(), Duration.ofMinutes(5));
-    watch.watch(Sample.quiet().roundTrip(160), Duration.ofSeconds(20));
-    assertThat(watch.current.electionMillis()).isEqualTo(1600);
-    assertThat(watch.current.heartbeatMillis()).isEqualTo(160);
+  void whatWasRaisedForAFarVoterIsTakenBackOnceItIsNotNeeded() {
+    cluster.odd = "c";
+    cluster.deposed = Optional.of("c");
+    cluster.minutes(1);
+    cluster.down = "b";
+    cluster.minutes(1);
+    cluster.down = "";
+    cluster.minutes(2);
+    assertThat(cluster.changes).containsExactly("5000/50000", "50/1000");
   }
 
-  @Test
-  void doesNotRaiseForASingleBadLook() {
-    Watch watch = new Watch();
-    watch.look(Sample.quiet().roundTrip(160));
-    watch.nowMillis += 10_000;
-    watch.look(Sample.quiet());
-    watch.nowMillis += 10_000;
-    assertThat(watch.look(Sample.quiet().roundTrip(160))).isInstanceOf(TimingDecision.Hold.class);
-    assertThat(watch.current).isEqualTo(CONFIGURED);
-  }
-
-  @Test
-  void raisesAtOnceAfterANearMissAndAtMostToTwice() {
-    Watch watch = new Watch();
-    assertThat(watch.look(Sample.quiet().gap(3000))).isInstanceOf(TimingDecision.Change.class);
-    assertThat(watch.current.electionMillis()).isEqualTo(2000);
-    assertThat(watch.look(Sample.quiet().gap(3000)))
-        .as("raised a moment ago")
-        .isInstanceOf(TimingDecision.Hold.class);
-    watch.nowMillis += 10_000;
-    watch.look(Sample.quiet().gap(3000));
-    assertThat(watch.current.electionMillis()).isEqualTo(4000);
-    watch.nowMillis += 10_000;
-    watch.look(Sample.quiet().gap(3000));
-    assertThat(watch.current.electionMillis()).isEqualTo(5000);
-  }
-
-  @Test
-  void lowersOneStepAtATimeAfterAnHourWithOneLeader() {
-    Watch watch = new Watch();
-    watch.watch(Sample.quiet(), Duration.ofMinutes(60));
-    assertThat(watch.current).isEqualTo(CONFIGURED);
-    watch.watch(Sample.quiet(), Duration.ofSeconds(10));
-    assertThat(watch.current.electionMillis()).isEqualTo(800);
-    watch.watch(Sample.quiet(), Duration.ofMinutes(9));
-    assertThat(watch.current.electionMillis()).isEqualTo(800);
-    watch.watch(Sample.quiet(), Duration.ofMinutes(60));
-    assertThat(watch.current.electionMillis()).isEqualTo(300);
-    assertThat(watch.current.heartbeatMillis()).isEqualTo(50);
-  }
-
-  @Test
-  void neverLowersWhileSomethingDisturbs() {
-    Watch membersChange = new Watch();
-    membersChange.changing = true;
-    membersChange.watch(Sample.quiet(), Duration.ofHours(3));
-    assertThat(membersChange.current).isEqualTo(CONFIGURED);
-
-    Watch leaderless = new Watch();
-    leaderless.watch(Sample.quiet().withoutLeader(), Duration.ofHours(3));
-    assertThat(leaderless.current).isEqualTo(CONFIGURED);
-  }
-
-  @Test
-  void aDisturbanceStartsTheQuietTimeOver() {
-    Watch watch = new Watch();
-    watch.watch(Sample.quiet(), Duration.ofMinutes(59));
-    watch.changing = true;
-    watch.watch(Sample.quiet(), Duration.ofSeconds(10));
-    watch.changing = false;
-    watch.watch(Sample.quiet(), Duration.ofMinutes(15));
-    assertThat(watch.current).isEqualTo(CONFIGURED);
-    watch.watch(Sample.quiet(), Duration.ofSeconds(10));
-    assertThat(watch.current.electionMillis()).isEqualTo(800);
-  }
-
-  @Test
-  void doesNotStepDownToAValueThatIsNearlyNeeded() {
-    Watch watch = new Watch();
-    watch.watch(Sample.quiet().roundTrip(75), Duration.ofHours(3));
-    assertThat(watch.current.electionMillis())
-        .as("10 x 75 ms is more than 90 %% of 800 ms")
-        .isEqualTo(1000);
-  }
-
-  @Test
-  void followsTheUsersNumbersAtOnceAndStillRecommends() {
-    Watch watch = new Watch();
-    Timing wanted = new Timing(50, 500, 50);
-    watch.mode = new TempoMode.Fixed(wanted, TempoBounds.STANDARD);
-    assertThat(watch.look(Sample.quiet().roundTrip(160)))
-        .isEqualTo(new TimingDecision.Change(wanted, Binding.FIXED, "the user's own numbers"));
-    assertThat(watch.look(Sample.quiet().roundTrip(160))).isInstanceOf(TimingDecision.Hold.class);
-    assertThat(watch.recommended.electionMillis()).isEqualTo(1600);
-  }
-
-  @Test
-  void observesWithoutChangingAnything() {
-    Watch watch = new Watch();
-    watch.mode = new TempoMode.Observe(TempoBounds.STANDARD);
-    watch.watch(Sample.quiet().roundTrip(160), Duration.ofMinutes(5));
-    assertThat(watch.current).isEqualTo(CONFIGURED);
-    assertThat(watch.recommended.electionMillis()).isEqualTo(1600);
-  }
-
-  @Test
-  void followsNewBoundsAtOnce() {
-    Watch watch = new Watch();
-    watch.mode = new TempoMode.Auto(new TempoBounds(20, 650));
-    watch.look(Sample.quiet());
-    assertThat(watch.current.electionMillis()).isEqualTo(650);
-    watch.mode = new TempoMode.Auto(new TempoBounds(200, 50_000));
-    watch.look(Sample.quiet());
-    assertThat(watch.current).isEqualTo(new Timing(200, 1000, 100));
-  }
-
-  static Stream<Long> seeds() {
-    String one = System.getProperty("coxswain.seed", "");
-    return one.isBlank()
-        ? new Random(20260102).longs(Worlds.count(500)).boxed()
-        : Stream.of(Long.valueOf(one));
+  static LongStream seeds() {
+    Long one = Long.getLong("coxswain.seed");
+    return one == null
+        ? new Random(20260102).longs(Long.getLong("coxswain.seeds", 40))
+        : LongStream.of(one);
   }
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void staysSafeThroughAnyHistoryAndComesToRest(long seed) {
+  void staysWithinItsBoundsThroughAnyHistoryAndComesToRest(long seed) {
     Random random = new Random(seed);
-    Watch watch = new Watch();
-    watch.current = Worlds.timing(random);
-    for (int step = 0; step < 50; step++) {
-      TempoBounds bounds = Worlds.bounds(random);
-      watch.mode = new TempoMode.Auto(bounds);
-      watch.changing = random.nextInt(4) == 0;
-      watch.look(Worlds.any(random));
-      assertThat(watch.current.electionMillis())
-          .as("seed %d, step %d", seed, step)
-          .isBetween(5 * watch.current.heartbeatMillis(), bounds.electionMillisMax());
-      assertThat(watch.current.heartbeatMillis())
-          .as("seed %d, step %d", seed, step)
-          .isGreaterThanOrEqualTo(bounds.heartbeatMillisMin());
-      watch.nowMillis += random.nextInt(60_000);
+    for (int step = 0; step < 500; step++) {
+      draw(random);
+      TempoPlan plan = cluster.look();
+      assertThat(cluster.bounds.allow(cluster.current)).isTrue();
+      cluster.roundTrip *= 1 + random.nextDouble();
+      assertThat(cluster.look().target().timing().electionMillis())
+          .as("further away")
+          .isGreaterThanOrEqualTo(plan.target().timing().electionMillis());
     }
-    watch.changing = false;
-    Sample world = Worlds.any(random);
-    watch.watch(world, Duration.ofHours(8));
-    Timing rest = watch.current;
-    watch.watch(world, Duration.ofHours(2));
-    assertThat(watch.current).as("seed %d: at rest", seed).isEqualTo(rest);
-    assertThat(watch.current.electionMillis())
-        .as("seed %d: never shorter than what was measured needs", seed)
-        .isGreaterThanOrEqualTo(watch.recommended.electionMillis());
+    cluster.minutes(240);
+    cluster.changes.clear();
+    cluster.minutes(30);
+    assertThat(cluster.changes).isEmpty();
+    assertThat(cluster.current.electionMillis())
+        .isGreaterThanOrEqualTo(cluster.look().target().timing().electionMillis());
+  }
+
+  /// From a quiet rack to a satellite link on a stuttering host.
+  private void draw(Random random) {
+    cluster.voters = "abcde".substring(random.nextInt(5));
+    cluster.roundTrip = Math.exp(random.nextDouble(9)) / 10;
+    cluster.jitter = cluster.roundTrip * random.nextDouble(3);
+    cluster.loss = random.nextInt(3) == 0 ? random.nextDouble() : 0;
+    cluster.sync = Math.exp(random.nextDouble(6));
+    cluster.pauses = Cluster.twice(Math.exp(random.nextDouble(8)));
+    cluster.contactDelays = Cluster.twice(Math.exp(random.nextDouble(8)));
+    long heartbeat = random.nextLong(20, 2000);
+    Profile profile = random.nextBoolean() ? Profile.FAST : Profile.STANDARD;
+    cluster.bounds =
+        random.nextBoolean()
+            ? TempoBounds.of(0, 0, profile)
+            : TempoBounds.of(heartbeat, random.nextLong(5 * heartbeat, 50_001), profile);
   }
 }

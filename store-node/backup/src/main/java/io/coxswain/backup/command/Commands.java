@@ -37,6 +37,7 @@ public final class Commands {
     return new CommandLine(program)
         .addSubcommand("backup", backup)
         .addSubcommand(new ImportCommand())
+        .addSubcommand(new DiagnoseCommand())
         .setExpandAtFiles(false)
         .registerConverter(Schedule.class, Commands::schedule)
         .registerConverter(Duration.class, Commands::duration)

@@ -1,4 +1,4 @@
-/// **command — `coxswain-store backup` and `coxswain-store import`.**
+/// **command — `coxswain-store backup`, `import` and `diagnose`.**
 ///
 /// Job: flags, wiring, output and exit codes. The server's `main` calls it, and lends it the state machine.
 /// Start reading at: [Commands].

@@ -9,6 +9,8 @@ import io.coxswain.api.admin.DescribeAuthRequest;
 import io.coxswain.api.admin.DescribeAuthResponse;
 import io.coxswain.api.admin.DescribeRequest;
 import io.coxswain.api.admin.DescribeResponse;
+import io.coxswain.api.admin.SetTimingPolicyRequest;
+import io.coxswain.api.admin.SetTimingPolicyResponse;
 import io.coxswain.api.admin.SetTimingRequest;
 import io.coxswain.api.admin.SetTimingResponse;
 import io.coxswain.api.admin.TransferLeadershipRequest;
@@ -20,10 +22,12 @@ import io.coxswain.raft.MemberId;
 import io.coxswain.raft.RaftStatus;
 import io.coxswain.raft.RoleKind;
 import io.coxswain.raft.Timing;
+import io.coxswain.server.apply.ReplayStarts;
 import io.coxswain.server.config.SpaceSettings;
 import io.coxswain.server.contract.LeaderFeed;
 import io.coxswain.server.contract.Membership.Change;
 import io.coxswain.server.contract.RequestFailed;
+import io.coxswain.server.timing.TimingFloor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCallStreamObserver;
@@ -35,7 +39,6 @@ import java.util.concurrent.CompletableFuture;
 /// `coxswain.admin.v1` over one member. What a caller decided on is checked where it is judged: ABORTED
 /// means that it was outdated and nothing has changed, FAILED_PRECONDITION that it can't be done now.
 public final class AdminService extends AdminGrpc.AdminImplBase {
-  private static final long ELECTION_NANOS_MAX = 50_000_000_000L;
 
   private final AdminRooms rooms;
   private final Description description;
@@ -78,7 +81,7 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
         .timings()
         .propose(next)
         .thenApply(response -> {
-          if (!response.getTiming().equals(Description.toWire(next))) {
+          if (!response.getTiming().equals(ReplayStarts.toWire(next))) {
             throw Status.ABORTED
                 .withDescription("another timing was set in the meantime")
                 .asRuntimeException();
@@ -98,7 +101,7 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
     boolean sound =
         request.getHeartbeatNanos() > 0
             && election / Timing.HEARTBEATS_PER_ELECTION_MIN >= request.getHeartbeatNanos()
-            && election <= ELECTION_NANOS_MAX
+            && election <= TimingFloor.ELECTION_NANOS_MAX
             && request.getJitterNanos() >= 0
             && request.getJitterNanos() <= election;
     if (!sound) {
@@ -112,6 +115,22 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
     long jitter = request.getJitterNanos() == 0 ? election : request.getJitterNanos();
     return new Timing(
         request.getExpectedEpoch() + 1, request.getHeartbeatNanos(), election, jitter);
+  }
+
+  @Override
+  public void setTimingPolicy(
+      SetTimingPolicyRequest request, StreamObserver<SetTimingPolicyResponse> client) {
+    Answers.send(
+        client,
+        asLeader()
+            .thenCompose(_ -> {
+              try {
+                return rooms.timings().setPolicy(request.getPolicy());
+              } catch (IllegalArgumentException unsound) {
+                return failed(Status.INVALID_ARGUMENT, String.valueOf(unsound.getMessage()));
+              }
+            })
+            .thenApply(_ -> SetTimingPolicyResponse.getDefaultInstance()));
   }
 
   @Override

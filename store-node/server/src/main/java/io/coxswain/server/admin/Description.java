@@ -10,10 +10,10 @@ import io.coxswain.api.admin.PauseStatus;
 import io.coxswain.api.admin.PeerProgress;
 import io.coxswain.api.admin.ProgressState;
 import io.coxswain.api.admin.RaftRole;
-import io.coxswain.api.admin.Timing;
 import io.coxswain.api.admin.TimingStatus;
 import io.coxswain.api.etcd.Member;
 import io.coxswain.raft.RaftStatus;
+import io.coxswain.server.apply.ReplayStarts;
 import io.coxswain.server.config.ApiVersion;
 import io.coxswain.server.contract.Membership;
 import io.coxswain.server.timing.Figures;
@@ -36,6 +36,8 @@ final class Description {
         .addAllLinks(rooms.links().get())
         .setDisk(disk())
         .setPause(pause())
+        .setTelemetry(rooms.timings().telemetry())
+        .setAssessment(rooms.timings().assessment())
         .setTiming(timing(raft))
         .setMembership(membership(rooms.membership().current(), raft))
         .setSpace(rooms.space().status())
@@ -126,8 +128,8 @@ final class Description {
     Figures gaps = rooms.measured().contact().figures();
     TimingStatus.Builder timing =
         TimingStatus.newBuilder()
-            .setCurrent(toWire(status.timing().current()))
-            .setPrevious(toWire(status.timing().previous()))
+            .setCurrent(ReplayStarts.toWire(status.timing().current()))
+            .setPrevious(ReplayStarts.toWire(status.timing().previous()))
             .setEffectiveElectionNanos(status.electionNanos())
             .setContactGap(
                 ContactGap.newBuilder()
@@ -146,15 +148,6 @@ final class Description {
 
   private static EpochAcknowledgement acknowledged(long id, long epoch) {
     return EpochAcknowledgement.newBuilder().setMemberId(id).setEpoch(epoch).build();
-  }
-
-  static Timing toWire(io.coxswain.raft.Timing timing) {
-    return Timing.newBuilder()
-        .setEpoch(timing.epoch())
-        .setHeartbeatNanos(timing.heartbeatNanos())
-        .setElectionNanos(timing.electionNanos())
-        .setJitterNanos(timing.jitterNanos())
-        .build();
   }
 
   private static MembershipStatus membership(Membership.Snapshot list, RaftStatus status) {

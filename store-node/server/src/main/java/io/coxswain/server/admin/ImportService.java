@@ -1,6 +1,5 @@
 package io.coxswain.server.admin;
 
-import java.util.function.BooleanSupplier;
 import io.coxswain.api.migration.ImportGrpc;
 import io.coxswain.api.migration.ImportRequest;
 import io.coxswain.api.migration.ImportResponse;
@@ -9,13 +8,16 @@ import io.coxswain.server.contract.Proposals;
 import io.coxswain.server.contract.RequestKind;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
+import java.util.function.BooleanSupplier;
 
 /// `coxswain.migration.v1.Import`.
 public final class ImportService extends ImportGrpc.ImportImplBase {
   private final long clusterId;
-  private final Proposals proposals; private final BooleanSupplier importing;
+  private final Proposals proposals;
+  private final BooleanSupplier importing;
 
-  public ImportService(long clusterId, Proposals proposals, BooleanSupplier importing) { this.importing = importing;
+  public ImportService(long clusterId, Proposals proposals, BooleanSupplier importing) {
+    this.importing = importing;
     this.clusterId = clusterId;
     this.proposals = proposals;
   }
@@ -23,11 +25,14 @@ public final class ImportService extends ImportGrpc.ImportImplBase {
   @Override
   public void apply(ImportRequest request, StreamObserver<ImportResponse> client) {
     boolean asksOnly = request.getChangesCount() == 0 && request.getEndedLeasesCount() == 0;
-if (!asksOnly && !importing.getAsBoolean()) {
-client.onError(Status.FAILED_PRECONDITION.withDescription("this cluster does not import, or not any more").asRuntimeException());
-return;
-}
-try {
+    if (!asksOnly && !importing.getAsBoolean()) {
+      client.onError(
+          Status.FAILED_PRECONDITION
+              .withDescription("this cluster does not import, or not any more")
+              .asRuntimeException());
+      return;
+    }
+    try {
       Answers.send(
           client,
           proposals

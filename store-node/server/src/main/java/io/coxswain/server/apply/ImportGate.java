@@ -2,6 +2,7 @@ package io.coxswain.server.apply;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import com.google.protobuf.UnknownFieldSet;
 import io.coxswain.api.error.WireError;
 import io.coxswain.api.etcd.AlarmMember;
 import io.coxswain.api.etcd.AlarmRequest;
@@ -16,7 +17,7 @@ import io.coxswain.server.lease.LeaseStore;
 import io.coxswain.server.txn.AnswerSpace;
 import io.coxswain.server.world.StateStore;
 import io.coxswain.server.world.StateStore.Family;
-import java.io.IOException;import com.google.protobuf.UnknownFieldSet;
+import java.io.IOException;
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -64,7 +65,8 @@ public final class ImportGate implements Executor {
   ///
   /// @throws IllegalArgumentException if it holds what can't be applied
   public static ImportRequest admit(ImportRequest request) {
-    ImportRequest.Builder admitted = request.toBuilder().clearChanges().setUnknownFields(UnknownFieldSet.getDefaultInstance());
+    ImportRequest.Builder admitted =
+        request.toBuilder().clearChanges().setUnknownFields(UnknownFieldSet.getDefaultInstance());
     if (request.getChangesCount() > 0 && (request.getOpen() || request.getEndedLeasesCount() > 0)) {
       throw new IllegalArgumentException("changes need a request of their own");
     }

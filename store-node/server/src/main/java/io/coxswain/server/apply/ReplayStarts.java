@@ -34,7 +34,8 @@ public final class ReplayStarts {
     start.getAlarmsList().forEach(alarm -> AlarmStore.put(batch, alarm));
   }
 
-  static io.coxswain.api.admin.Timing toWire(Timing timing) {
+  /// In the words of `coxswain.admin.v1`.
+  public static io.coxswain.api.admin.Timing toWire(Timing timing) {
     return io.coxswain.api.admin.Timing.newBuilder()
         .setEpoch(timing.epoch())
         .setHeartbeatNanos(timing.heartbeatNanos())

@@ -48,7 +48,11 @@ final class ConfigParser {
         dataDir,
         urls,
         bootstrap(cluster),
-        new NodeConfig.Timing(integer(HEARTBEAT_INTERVAL), integer(ELECTION_TIMEOUT)),
+        new NodeConfig.Timing(
+            integer(HEARTBEAT_INTERVAL),
+            integer(ELECTION_TIMEOUT),
+            oneOf(Flag.TEMPO, List.of("observe", "auto")).equals("auto"),
+            oneOf(Flag.TEMPO_PROFILE, List.of("standard", "fast")).equals("fast")),
         limits(),
         new NodeConfig.Grpc(
             numberOrDefault(MAX_CONCURRENT_STREAMS),

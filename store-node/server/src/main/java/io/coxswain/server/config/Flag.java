@@ -161,6 +161,18 @@ enum Flag {
       "",
       "The same for all members at once, who goes on alone from which cluster:"
           + " id=name[,id=name...]."),
+  TEMPO(
+      Group.COXSWAIN,
+      Kind.TEXT,
+      "observe",
+      "auto: the leader tunes heartbeat and election timeout by what is measured. observe: it only"
+          + " recommends."),
+  TEMPO_PROFILE(
+      Group.COXSWAIN,
+      Kind.TEXT,
+      "standard",
+      "fast: timeouts of five round trips instead of ten, and a needless election a day is put up"
+          + " with."),
   SNAPSHOT_BYTES_PER_SECOND(
       Group.COXSWAIN,
       Kind.NUMBER,

@@ -22,6 +22,9 @@ public final class HelpText {
                 Of the flags, --data-dir, --name, --initial-cluster and --initial-cluster-token count.
                 --importing, --users and --stage: see docs/backup.md.
 
+              coxswain-store diagnose --endpoints URL
+                Shows the timing, and what ails a running cluster: see docs/diagnosis.md.
+
               coxswain-store backup run | list | export | restore
                 Backups in an object store, to any point in time. Each has --help.
 

@@ -91,7 +91,10 @@ public record NodeConfig(
   }
 
   /// The first timing epoch. Later ones are replicated entries.
-  public record Timing(int heartbeatMillis, int electionMillis) {
+  ///
+  /// @param automatic whether this member tunes the timing while it leads
+  /// @param fast whether by profile Fast
+  public record Timing(int heartbeatMillis, int electionMillis, boolean automatic, boolean fast) {
     /// etcd's documented ceiling for the election timeout.
     static final int ELECTION_MILLIS_MAX = 50_000;
 

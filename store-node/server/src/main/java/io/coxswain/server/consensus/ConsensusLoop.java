@@ -6,7 +6,6 @@ import io.coxswain.raft.RaftNode;
 import io.coxswain.raft.RaftStatus;
 import io.coxswain.raft.Ready;
 import io.coxswain.raft.SnapshotMeta;
-import io.coxswain.raft.TimingHistory;
 import io.coxswain.server.lane.Lane;
 import io.coxswain.server.state.ApplierEvent;
 import io.coxswain.server.world.Clock;
@@ -68,8 +67,11 @@ public final class ConsensusLoop implements Lane<ConsensusEvent> {
     /// Bytes of log entries that are in memory now.
     void onLogMemory(long bytes);
 
-    /// A replicated timing took effect.
-    void onTiming(TimingHistory timing);
+    /// The core has taken in a message, or news of a link.
+    void onInput(Input input, long nowNanos);
+
+    /// As [#onConsensus], and also when nothing but the role changed.
+    void onRole(Ready.RoleChange change, long nowNanos);
 
     /// How long ago the newest moment is since which a quorum was heard; only while this member leads,
     /// before and after an answer comes in.
@@ -197,11 +199,13 @@ public final class ConsensusLoop implements Lane<ConsensusEvent> {
 
   private void feed(Input input) {
     boolean answer = leads() && input instanceof Input.Receive(Message.HeartbeatReply _);
-    if (answer) {
-      outlets.onContactGap(raft.quorumContactGapNanos());
-    }
+    long gapBefore = answer ? raft.quorumContactGapNanos() : 0;
+    long stepBefore = steppedAtNanos;
     step(input);
-    if (answer) {
+    outlets.onInput(input, steppedAtNanos);
+    if (answer && !raft.isOnlyVoter()) {
+      // The core's time had stood still since its last step.
+      outlets.onContactGap(gapBefore + steppedAtNanos - stepBefore);
       outlets.onContactGap(raft.quorumContactGapNanos());
     }
     if (input instanceof Input.SnapshotInstalled) {
@@ -234,7 +238,7 @@ public final class ConsensusLoop implements Lane<ConsensusEvent> {
     calls.take(ready);
     // 5. Show the others how things stand now.
     boolean leader = views.show(ready, steppedAtNanos);
-    ready.timing().ifPresent(outlets::onTiming);
+    ready.roleChange().ifPresent(change -> outlets.onRole(change, steppedAtNanos));
     if (leader) {
       leaderChanged = true;
       onLeader(view());

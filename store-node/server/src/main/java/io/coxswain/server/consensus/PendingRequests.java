@@ -89,6 +89,14 @@ public final class PendingRequests<T> {
     return failures.get();
   }
 
+  /// For how long the oldest call has waited; 0 if none does.
+  public long oldestNanos(long nowNanos) {
+    return byId.values().stream()
+        .mapToLong(waiting -> nowNanos - waiting.startNanos)
+        .max()
+        .orElse(0);
+  }
+
   public int size() {
     return byId.size();
   }

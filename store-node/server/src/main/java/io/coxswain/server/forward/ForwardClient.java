@@ -3,6 +3,8 @@ package io.coxswain.server.forward;
 import io.coxswain.api.error.WireError;
 import io.coxswain.api.peer.ForwardReply;
 import io.coxswain.api.peer.ForwardRequest;
+import io.coxswain.api.telemetry.Assessment;
+import io.coxswain.api.telemetry.Telemetry;
 import io.coxswain.server.contract.Causes;
 import io.coxswain.server.contract.Membership.Change;
 import io.coxswain.server.contract.MembershipMoved;
@@ -19,6 +21,9 @@ import java.util.function.Consumer;
 /// Asks the other members over the network, in the words of [ForwardCodec].
 public final class ForwardClient implements PeerCalls {
   private static final Duration PATIENCE = Duration.ofSeconds(5);
+
+  /// For a new connection to a member that is seconds away.
+  private static final Duration TELEMETRY_PATIENCE = Duration.ofSeconds(25);
 
   private final MemberNetwork transport;
 
@@ -40,6 +45,16 @@ public final class ForwardClient implements PeerCalls {
   @Override
   public CompletableFuture<HashAnswer> hash(long member, long revision) {
     return answer(member, ForwardCodec.hash(revision)).thenApply(ForwardCodec::hashed);
+  }
+
+  @Override
+  public CompletableFuture<Telemetry> telemetry(long member, Assessment assessment) {
+    return ForwardCodec.orFailure(
+            transport.forward(
+                member,
+                ForwardRequest.newBuilder().setAssessment(assessment).build(),
+                TELEMETRY_PATIENCE))
+        .thenApply(ForwardReply::getTelemetry);
   }
 
   @Override

@@ -4,24 +4,32 @@ import io.coxswain.api.error.WireError;
 import io.coxswain.api.peer.ForwardReply;
 import io.coxswain.api.peer.ForwardRequest;
 import io.coxswain.api.peer.MembershipChange;
+import io.coxswain.api.telemetry.Assessment;
+import io.coxswain.api.telemetry.Telemetry;
 import io.coxswain.server.consensus.MembershipProposer;
 import io.coxswain.server.contract.Hashes;
 import io.coxswain.server.contract.Membership.Change;
 import io.coxswain.server.lease.Lessor;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 
 /// Answers requests that other members forward to this one, most of which only the leader can answer. Thread-safe; nothing blocks.
 ///
 /// @param leads whether this member does
+/// @param telemetry takes who asks and its assessment
 public record ForwardHandler(
-    BooleanSupplier leads, Lessor lessor, MembershipProposer membership, Hashes hashes) {
+    BooleanSupplier leads,
+    Lessor lessor,
+    MembershipProposer membership,
+    Hashes hashes,
+    BiFunction<Long, Assessment, Telemetry> telemetry) {
 
   /// A failure becomes an answer that names it.
   public CompletableFuture<ForwardReply> answer(ForwardRequest request) {
-    boolean hash = request.hasHashInspection();
-    return hash || leads.getAsBoolean()
+    boolean ofAnyMember = request.hasHashInspection() || request.hasAssessment();
+    return ofAnyMember || leads.getAsBoolean()
         ? carryOut(request).exceptionally(ForwardCodec::failed)
         : CompletableFuture.completedFuture(ForwardCodec.failed(WireError.NOT_LEADER));
   }
@@ -36,6 +44,12 @@ public record ForwardHandler(
           lessor
               .inspect(request.getLeaseInspection().getLeaseId())
               .thenApply(ForwardCodec::inspected);
+      case ASSESSMENT ->
+          CompletableFuture.completedFuture(
+              ForwardReply.newBuilder()
+                  .setTelemetry(
+                      telemetry.apply(request.getRoute().getFromId(), request.getAssessment()))
+                  .build());
       case MEMBERSHIP_CHANGE -> judge(request);
       case QUESTION_NOT_SET -> notCapable();
     };

@@ -1,5 +1,7 @@
 package io.coxswain.server.forward;
 
+import io.coxswain.api.telemetry.Assessment;
+import io.coxswain.api.telemetry.Telemetry;
 import io.coxswain.server.consensus.MembershipProposer;
 import io.coxswain.server.lease.LeaseReads.TimeToLive;
 import io.coxswain.server.mvcc.HashAnswer;
@@ -18,4 +20,7 @@ public interface PeerCalls extends MembershipProposer.ToLeader {
 
   /// Asks a member for a hash of everything up to a revision.
   CompletableFuture<HashAnswer> hash(long member, long revision);
+
+  /// Asks a member for its telemetry, and shows it an assessment.
+  CompletableFuture<Telemetry> telemetry(long member, Assessment assessment);
 }

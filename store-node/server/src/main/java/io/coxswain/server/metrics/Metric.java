@@ -367,6 +367,16 @@ public enum Metric {
       GAUGE,
       "coxswain_log_oldest_unsynced_seconds",
       "Age of the oldest entry that is not on disk: a disk that hangs shows here first."),
+  TIMING_TARGET(GAUGE, "coxswain_timing_target_seconds", "Election timeout that would suit."),
+  TIMER_SHARE(GAUGE, "coxswain_timer_used_ratio", "Of the election timeout, between heartbeats."),
+  FINDING(GAUGE, "coxswain_finding", "2: harmful. 1: worth knowing. 0: not found.", "cause"),
+  UNFIT(GAUGE, "coxswain_unfit", "1 while this member is kept from leading, else 0."),
+  CAMPAIGNS(COUNTER, "coxswain_campaigns_total", "Times it has stood for election.", "trigger"),
+  THROTTLED(GAUGE, "coxswain_cpu_throttled_ratio", "Throttled periods of the last 30 s."),
+  STEAL(GAUGE, "coxswain_cpu_steal_ratio", "Time that the hypervisor took in the last 30 s."),
+  PRESSURE(GAUGE, "coxswain_pressure_ratio", "Time spent waiting (PSI, 10 s).", "resource"),
+  QUEUE_AGE(GAUGE, "coxswain_queue_age_seconds", "Age of the oldest that waits.", "queue"),
+  TCP_ROUND_TRIP(GAUGE, "coxswain_peer_tcp_rtt_seconds", "The kernel's round trip.", "To"),
   DAMAGED_SNAPSHOTS(
       COUNTER,
       "coxswain_damaged_snapshots_total",
@@ -390,7 +400,7 @@ public enum Metric {
   LINK_LOSS(
       GAUGE,
       "coxswain_peer_loss_ratio",
-      "Share of the probes of that time which a member never answered, 0 to 1.",
+      "Share of the messages to a member that TCP had to send again in the last 5 to 10 minutes.",
       "To"),
   STATE_ON_DISK(
       GAUGE, "coxswain_state_disk_bytes", "Bytes that the state occupies on disk, roughly."),

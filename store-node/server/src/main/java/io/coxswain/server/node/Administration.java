@@ -3,9 +3,10 @@ package io.coxswain.server.node;
 import io.coxswain.api.admin.Link;
 import io.coxswain.api.admin.SetTimingResponse;
 import io.coxswain.api.backup.ReadLogResponse;
-import io.coxswain.raft.ConfState;
+import io.coxswain.api.telemetry.Assessment;
+import io.coxswain.api.telemetry.Telemetry;
+import io.coxswain.api.telemetry.TimingPolicy;
 import io.coxswain.raft.Timing;
-import io.coxswain.raft.quorum.Quorum;
 import io.coxswain.server.admin.AdminRooms;
 import io.coxswain.server.admin.AdminService;
 import io.coxswain.server.admin.ImportService;
@@ -14,6 +15,7 @@ import io.coxswain.server.admin.Timings;
 import io.coxswain.server.config.Version;
 import io.coxswain.server.memory.Ledger;
 import io.coxswain.server.timing.Meters;
+import io.coxswain.server.timing.QuorumDistance;
 import io.coxswain.server.timing.TimingFloor;
 import io.coxswain.server.tls.PlaintextCallers;
 import io.coxswain.server.world.Clock;
@@ -55,7 +57,8 @@ final class Administration {
     return List.of(
         admin(name, bootId),
         new LogService(this::readLog).bindService(),
-        new ImportService(core.clusterId(), core.requests(), core.state()::isImporting).bindService());
+        new ImportService(core.clusterId(), core.requests(), core.state()::isImporting)
+            .bindService());
   }
 
   private CompletableFuture<ReadLogResponse> readLog(long from) {
@@ -100,27 +103,29 @@ final class Administration {
     }
 
     @Override
+    public CompletableFuture<Void> setPolicy(TimingPolicy policy) {
+      return core.tuner().setPolicy(policy);
+    }
+
+    @Override
+    public Telemetry telemetry() {
+      return core.tuner().telemetry();
+    }
+
+    @Override
+    public Assessment assessment() {
+      return core.tuner().assessment();
+    }
+
+    @Override
     public Optional<String> objection(Timing next) {
       return TimingFloor.refusal(
           next,
           new TimingFloor.Seen(
               measured.pauses().figures(),
               measured.contact().figures(),
-              quorumRoundTripNanos(core.state().standing().conf(), core.memberId(), links.get())));
+              QuorumDistance.roundTripNanos(
+                  core.state().standing().conf(), core.memberId(), telemetry().getLinksList())));
     }
-  }
-
-  /// Mean round trip to the farthest of the nearest voters that make a quorum with this member; 0 if it
-  /// needs none, or if too few were measured.
-  static long quorumRoundTripNanos(ConfState conf, long memberId, List<Link> links) {
-    int needed = Quorum.of(conf.voters().size()) - (conf.isVoter(memberId) ? 1 : 0);
-    List<Long> nearest =
-        links.stream()
-            .filter(link -> link.getMemberId() != memberId && conf.isVoter(link.getMemberId()))
-            .filter(link -> link.getSamples() > 0)
-            .map(Link::getRttMeanNanos)
-            .sorted()
-            .toList();
-    return needed == 0 || nearest.size() < needed ? 0 : nearest.get(needed - 1);
   }
 }

@@ -1,8 +1,7 @@
 package io.coxswain.server.node;
 
-import io.coxswain.raft.Input;
+import io.coxswain.api.telemetry.TimingPolicy;
 import io.coxswain.server.config.NodeConfig;
-import io.coxswain.server.consensus.ConsensusEvent;
 import io.coxswain.server.consensus.ConsensusLoop;
 import io.coxswain.server.consensus.ConsensusViews;
 import io.coxswain.server.consensus.LeaseProposer;
@@ -27,7 +26,8 @@ import io.coxswain.server.state.ObservedState;
 import io.coxswain.server.state.SnapshotInstaller;
 import io.coxswain.server.state.StateDirectory;
 import io.coxswain.server.state.StateFlusher;
-import io.coxswain.server.timing.TempoKeeper;
+import io.coxswain.server.tuning.OwnTelemetry;
+import io.coxswain.server.tuning.Tuner;
 import io.coxswain.server.wal.LogWriter;
 import io.coxswain.server.wal.WriteAheadLog;
 import io.coxswain.server.watch.WatchLane;
@@ -144,13 +144,28 @@ final class CoreParts {
         follower);
   }
 
-  TempoKeeper tempoKeeper() {
-    return new TempoKeeper(
-        world.clock(),
-        outside.measured().pauses(),
-        state.standing().timing(),
-        nanos ->
-            lanes.consensus().offerUrgent(new ConsensusEvent.Feed(new Input.WidenTimer(nanos))));
+  Tuner tuner(DiskSpaceMonitor space) {
+    SpaceReport report = new SpaceReport(space, state, world.memory());
+    OwnTelemetry measured =
+        new OwnTelemetry(
+            outside.measured(),
+            outside.peers()::figures,
+            found.pending().requests(),
+            () -> report.alarmOf(found.memberId()),
+            world.clock().nanoTime());
+    return new Tuner(
+        lanes.tuner(),
+        new Tuner.Context(
+            lanes.consensus(),
+            views::view,
+            () -> state.standing().members().members(),
+            measured,
+            outside.peers().asked(),
+            TimingPolicy.newBuilder()
+                .setAutomatic(config.timing().automatic())
+                .setFast(config.timing().fast())
+                .build()),
+        world.clock());
   }
 
   ConsensusLoop consensusLoop(ReadyHandler outlets) {

@@ -34,7 +34,7 @@ public final class CoxswainStore {
       System.out.print(Version.text(ApiVersion.SERVER));
       return;
     }
-    if (!given.isEmpty() && List.of("backup", "import").contains(given.getFirst())) {
+    if (!given.isEmpty() && List.of("backup", "import", "diagnose").contains(given.getFirst())) {
       LogSetup.apply(
           new NodeConfig.Logging(
               NodeConfig.Logging.Level.INFO,

@@ -9,7 +9,7 @@ import io.coxswain.server.monitor.CorruptionChecker;
 import io.coxswain.server.monitor.DiskSpaceMonitor;
 import io.coxswain.server.state.ApplierEvent;
 import io.coxswain.server.state.StateFlusher;
-import io.coxswain.server.timing.TempoKeeper;
+import io.coxswain.server.tuning.Tuner;
 import io.coxswain.server.wal.LogCommand;
 import io.coxswain.server.watch.WatchLane;
 
@@ -24,10 +24,13 @@ public record Mailboxes(
     Lanes.Unstarted<CorruptionChecker.Event> corruption,
     Lanes.Unstarted<ClusterMonitor.Event> monitor,
     Lanes.Unstarted<ApplierEvent> applier,
-    Lanes.Unstarted<TempoKeeper.InForce> tempo,
+    Lanes.Unstarted<Void> pauses,
+    Lanes.Unstarted<Tuner.Event> tuner,
     Lanes.Unstarted<ConsensusEvent> consensus) {
   /// Enough that only a stuck lane fills it.
   private static final Lanes.Bounds BOUNDS = new Lanes.Bounds(1 << 16, 1 << 16, 512);
+
+  private static final Lanes.Bounds FEW = new Lanes.Bounds(32, 4, 32);
 
   public static Mailboxes of(Lanes lanes) {
     return new Mailboxes(
@@ -40,7 +43,8 @@ public record Mailboxes(
         lanes.mailbox("corruption", BOUNDS),
         lanes.mailbox("monitor", BOUNDS),
         lanes.mailbox("applier", BOUNDS),
-        lanes.mailbox("timing", BOUNDS),
+        lanes.mailbox("pauses", FEW),
+        lanes.mailbox("tuner", FEW),
         lanes.mailbox("consensus", BOUNDS));
   }
 }

@@ -24,7 +24,7 @@ import io.coxswain.server.state.AppliedState;
 import io.coxswain.server.state.ApplierDoor;
 import io.coxswain.server.state.StateFlusher;
 import io.coxswain.server.timing.Meters;
-import io.coxswain.server.timing.TempoKeeper;
+import io.coxswain.server.tuning.Tuner;
 import io.coxswain.server.wal.LogWriter;
 import io.coxswain.server.wal.WriteAheadLog;
 import io.coxswain.server.watch.WatchLane;
@@ -82,7 +82,8 @@ public final class MemberCore {
       LeaseForwarding leases,
       Lessor lessor,
       LeaderFeed leaders,
-      AppliedLog log) {}
+      AppliedLog log,
+      Tuner tuner) {}
 
   /// Recovers the member and starts every lane. From here on it takes part.
   ///
@@ -123,7 +124,8 @@ public final class MemberCore {
             parts.leaseDesk(lessor),
             lessor,
             leaders,
-            new AppliedLog(found.state(), lanes.log(), parts.requests()));
+            new AppliedLog(found.state(), lanes.log(), parts.requests()),
+            parts.tuner(space));
     watchers.begin(running.watches());
     outside.peers().update(found.state().standing().members());
     lanes.lessor().start(lessor);
@@ -135,7 +137,8 @@ public final class MemberCore {
     lanes.corruption().start(running.corruption());
     lanes.monitor().start(running.monitor());
     lanes.applier().start(parts.applier(notifier));
-    lanes.tempo().start(parts.tempoKeeper());
+    lanes.pauses().start(outside.measured().pauses());
+    lanes.tuner().start(running.tuner());
     lanes.consensus().start(running.consensus());
     lanes.monitor().offer(new ClusterMonitor.Event.Begin());
     return running;
@@ -153,11 +156,7 @@ public final class MemberCore {
         new ApplierDoor(lanes.applier(), () -> state.standing().index()),
         outside.peers(),
         notifier,
-        new ReadyHandler.Witnesses(
-            outside.measured(),
-            leaders,
-            world.memory(),
-            timing -> lanes.tempo().offer(new TempoKeeper.InForce(timing))));
+        new ReadyHandler.Witnesses(outside.measured(), leaders, world.memory()));
   }
 
   /// Epoch 0: what this member goes by until a leader has replicated epoch 1. Timers spread over half an

@@ -27,6 +27,7 @@ import io.coxswain.server.peer.PeerMetrics;
 import io.coxswain.server.state.AppliedState;
 import io.coxswain.server.state.TimedStateStores;
 import io.coxswain.server.timing.Meters;
+import io.coxswain.server.tuning.TuningMetrics;
 import io.coxswain.server.wal.LogWriter;
 import io.coxswain.server.world.Clock;
 import io.netty.util.internal.PlatformDependent;
@@ -148,6 +149,7 @@ final class MemberMetrics {
     bindWatches(core);
     bindPeers(core, links);
     bindTiming(core, measured);
+    TuningMetrics.bind(metrics, core.memberId(), core.tuner(), measured.campaigns());
     metrics.compute(SERVER_ID, () -> 1, MemberId.format(core.memberId()));
     metrics.compute(SERVER_VERSION, () -> 1, ApiVersion.SERVER);
     metrics.compute(CLUSTER_VERSION, () -> 1, ApiVersion.CLUSTER_LEVEL);

@@ -4,6 +4,8 @@ import io.coxswain.raft.Message;
 import io.coxswain.raft.Ready;
 import io.coxswain.server.forward.PeerCalls;
 import io.coxswain.server.membership.MemberList;
+import io.coxswain.server.peer.LinkFigures;
+import java.util.Map;
 import java.util.Set;
 
 /// The other members, as the rest of this one sees them. Thread-safe; nothing blocks.
@@ -25,6 +27,9 @@ interface PeerLinks {
 
   /// Members that have been heard from for `ReconfigCheck#HEALTHY_SECONDS` without a break.
   Set<Long> longConnected();
+
+  /// The measured ways to the others, by member id.
+  Map<Long, LinkFigures> figures();
 
   /// Those of them whom this member asks something.
   PeerCalls asked();

@@ -40,7 +40,11 @@ public final class PeerRequests implements PeerHandler {
   void answerForwarded(MemberCore.Running core) {
     forwarded =
         new ForwardHandler(
-            core.consensus()::leads, core.lessor(), core.membership(), core.hashes());
+            core.consensus()::leads,
+            core.lessor(),
+            core.membership(),
+            core.hashes(),
+            core.tuner()::exchange);
   }
 
   /// From here on this member takes part.

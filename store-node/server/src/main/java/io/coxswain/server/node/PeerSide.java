@@ -113,7 +113,7 @@ public final class PeerSide implements PeerLinks {
     return long5s;
   }
 
-  /// The measured ways to the others, by member id.
+  @Override
   public Map<Long, LinkFigures> figures() {
     return transport.figures();
   }

@@ -18,10 +18,7 @@ import io.coxswain.server.platform.SystemRandomness;
 import io.coxswain.server.rocks.MemoryBudget;
 import io.coxswain.server.rocks.RocksStateStores;
 import io.coxswain.server.state.TimedStateStores;
-import io.coxswain.server.timing.ContactMeter;
-import io.coxswain.server.timing.DiskMeter;
 import io.coxswain.server.timing.Meters;
-import io.coxswain.server.timing.PauseMonitor;
 import io.coxswain.server.tls.PlaintextCallers;
 import io.coxswain.server.tls.SelfSignedFiles;
 import io.coxswain.server.tls.TlsContexts;
@@ -77,7 +74,7 @@ record ProcessWorld(
         new ThreadLanes(clock, fatal, NettyLoops::afterReads),
         metrics,
         memberMetrics,
-        new Meters(new DiskMeter(clock), new PauseMonitor(clock), new ContactMeter(clock)),
+        Meters.of(clock, new SystemFiles()),
         new PlaintextCallers(clock),
         randomness.nextLong());
   }

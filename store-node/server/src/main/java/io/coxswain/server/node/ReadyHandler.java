@@ -1,10 +1,10 @@
 package io.coxswain.server.node;
 
+import io.coxswain.raft.Input;
 import io.coxswain.raft.Message;
 import io.coxswain.raft.Ready;
 import io.coxswain.raft.RoleKind;
 import io.coxswain.raft.SnapshotMeta;
-import io.coxswain.raft.TimingHistory;
 import io.coxswain.server.consensus.ConsensusLoop;
 import io.coxswain.server.consensus.ConsensusView;
 import io.coxswain.server.contract.LeaderFeed;
@@ -17,7 +17,6 @@ import io.coxswain.server.state.ApplierDoor;
 import io.coxswain.server.state.ApplierEvent;
 import io.coxswain.server.timing.Meters;
 import io.coxswain.server.wal.LogCommand;
-import java.util.function.Consumer;
 
 /// Hands what the core decided to the lanes that do it.
 ///
@@ -31,10 +30,7 @@ final class ReadyHandler implements ConsensusLoop.Outlets {
   private final Witnesses witnesses;
 
   /// Who only looks on.
-  ///
-  /// @param tempo hears of the timing in force
-  record Witnesses(
-      Meters measured, LeaderFeed leaders, Ledger memory, Consumer<TimingHistory> tempo) {}
+  record Witnesses(Meters measured, LeaderFeed leaders, Ledger memory) {}
 
   ReadyHandler(
       Mailbox<LogCommand> log,
@@ -106,8 +102,13 @@ final class ReadyHandler implements ConsensusLoop.Outlets {
   }
 
   @Override
-  public void onTiming(TimingHistory timing) {
-    witnesses.tempo().accept(timing);
+  public void onInput(Input input, long nowNanos) {
+    witnesses.measured().campaigns().onInput(input, nowNanos);
+  }
+
+  @Override
+  public void onRole(Ready.RoleChange change, long nowNanos) {
+    witnesses.measured().campaigns().onRole(change, nowNanos);
   }
 
   @Override

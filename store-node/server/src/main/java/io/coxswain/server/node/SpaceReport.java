@@ -1,12 +1,15 @@
 package io.coxswain.server.node;
 
 import io.coxswain.api.admin.SpaceStatus;
+import io.coxswain.api.etcd.AlarmType;
+import io.coxswain.api.telemetry.SpaceAlarm;
 import io.coxswain.server.admin.SpaceRoom;
 import io.coxswain.server.config.SpaceSettings;
 import io.coxswain.server.memory.Ledger;
 import io.coxswain.server.memory.Share;
 import io.coxswain.server.monitor.DiskSpaceMonitor;
 import io.coxswain.server.state.AppliedState;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /// Reports the space that a running member uses, and takes new settings for it.
@@ -30,5 +33,18 @@ record SpaceReport(DiskSpaceMonitor watch, AppliedState state, Ledger memory) im
   @Override
   public CompletableFuture<SpaceSettings> configure(SpaceSettings next) {
     return watch.configure(next);
+  }
+
+  /// Empty unless NOSPACE stands in that member's name.
+  Optional<SpaceAlarm> alarmOf(long memberId) {
+    return state.alarms().stream()
+        .filter(alarm -> alarm.getMemberID() == memberId && alarm.getAlarm() == AlarmType.NOSPACE)
+        .findAny()
+        .map(_ ->
+            SpaceAlarm.newBuilder()
+                .setUsedBytes(state.dbSizeBytes())
+                .setQuotaBytes(watch.settings().quotaBytes())
+                .setDiskFreeBytes(watch.freeBytes())
+                .build());
   }
 }

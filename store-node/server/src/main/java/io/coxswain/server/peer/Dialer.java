@@ -5,13 +5,17 @@ import io.coxswain.server.tls.TlsContexts;
 import io.coxswain.server.world.Endpoint;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFactory;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
+import io.netty.channel.ReflectiveChannelFactory;
 import io.netty.channel.unix.DomainSocketAddress;
 import java.net.ConnectException;
 import java.net.URI;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// Makes channels to members. A channel is used for one connection and thrown away with it: so every dial
@@ -35,7 +39,12 @@ final class Dialer {
 
   /// @param group where the channel's connection and calls run
   ManagedChannel channel(URI address, EventLoopGroup group) {
-    return secured(builder(address), address)
+    return channel(address, group, _ -> {});
+  }
+
+  /// @param sockets told of the socket, if it is one of TCP
+  ManagedChannel channel(URI address, EventLoopGroup group, Consumer<Channel> sockets) {
+    return secured(builder(address, sockets), address)
         .eventLoopGroup(group)
         .directExecutor()
         .withOption(
@@ -48,11 +57,16 @@ final class Dialer {
   }
 
   /// The certificate behind a unix socket has to name the host of its URL, or `localhost` if that has only a path.
-  private static NettyChannelBuilder builder(URI address) {
+  private static NettyChannelBuilder builder(URI address, Consumer<Channel> sockets) {
     Optional<String> file = Endpoint.socketFile(address);
     if (file.isEmpty()) {
+      ChannelFactory<Channel> tcp = new ReflectiveChannelFactory<>(Sockets.connecting(false));
       return NettyChannelBuilder.forTarget(PeerNames.target(endpoint(address)))
-          .channelType(Sockets.connecting(false));
+          .channelFactory(() -> {
+            Channel socket = tcp.newChannel();
+            sockets.accept(socket);
+            return socket;
+          });
     }
     DomainSocketAddress socket = new DomainSocketAddress(file.get());
     return NettyChannelBuilder.forAddress(socket)

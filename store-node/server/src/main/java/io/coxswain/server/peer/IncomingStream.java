@@ -26,6 +26,9 @@ final class IncomingStream implements StreamObserver<Envelope> {
   private long peer = MemberId.NONE;
   private boolean ended;
 
+  /// Once a checksum has come, a missing one is damage too.
+  private boolean sealed;
+
   IncomingStream(
       Purpose purpose,
       PeerService service,
@@ -51,6 +54,15 @@ final class IncomingStream implements StreamObserver<Envelope> {
       return;
     }
     long arrivedNanos = clock.nanoTime();
+    sealed |= envelope.hasCrc32C();
+    if (sealed != envelope.hasCrc32C() || !Checksums.isIntact(envelope)) {
+      service.meter(peer).ifPresent(meter -> meter.damaged(arrivedNanos));
+      log.warn(
+          "a message of member %s has a wrong checksum; its connection is ended"
+              .formatted(MemberId.format(peer)));
+      turnAway(Checksums.DAMAGED);
+      return;
+    }
     if (peer == MemberId.NONE && !greet(envelope)) {
       return;
     }
@@ -69,15 +81,22 @@ final class IncomingStream implements StreamObserver<Envelope> {
     if (envelope.hasMessage()) {
       take(envelope);
     }
+    if (envelope.hasProbe()) {
+      echo(envelope.getProbe(), arrivedNanos);
+    }
+  }
+
+  private void echo(Probe probe, long arrivedNanos) {
+    service.meter(peer).ifPresent(meter -> meter.heard(arrivedNanos));
     // An echo that can't leave now would measure the queue: the next probe will do.
-    if (envelope.hasProbe() && replies.isReady()) {
+    if (replies.isReady()) {
       replies.onNext(
-          Envelope.newBuilder()
-              .setProbe(
-                  Probe.newBuilder()
-                      .setEchoNanos(envelope.getProbe().getSentNanos())
-                      .setEchoHeldNanos(clock.nanoTime() - arrivedNanos))
-              .build());
+          Checksums.sealed(
+              Envelope.newBuilder()
+                  .setProbe(
+                      Probe.newBuilder()
+                          .setEchoNanos(probe.getSentNanos())
+                          .setEchoHeldNanos(clock.nanoTime() - arrivedNanos))));
     }
   }
 
@@ -88,7 +107,7 @@ final class IncomingStream implements StreamObserver<Envelope> {
       return false;
     }
     peer = first.getRoute().getFromId();
-    replies.onNext(Envelope.newBuilder().setRoute(self.routeTo(peer)).build());
+    replies.onNext(Checksums.sealed(Envelope.newBuilder().setRoute(self.routeTo(peer))));
     service.greeted(first.getRoute());
     return true;
   }

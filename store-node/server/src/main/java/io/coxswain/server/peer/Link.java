@@ -208,6 +208,9 @@ final class Link {
       return;
     }
     long now = context.clock().nanoTime();
+    if (up && purpose == Purpose.CONTROL) {
+      current.inspect(meter, now);
+    }
     if (current.silentNanos(now, waiting.isEmpty()) > context.settings().silenceMax().toNanos()) {
       broken(current, Status.UNAVAILABLE.withDescription("it doesn't answer"));
     } else if (up && current.wantsProbe(now) && current.isReady()) {
@@ -245,6 +248,11 @@ final class Link {
         meter.answered(now, roundTrip);
       }
     }
+  }
+
+  void onDamage(LinkConnection from) {
+    meter.damaged(context.clock().nanoTime());
+    onEnd(from, Checksums.DAMAGED);
   }
 
   void onEnd(LinkConnection from, Status status) {
@@ -291,9 +299,7 @@ final class Link {
     connection = successor;
     successor = null;
     which.close();
-    if (purpose == Purpose.CONTROL) {
-      meter.unanswered(which.unanswered());
-    }
+
     boolean first = wasUp;
     wasUp = false;
     goDown();

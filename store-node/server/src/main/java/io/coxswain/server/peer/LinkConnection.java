@@ -9,13 +9,20 @@ import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
+import io.netty.channel.Channel;
+import io.netty.channel.epoll.EpollSocketChannel;
+import io.netty.channel.epoll.EpollTcpInfo;
 import java.net.URI;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
 /// One TCP connection with one stream on it, from dial to end. Used on its link's event loop; what gRPC
 /// calls is handed on to the link, which sorts out what comes late.
 final class LinkConnection implements ClientResponseObserver<Envelope, Envelope> {
+  /// The greeting takes up to four round trips, with TLS; and one may be about as long as a silence.
+  private static final int GREETING_SILENCES = 5;
+
   private final Link link;
   private final LinkContext context;
   private final Purpose purpose;
@@ -30,13 +37,20 @@ final class LinkConnection implements ClientResponseObserver<Envelope, Envelope>
   private long lastSentNanos;
   private long lastHeardNanos;
   private boolean heard;
+  private volatile @Nullable Channel socket;
+
+  /// How long the last answer took.
+  private long roundTripNanos;
+
+  private long retransmissions;
+  private boolean backsOff;
 
   LinkConnection(Link link, LinkContext context, Purpose purpose, URI address) {
     this.link = link;
     this.context = context;
     this.purpose = purpose;
     this.address = address;
-    this.channel = context.dialer().channel(address, context.group(purpose));
+    this.channel = context.dialer().channel(address, context.group(purpose), made -> socket = made);
     this.dialledAtNanos = context.clock().nanoTime();
     this.lastHeardNanos = dialledAtNanos;
     this.lastSentNanos = dialledAtNanos;
@@ -53,7 +67,7 @@ final class LinkConnection implements ClientResponseObserver<Envelope, Envelope>
           case CONTROL -> stub.control(this);
           case APPEND -> stub.append(this);
         };
-    requests.onNext(Envelope.newBuilder().setRoute(route).build());
+    requests.onNext(Checksums.sealed(Envelope.newBuilder().setRoute(route)));
   }
 
   boolean isReady() {
@@ -67,7 +81,7 @@ final class LinkConnection implements ClientResponseObserver<Envelope, Envelope>
       unanswered.add(nowNanos);
     }
     lastSentNanos = nowNanos;
-    Envelope complete = envelope.build();
+    Envelope complete = Checksums.sealed(envelope);
     if (stream != null) {
       stream.onNext(complete);
     }
@@ -80,32 +94,49 @@ final class LinkConnection implements ClientResponseObserver<Envelope, Envelope>
     while (!unanswered.isEmpty() && unanswered.element() - echo.getEchoNanos() <= 0) {
       unanswered.remove();
     }
-    return Math.max(0, nowNanos - echo.getEchoNanos() - Math.max(0, echo.getEchoHeldNanos()));
+    roundTripNanos =
+        Math.max(0, nowNanos - echo.getEchoNanos() - Math.max(0, echo.getEchoHeldNanos()));
+    return roundTripNanos;
   }
 
-  int unanswered() {
-    return unanswered.size();
+  /// Tells the meter what the kernel knows of this connection (TCP_INFO). Retransmissions into a path that is cut are no loss that a timing could cover.
+  void inspect(LinkMeter meter, long nowNanos) {
+    if (socket instanceof EpollSocketChannel tcp && tcp.isActive()) {
+      EpollTcpInfo info = tcp.tcpInfo();
+      boolean backedOff = backsOff;
+      backsOff = info.backoff() > 0;
+      if (!backsOff && !backedOff) {
+        meter.inspected(nowNanos, info.totalRetrans() - retransmissions, info.rtt(), info.rto());
+      }
+      retransmissions = info.totalRetrans();
+    }
   }
 
   /// Whether it is time to measure: heartbeats carry probes by themselves, appends don't.
   boolean wantsProbe(long nowNanos) {
     boolean idle = nowNanos - lastSentNanos >= context.settings().probeInterval().toNanos() / 2;
-    return unanswered.isEmpty() && (idle || purpose == Purpose.APPEND);
+    return purpose == Purpose.APPEND ? unanswered.isEmpty() : idle;
   }
 
   /// The other side has said who it is.
   void greeted(long nowNanos) {
     heard = true;
+    roundTripNanos = nowNanos - dialledAtNanos;
     lastHeardNanos = nowNanos;
   }
 
-  /// For how long the other side owes something: its first word, an answer, or room for what waits.
+  /// For how long the other side owes something: its first word, an answer, or room for what waits. The time that its distance takes does not count.
   long silentNanos(long nowNanos, boolean nothingWaits) {
     if (!heard) {
-      return nowNanos - dialledAtNanos - context.settings().connectMax().toNanos();
+      Channel dialled = socket;
+      Duration allowed =
+          dialled != null && dialled.isActive()
+              ? context.settings().silenceMax().multipliedBy(GREETING_SILENCES)
+              : context.settings().connectMax();
+      return nowNanos - dialledAtNanos - allowed.toNanos();
     }
     if (!unanswered.isEmpty()) {
-      return nowNanos - Math.max(lastHeardNanos, unanswered.element());
+      return nowNanos - Math.max(lastHeardNanos, unanswered.element()) - roundTripNanos;
     }
     return nothingWaits || isReady() ? 0 : nowNanos - Math.max(lastHeardNanos, lastSentNanos);
   }
@@ -134,7 +165,11 @@ final class LinkConnection implements ClientResponseObserver<Envelope, Envelope>
 
   @Override
   public void onNext(Envelope envelope) {
-    link.onEnvelope(this, envelope);
+    if (Checksums.isIntact(envelope)) {
+      link.onEnvelope(this, envelope);
+    } else {
+      link.onDamage(this);
+    }
   }
 
   @Override

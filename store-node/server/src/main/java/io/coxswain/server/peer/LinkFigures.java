@@ -1,5 +1,6 @@
 package io.coxswain.server.peer;
 
+import io.coxswain.api.telemetry.LinkTelemetry;
 import java.util.OptionalLong;
 
 /// Measurements of the link to one member, taken on the connection for heartbeats and votes.
@@ -10,8 +11,8 @@ import java.util.OptionalLong;
 /// @param samples round trips that the tails are drawn from (the last 5 to 10 minutes); at 0 all are 0
 /// @param rttMeanNanos smoothed (RFC 6298's SRTT)
 /// @param rttVariationNanos its smoothed deviation (RFC 6298's RTTVAR)
-/// @param loss share of the probes sent in the same time that were never answered, 0 to 1
 /// @param reconnects how often the connection had to be made anew
+/// @param telemetry for the timing and the diagnosis
 public record LinkFigures(
     OptionalLong connectedSinceNanos,
     long bootId,
@@ -21,9 +22,14 @@ public record LinkFigures(
     long rttP50Nanos,
     long rttP99Nanos,
     long rttP999Nanos,
-    double loss,
-    long reconnects) {
+    long reconnects,
+    LinkTelemetry telemetry) {
   public boolean connected() {
     return connectedSinceNanos.isPresent();
+  }
+
+  /// Retransmissions for each message sent, 0 to 1.
+  public double loss() {
+    return telemetry.getLoss();
   }
 }

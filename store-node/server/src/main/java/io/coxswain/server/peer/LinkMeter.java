@@ -1,13 +1,19 @@
 package io.coxswain.server.peer;
 
 import io.coxswain.server.timing.Figures;
+import io.coxswain.server.timing.PeakLog;
 import io.coxswain.server.world.Clock;
 import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
 
 /// Measures the way to one member, over all its links. Thread-safe.
-final class LinkMeter {
+public final class LinkMeter {
+  private static final double MICROS_PER_MILLI = 1e3;
+
+  /// Probes come twice a second.
+  private static final long HEARD_NANOS = 3_000_000_000L;
+
   private final long peer;
   private final Clock clock;
   private final LinkObserver witness;
@@ -16,9 +22,13 @@ final class LinkMeter {
   private final AtomicLong connections = new AtomicLong();
   private volatile OptionalLong upSinceNanos = OptionalLong.empty();
   private volatile long bootId;
+  private volatile OptionalLong heardNanos = OptionalLong.empty();
+  private volatile long tcpRoundTripMicros;
+  private volatile long tcpRtoMicros;
+  private final PeakLog damaged = new PeakLog(Duration.ZERO, Duration.ofHours(1));
 
   /// @param warmUp see [PeerSettings]
-  LinkMeter(long peer, Clock clock, LinkObserver witness, Duration warmUp) {
+  public LinkMeter(long peer, Clock clock, LinkObserver witness, Duration warmUp) {
     this.peer = peer;
     this.warmUp = warmUp;
     this.clock = clock;
@@ -27,7 +37,7 @@ final class LinkMeter {
   }
 
   /// @param boot which process answers
-  void up(long nowNanos, long boot) {
+  public void up(long nowNanos, long boot) {
     if (boot != bootId) {
       roundTrips.coldUntil(nowNanos + warmUp.toNanos());
     }
@@ -36,7 +46,7 @@ final class LinkMeter {
     upSinceNanos = OptionalLong.of(nowNanos);
   }
 
-  void down() {
+  public void down() {
     upSinceNanos = OptionalLong.empty();
     witness.disconnected(peer);
   }
@@ -50,17 +60,30 @@ final class LinkMeter {
     witness.dropped(peer, messages);
   }
 
-  /// Probes whose answers can't come any more.
-  void unanswered(int probes) {
-    roundTrips.lost(clock.nanoTime(), probes);
+  /// The kernel's figures; `retransmissions` since the last time.
+  void inspected(long nowNanos, long retransmissions, long roundTripMicros, long rtoMicros) {
+    roundTrips.lost(nowNanos, retransmissions);
+    tcpRoundTripMicros = roundTripMicros;
+    tcpRtoMicros = rtoMicros;
   }
 
-  void answered(long nowNanos, long roundTripNanos) {
+  /// A probe has come on a connection that the other member has dialled.
+  void heard(long nowNanos) {
+    heardNanos = OptionalLong.of(nowNanos);
+  }
+
+  /// A message has come with a wrong checksum.
+  void damaged(long nowNanos) {
+    damaged.record(nowNanos, 1);
+    witness.unreadable(peer);
+  }
+
+  public void answered(long nowNanos, long roundTripNanos) {
     roundTrips.answered(nowNanos, roundTripNanos);
     witness.roundTrip(peer, roundTripNanos);
   }
 
-  LinkFigures figures() {
+  public LinkFigures figures() {
     long now = clock.nanoTime();
     Figures tails = roundTrips.figures();
     return new LinkFigures(
@@ -72,7 +95,15 @@ final class LinkMeter {
         tails.p50Nanos(),
         tails.p99Nanos(),
         tails.p999Nanos(),
-        roundTrips.loss(now),
-        Math.max(0, connections.get() - 1));
+        Math.max(0, connections.get() - 1),
+        roundTrips
+            .telemetry(now)
+            .setMemberId(peer)
+            .setConnected(upSinceNanos.isPresent())
+            .setHeard(now - heardNanos.orElse(now - HEARD_NANOS) < HEARD_NANOS)
+            .setTcpRoundTripMillis(tcpRoundTripMicros / MICROS_PER_MILLI)
+            .setTcpRtoMillis(tcpRtoMicros / MICROS_PER_MILLI)
+            .setDamaged(damaged.summary(now))
+            .build());
   }
 }

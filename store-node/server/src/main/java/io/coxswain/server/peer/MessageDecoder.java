@@ -32,6 +32,9 @@ final class MessageDecoder {
 
   /// @throws UnreadableEntry if the head announces no snapshot that makes sense
   static Message.InstallSnapshot decode(SnapshotHead head) throws UnreadableEntry {
+    if (!Checksums.isIntact(head)) {
+      throw new UnreadableEntry("the head of a snapshot has a wrong checksum");
+    }
     try {
       var raft = head.getMessage();
       SnapshotMetadata metadata = raft.getSnapshot().getMetadata();

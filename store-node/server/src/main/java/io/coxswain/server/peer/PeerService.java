@@ -17,6 +17,7 @@ import io.grpc.stub.StreamObserver;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
 
 /// The gRPC service for peers. Every stream and call says first whose it is and to whom it speaks;
 /// what doesn't belong here is turned away with the reason.
@@ -26,6 +27,7 @@ final class PeerService extends PeerGrpc.PeerImplBase {
   private final SnapshotReceiver snapshots;
   private final PeerTransport.World world;
   private final Consumer<Route> onCaller;
+  private final LongFunction<Optional<LinkMeter>> meters;
   private final RateLimitedLog log;
 
   /// @param onCaller told who has opened a stream and is not turned away
@@ -35,7 +37,9 @@ final class PeerService extends PeerGrpc.PeerImplBase {
       SnapshotReceiver snapshots,
       PeerTransport.World world,
       Consumer<Route> onCaller,
+      LongFunction<Optional<LinkMeter>> meters,
       RateLimitedLog log) {
+    this.meters = meters;
     this.self = self;
     this.handler = handler;
     this.snapshots = snapshots;
@@ -61,11 +65,14 @@ final class PeerService extends PeerGrpc.PeerImplBase {
 
   @Override
   public void forward(ForwardRequest request, StreamObserver<ForwardReply> reply) {
-    Optional<Status> refusal = check(request.getRoute());
+    Optional<Status> refusal =
+        Checksums.isIntact(request) ? check(request.getRoute()) : Optional.of(Checksums.DAMAGED);
     if (refusal.isPresent()) {
       reply.onError(refusal.get().asException());
     } else {
-      answer(handler.onForward(request), reply);
+      answer(
+          handler.onForward(request).thenApply(found -> Checksums.sealed(found.toBuilder())),
+          reply);
     }
   }
 
@@ -100,6 +107,11 @@ final class PeerService extends PeerGrpc.PeerImplBase {
             "a peer that calls itself member %s was turned away, because %s"
                 .formatted(format(route.getFromId()), status.getDescription())));
     return refusal;
+  }
+
+  /// Empty: this member has no link to that one.
+  Optional<LinkMeter> meter(long peer) {
+    return meters.apply(peer);
   }
 
   void greeted(Route caller) {

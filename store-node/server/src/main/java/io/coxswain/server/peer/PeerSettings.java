@@ -40,7 +40,7 @@ public record PeerSettings(
         72L << 20,
         Duration.ofMillis(500),
         Duration.ofSeconds(5),
-        Duration.ofSeconds(5),
+        Duration.ofSeconds(6),
         Duration.ofMillis(20),
         Duration.ofSeconds(1),
         Duration.ofSeconds(15),

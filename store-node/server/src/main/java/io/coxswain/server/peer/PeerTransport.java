@@ -93,7 +93,15 @@ public final class PeerTransport implements MemberNetwork {
             "snapshot-out",
             SNAPSHOT_BOUNDS,
             own -> new SnapshotSender(own, world, self, settings.snapshotBytesPerSecond()));
-    this.service = new PeerService(self, handler, openReceiver(), world, this::called, log);
+    this.service =
+        new PeerService(
+            self,
+            handler,
+            openReceiver(),
+            world,
+            this::called,
+            id -> Optional.ofNullable(peers.get(id)).map(Peer::meter),
+            log);
   }
 
   private SnapshotReceiver openReceiver() {
@@ -187,7 +195,9 @@ public final class PeerTransport implements MemberNetwork {
               public void onUp() {}
 
               @Override
-              public void onDown() {}
+              public void onDown() {
+                questions.redial(id);
+              }
 
               @Override
               public void onGone() {

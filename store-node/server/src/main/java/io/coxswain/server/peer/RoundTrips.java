@@ -1,6 +1,9 @@
 package io.coxswain.server.peer;
 
+import io.coxswain.api.telemetry.LinkTelemetry;
 import io.coxswain.server.timing.Figures;
+import io.coxswain.server.timing.MovingMedian;
+import io.coxswain.server.timing.PeakLog;
 import io.coxswain.server.timing.SlidingHistogram;
 import io.coxswain.server.world.Clock;
 import java.time.Duration;
@@ -19,6 +22,13 @@ final class RoundTrips {
   static final Duration WINDOW = Duration.ofMinutes(5);
 
   private static final int SLOTS = 5;
+
+  /// One or two may be TCP's mistake.
+  private static final int RETRANSMISSIONS_MIN = 3;
+
+  private final MovingMedian usual = new MovingMedian();
+  private final PeakLog delays = new PeakLog(PeakLog.NOISE, WINDOW);
+  private final PeakLog losses = new PeakLog(Duration.ZERO, WINDOW);
 
   private final SlidingHistogram histogram;
   private final FadingShare lost;
@@ -39,7 +49,9 @@ final class RoundTrips {
   }
 
   synchronized void answered(long nowNanos, long roundTripNanos) {
+    usual.add(nowNanos, roundTripNanos);
     if (nowNanos - warmAtNanos >= 0) {
+      delays.record(nowNanos, roundTripNanos - usual.nanos().orElse(roundTripNanos));
       histogram.record(roundTripNanos);
     }
     lost.record(nowNanos, false);
@@ -53,9 +65,10 @@ final class RoundTrips {
     }
   }
 
-  /// The answers to some probes can't come any more.
-  synchronized void lost(long nowNanos, int count) {
-    for (int i = 0; i < count; i++) {
+  /// TCP has sent so many segments again.
+  synchronized void lost(long nowNanos, long count) {
+    losses.record(nowNanos, count);
+    for (long i = 0; i < count; i++) {
       lost.record(nowNanos, true);
     }
   }
@@ -68,8 +81,14 @@ final class RoundTrips {
     return Math.round(variationNanos);
   }
 
-  synchronized double loss(long nowNanos) {
-    return lost.share(nowNanos);
+  synchronized LinkTelemetry.Builder telemetry(long nowNanos) {
+    LinkTelemetry.Builder link =
+        LinkTelemetry.newBuilder()
+            .setDelays(delays.summary(nowNanos))
+            .setLoss(lost.share(nowNanos))
+            .setLosing(losses.summary(nowNanos).getRecurringMillis() > 0);
+    usual.nanos().ifPresent(nanos -> link.setRoundTripMillis(nanos / 1e6));
+    return link;
   }
 
   /// Of the round trips between warm processes.
@@ -102,7 +121,7 @@ final class RoundTrips {
     double share(long nowNanos) {
       fade(nowNanos);
       long total = all + previousAll;
-      return total == 0 ? 0 : (double) (hits + previousHits) / total;
+      return hits + previousHits < RETRANSMISSIONS_MIN ? 0 : (double) (hits + previousHits) / total;
     }
 
     private void fade(long nowNanos) {

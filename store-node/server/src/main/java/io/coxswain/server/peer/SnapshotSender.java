@@ -180,9 +180,10 @@ final class SnapshotSender implements Lane<SnapshotSender.Event> {
           .onNext(
               SnapshotChunk.newBuilder()
                   .setHead(
-                      MessageEncoder.encode(job.message)
-                          .setRoute(self.routeTo(job.message.to()))
-                          .addAllFiles(files))
+                      Checksums.sealed(
+                          MessageEncoder.encode(job.message)
+                              .setRoute(self.routeTo(job.message.to()))
+                              .addAllFiles(files)))
                   .build());
       sendWhileReady();
     }

@@ -61,8 +61,25 @@ final class UnaryCalls implements AutoCloseable {
               .asException());
     }
     line.channel().resetConnectBackoff();
-    ForwardRequest addressed = request.toBuilder().setRoute(self.routeTo(to)).build();
-    return ask(line.channel(), patience, (stub, answer) -> stub.forward(addressed, answer));
+    ForwardRequest addressed = Checksums.sealed(request.toBuilder().setRoute(self.routeTo(to)));
+    CompletableFuture<ForwardReply> reply =
+        ask(line.channel(), patience, (stub, answer) -> stub.forward(addressed, answer));
+    return reply.thenApply(UnaryCalls::intact);
+  }
+
+  private static ForwardReply intact(ForwardReply reply) {
+    if (!Checksums.isIntact(reply)) {
+      throw Checksums.DAMAGED.asRuntimeException();
+    }
+    return reply;
+  }
+
+  /// The next question takes a new connection: the old one may lead to a host that has gone without a word.
+  void redial(long to) {
+    Line line = lines.get(to);
+    if (line != null) {
+      line.channel().enterIdle();
+    }
   }
 
   CompletableFuture<RecallReply> recall(URI address, RecallRequest request, Duration patience) {

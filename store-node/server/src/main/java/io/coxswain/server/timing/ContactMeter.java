@@ -1,6 +1,8 @@
 package io.coxswain.server.timing;
 
+import io.coxswain.api.telemetry.Peaks;
 import io.coxswain.server.world.Clock;
+import java.time.Duration;
 
 /// A leader's gap of contact with a quorum: now minus the newest moment at which it sent something that a
 /// majority has answered. The core knows it at any moment; here its peaks are kept, one sample each,
@@ -8,23 +10,30 @@ import io.coxswain.server.world.Clock;
 /// consensus lane; read by any thread.
 public final class ContactMeter {
   private final SlidingHistogram peaks;
+  private final PeakLog delays = new PeakLog(PeakLog.NOISE, Duration.ofHours(1));
+  private final Clock clock;
+
+  /// The gap when nothing is late.
+  private volatile long usualNanos = Long.MAX_VALUE;
 
   /// The largest gap since it last shrank; 0 while this member does not lead.
   private volatile long rising;
 
   public ContactMeter(Clock clock) {
+    this.clock = clock;
     this.peaks = SlidingHistogram.ofAnHour(clock);
   }
 
   /// The gap now. Ask the core before and after it hears an answer, so that no peak is missed.
   public void observe(long gapNanos) {
     if (gapNanos < rising) {
+      delays.record(clock.nanoTime(), rising - usualNanos);
       peaks.record(rising);
     }
     rising = gapNanos;
   }
 
-  /// This member does not lead any more: the last gap is a peak too, and the one that counts.
+  /// This member does not lead any more: the last gap is a peak too, but no delay, since no timeout would have outlasted a quorum that is gone.
   public void ended() {
     if (rising > 0) {
       peaks.record(rising);
@@ -40,5 +49,15 @@ public final class ContactMeter {
   /// Peaks of the last hour, of all times this member led in it.
   public Figures figures() {
     return peaks.figures();
+  }
+
+  /// A heartbeat interval and a round trip take so long from now on.
+  public void expect(long nanos) {
+    usualNanos = nanos;
+  }
+
+  /// By how much the gaps of the last hour exceeded that. A long heartbeat interval must not be its own reason.
+  public Peaks delays(long nowNanos) {
+    return delays.summary(nowNanos);
   }
 }

@@ -1,25 +1,43 @@
 package io.coxswain.server.timing;
 
+import io.coxswain.api.telemetry.DiskTelemetry;
+import io.coxswain.diagnosis.Fitness;
 import io.coxswain.server.world.Clock;
+import java.time.Duration;
 import java.util.ArrayDeque;
 
 /// Measures the disk of the log: the duration of each sync, and the age of the oldest entry that waits for one.
 /// Thread-safe.
 public final class DiskMeter {
+  private static final double NANOS_PER_MILLI = 1e6;
+
+  /// Of fewer syncs the 99th percentile is but the slowest one.
+  private static final int SYNCS_FOR_P99 = 200;
+
+  private static final int SYNCS_MIN = 5;
+
   private final Clock clock;
   private final SlidingHistogram syncs;
+  private final SlidingHistogram lastMinute;
+  private final PeakLog stalls =
+      new PeakLog(Duration.ofMillis(Fitness.STALL_MILLIS), Duration.ofHours(1));
 
   /// Batches handed to the log writer and not on disk yet. Guarded by itself.
   private final ArrayDeque<Handed> waiting = new ArrayDeque<>();
 
+  private long persistedNanos;
+
   public DiskMeter(Clock clock) {
+    this.persistedNanos = clock.nanoTime();
     this.clock = clock;
+    this.lastMinute = new SlidingHistogram(clock, Duration.ofSeconds(15).toNanos(), 4);
     this.syncs = SlidingHistogram.ofAnHour(clock);
   }
 
   /// A sync has ended.
   public void synced(long nanos) {
     syncs.record(nanos);
+    lastMinute.record(nanos);
   }
 
   /// A batch was handed to the log writer.
@@ -33,9 +51,12 @@ public final class DiskMeter {
 
   /// Every batch up to and including `sequence` is on disk.
   public void persisted(long sequence) {
+    long now = clock.nanoTime();
     synchronized (waiting) {
       while (!waiting.isEmpty() && waiting.getFirst().sequence() <= sequence) {
-        waiting.removeFirst();
+        // A disk may stall in the write as well as in the sync.
+        stalls.record(now, Math.min(now - waiting.removeFirst().atNanos(), now - persistedNanos));
+        persistedNanos = now;
       }
     }
   }
@@ -51,6 +72,21 @@ public final class DiskMeter {
     synchronized (waiting) {
       return waiting.isEmpty() ? 0 : clock.nanoTime() - waiting.getFirst().atNanos();
     }
+  }
+
+  /// All of it, for the diagnosis.
+  public DiskTelemetry telemetry(long nowNanos) {
+    return DiskTelemetry.newBuilder()
+        .setP99Millis(slowMillis(figures()))
+        .setRecentMillis(slowMillis(lastMinute.figures()))
+        .setStalls(stalls.summary(nowNanos))
+        .setUnsyncedMillis(oldestUnsyncedNanos() / NANOS_PER_MILLI)
+        .build();
+  }
+
+  private static double slowMillis(Figures syncs) {
+    long nanos = syncs.samples() >= SYNCS_FOR_P99 ? syncs.p99Nanos() : syncs.p50Nanos();
+    return syncs.samples() < SYNCS_MIN ? 0 : nanos / NANOS_PER_MILLI;
   }
 
   private record Handed(long sequence, long atNanos) {}

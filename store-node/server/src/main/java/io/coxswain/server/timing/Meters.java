@@ -1,4 +1,23 @@
 package io.coxswain.server.timing;
 
+import io.coxswain.server.world.Clock;
+import io.coxswain.server.world.HostFiles;
+
 /// The meters of one member.
-public record Meters(DiskMeter disk, PauseMonitor pauses, ContactMeter contact) {}
+public record Meters(
+    DiskMeter disk,
+    PauseMonitor pauses,
+    ContactMeter contact,
+    HostMeter host,
+    CampaignLog campaigns) {
+  /// @param files where the kernel tells of the host
+  public static Meters of(Clock clock, HostFiles files) {
+    PauseMonitor pauses = new PauseMonitor(clock);
+    return new Meters(
+        new DiskMeter(clock),
+        pauses,
+        new ContactMeter(clock),
+        new HostMeter(files),
+        new CampaignLog(pauses::justNowNanos));
+  }
+}

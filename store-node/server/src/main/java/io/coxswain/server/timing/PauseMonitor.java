@@ -1,6 +1,9 @@
 package io.coxswain.server.timing;
 
+import io.coxswain.api.telemetry.Peaks;
+import io.coxswain.server.lane.Lane;
 import io.coxswain.server.world.Clock;
+import java.time.Duration;
 
 /// Measures pauses of this process by a thread that wakes every 10 ms: garbage collection, throttling, a
 /// run queue, a frozen machine.
@@ -8,13 +11,17 @@ import io.coxswain.server.world.Clock;
 /// Weighted by time: a pause counts once for each 10 ms it lasted, because that is how much time it spoiled.
 /// As one late sample among twelve thousand a 400 ms pause every two minutes would vanish, and yet it is
 /// what elects.
-public final class PauseMonitor {
+public final class PauseMonitor implements Lane<Void> {
   /// How often it wakes.
   public static final long PERIOD_NANOS = 10_000_000L;
 
   private final Clock clock;
   private final SlidingHistogram pauses;
-  private long wakeAtNanos;
+  private final PeakLog peaks = new PeakLog(PeakLog.NOISE, Duration.ofHours(1));
+  private volatile long wakeAtNanos;
+
+  /// The last pause, less the time that has passed since.
+  private volatile long fadingNanos;
 
   /// The first waking tells how long it took to start, not how late it is.
   private boolean started;
@@ -25,8 +32,16 @@ public final class PauseMonitor {
     this.wakeAtNanos = clock.nanoTime() + PERIOD_NANOS;
   }
 
-  /// When to call [#wake()] next. Called, as that, by one thread.
-  long wakeAtNanos() {
+  @Override
+  public void on(Void nothing) {}
+
+  @Override
+  public void onDeadline() {
+    wake();
+  }
+
+  @Override
+  public long nextDeadlineNanos() {
     return wakeAtNanos;
   }
 
@@ -38,6 +53,9 @@ public final class PauseMonitor {
     long late = started ? Math.max(0, now - wakeAtNanos) : 0;
     started = true;
     pauses.record(late, 1 + late / PERIOD_NANOS);
+    peaks.record(now, late);
+    long before = fadingNanos;
+    fadingNanos = Math.max(late, before - PERIOD_NANOS);
     wakeAtNanos = now + PERIOD_NANOS;
     return late;
   }
@@ -47,9 +65,13 @@ public final class PauseMonitor {
     return pauses.figures();
   }
 
-  /// The pause to expect: the 99.9th percentile by time, or the second longest of the hour, whatever is
-  /// more (timing.md, "The formula").
-  public static long expectedNanos(Figures pauses) {
-    return Math.max(pauses.p999Nanos(), pauses.secondLongestNanos());
+  /// The long ones of the last hour. Thread-safe.
+  public Peaks peaks(long nowNanos) {
+    return peaks.summary(nowNanos);
+  }
+
+  /// The length of a pause that has just ended, whichever thread wakes first.
+  long justNowNanos(long nowNanos) {
+    return Math.max(fadingNanos, nowNanos - wakeAtNanos);
   }
 }

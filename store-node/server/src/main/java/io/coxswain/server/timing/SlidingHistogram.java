@@ -128,6 +128,9 @@ public final class SlidingHistogram {
     }
 
     void add(Slot other) {
+      if (other.samples == 0) {
+        return;
+      }
       for (int i = 0; i < BUCKETS; i++) {
         weights[i] += other.weights[i];
       }

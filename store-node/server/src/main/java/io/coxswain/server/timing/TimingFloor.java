@@ -12,6 +12,9 @@ public final class TimingFloor {
 
   private static final long NANOS_PER_MILLI = 1_000_000;
 
+  /// etcd's bound on election timeouts.
+  public static final long ELECTION_NANOS_MAX = 50_000_000_000L;
+
   private TimingFloor() {}
 
   /// What a member has seen.
@@ -24,10 +27,10 @@ public final class TimingFloor {
 
   /// Why a timing must not be proposed, in words for whoever asked; empty if it may be.
   public static Optional<String> refusal(Timing wanted, Seen seen) {
-    if (wanted.electionNanos() > TimerWidening.ELECTION_NANOS_MAX) {
+    if (wanted.electionNanos() > ELECTION_NANOS_MAX) {
       return Optional.of(
           "election timeout %d ms refused, because etcd's limit is %d ms. Choose a smaller one."
-              .formatted(millis(wanted.electionNanos()), millis(TimerWidening.ELECTION_NANOS_MAX)));
+              .formatted(millis(wanted.electionNanos()), millis(ELECTION_NANOS_MAX)));
     }
     return tooShort(wanted, seen.pauses().p999Nanos(), "this member pauses for %d ms (p99.9)")
         .or(() ->

@@ -16,22 +16,24 @@ import io.coxswain.api.admin.SpaceStatus;
 import io.coxswain.api.admin.TransferLeadershipRequest;
 import io.coxswain.api.admin.WatchLeaderRequest;
 import io.coxswain.api.admin.WatchLeaderResponse;
+import io.coxswain.api.telemetry.Assessment;
+import io.coxswain.api.telemetry.Telemetry;
+import io.coxswain.api.telemetry.TimingPolicy;
+import io.coxswain.diagnosis.Assessor;
 import io.coxswain.raft.ConfState;
 import io.coxswain.raft.RaftStatus;
 import io.coxswain.raft.RoleKind;
 import io.coxswain.raft.Timing;
 import io.coxswain.raft.TimingHistory;
 import io.coxswain.raft.progress.ProgressState;
+import io.coxswain.server.apply.ReplayStarts;
 import io.coxswain.server.auth.AuthStore;
 import io.coxswain.server.config.CompactionMode;
 import io.coxswain.server.config.SpaceSettings;
 import io.coxswain.server.contract.LeaderFeed;
 import io.coxswain.server.contract.Membership;
 import io.coxswain.server.contract.MembershipMoved;
-import io.coxswain.server.timing.ContactMeter;
-import io.coxswain.server.timing.DiskMeter;
 import io.coxswain.server.timing.Meters;
-import io.coxswain.server.timing.PauseMonitor;
 import io.coxswain.server.world.FakeClock;
 import io.grpc.ManagedChannel;
 import io.grpc.Server;
@@ -221,7 +223,7 @@ class AdminServiceTest {
         () -> CompletableFuture.completedFuture(status()),
         () -> 19,
         List::of,
-        new Meters(new DiskMeter(clock), new PauseMonitor(clock), new ContactMeter(clock)),
+        Meters.of(clock, _ -> new byte[0]),
         new TwoMembers(),
         target -> {
           transfers.add(target);
@@ -272,15 +274,31 @@ class AdminServiceTest {
         Map.of(
             OTHER,
             new RaftStatus.PeerProgress(
-                18, 22, ProgressState.REPLICATE, false, true, 77, 1, 10, 0, 3)));
+                18, 22, ProgressState.REPLICATE, false, true, 77, 1, 10, 0, 3, false)));
   }
 
   private final class FakeTimings implements Timings {
     @Override
+    public CompletableFuture<Void> setPolicy(TimingPolicy policy) {
+      var _ = Assessor.bounds(policy);
+      return CompletableFuture.allOf();
+    }
+
+    @Override
+    public Telemetry telemetry() {
+      return Telemetry.getDefaultInstance();
+    }
+
+    @Override
+    public Assessment assessment() {
+      return Assessment.getDefaultInstance();
+    }
+
+    @Override
     public CompletableFuture<SetTimingResponse> propose(Timing next) {
       proposed.add(next);
       return CompletableFuture.completedFuture(
-          SetTimingResponse.newBuilder().setTiming(Description.toWire(next)).build());
+          SetTimingResponse.newBuilder().setTiming(ReplayStarts.toWire(next)).build());
     }
 
     @Override

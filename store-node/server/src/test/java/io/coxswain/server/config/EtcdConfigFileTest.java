@@ -28,7 +28,7 @@ class EtcdConfigFileTest {
               client-cert-auth: false
             """);
 
-    assertThat(config.timing()).isEqualTo(new NodeConfig.Timing(20, 200));
+    assertThat(config.timing()).isEqualTo(new NodeConfig.Timing(20, 200, false, false));
     assertThat(config.features().watchProgressNotifyInterval()).hasSeconds(90);
   }
 

@@ -58,7 +58,7 @@ class NodeConfigTest {
                     NodeConfig.Bootstrap.Recovery.NONE,
                     new QuorumSurvivors(Map.of()),
                     ""),
-                new NodeConfig.Timing(100, 1000),
+                new NodeConfig.Timing(100, 1000, false, false),
                 new NodeConfig.Limits(10_000, 5_000, 2L << 30, 128, 1_572_864, 1, true, 0),
                 new NodeConfig.Grpc(
                     4_294_967_295L,
@@ -139,6 +139,8 @@ class NodeConfigTest {
       case LOG_LEVEL -> "warn";
       case LOG_FORMAT -> "console";
       case LOG_OUTPUTS -> "stdout,/l/n1.log";
+      case TEMPO -> "auto";
+      case TEMPO_PROFILE -> "fast";
       case SNAPSHOT_BYTES_PER_SECOND -> "2000000";
       case RECOVER_QUORUM -> "false"; // excludes the other way
       case QUORUM_SURVIVORS -> "f2cb1557076fcb4d=n2,7=n1";
@@ -183,7 +185,7 @@ class NodeConfigTest {
               NodeConfig.Bootstrap.Recovery.FORCE_NEW_CLUSTER,
               new QuorumSurvivors(Map.of(0xf2cb1557076fcb4dL, "n2", 7L, "n1")),
               "r1"),
-          new NodeConfig.Timing(50, 300),
+          new NodeConfig.Timing(50, 300, true, true),
           new NodeConfig.Limits(101, 102, 53_248, 103, 104, 2, false, 2_000_000),
           new NodeConfig.Grpc(
               105, Duration.ofSeconds(1), Duration.ofMinutes(2), Duration.ofSeconds(3)),

@@ -129,7 +129,10 @@ final class LoopUnderTest {
     public void onConsensus(ConsensusView view) {}
 
     @Override
-    public void onTiming(TimingHistory timing) {}
+    public void onInput(Input input, long nowNanos) {}
+
+    @Override
+    public void onRole(Ready.RoleChange change, long nowNanos) {}
 
     @Override
     public void onContactGap(long nanos) {}

@@ -51,7 +51,7 @@ class ReconfigCheckTest {
       progress.put(
           id,
           new RaftStatus.PeerProgress(
-              match, match + 1, ProgressState.REPLICATE, learner, healthy, 0, 0, 0, 0, 1));
+              match, match + 1, ProgressState.REPLICATE, learner, healthy, 0, 0, 0, 0, 1, false));
     }
     if (healthy) {
       longConnected.add(id);

@@ -7,6 +7,8 @@ import io.coxswain.api.error.WireError;
 import io.coxswain.api.etcd.AlarmMember;
 import io.coxswain.api.etcd.AlarmRequest;
 import io.coxswain.api.etcd.AlarmType;
+import io.coxswain.api.telemetry.Assessment;
+import io.coxswain.api.telemetry.Telemetry;
 import io.coxswain.server.config.NodeConfig.Checks;
 import io.coxswain.server.contract.Caller;
 import io.coxswain.server.contract.Membership.Change;
@@ -202,6 +204,11 @@ class CorruptionCheckerTest {
 
   /// The other members: who is not in `answers` can't be reached.
   private final class Others implements PeerCalls {
+    @Override
+    public CompletableFuture<Telemetry> telemetry(long member, Assessment assessment) {
+      throw new AssertionError("only hashes are asked for");
+    }
+
     @Override
     public CompletableFuture<HashAnswer> hash(long member, long revision) {
       HashAnswer found = answers.get(member);

@@ -12,8 +12,10 @@ import io.coxswain.server.forward.PeerCalls;
 import io.coxswain.server.lane.RecordedMailbox;
 import io.coxswain.server.membership.MemberList;
 import io.coxswain.server.monitor.LeadershipNotifier;
+import io.coxswain.server.peer.LinkFigures;
 import io.coxswain.server.state.StateFlusher;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -59,6 +61,11 @@ class ApplyListenerTest {
 
   /// A member that is alone.
   private static final class NoPeers implements PeerLinks {
+    @Override
+    public Map<Long, LinkFigures> figures() {
+      return Map.of();
+    }
+
     @Override
     public void send(Message message) {}
 

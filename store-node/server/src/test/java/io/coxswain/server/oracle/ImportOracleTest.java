@@ -131,6 +131,10 @@ class ImportOracleTest {
     etcd.draw(requests, 100);
     assertThat(switchOver(importer, "one").getStep()).as(importer.log()).isEqualTo(Step.SUCCEEDED);
     requireMoved(importer);
+    assertThatThrownBy(() ->
+            ImportGrpc.newBlockingStub(target.channel)
+                .apply(ImportRequest.newBuilder().addEndedLeases(1).build()))
+        .hasMessageContaining("does not import");
   }
 
   @Test

@@ -62,8 +62,10 @@ class LinkPartsTest {
     assertThat(trips.meanNanos()).isEqualTo(9000);
     assertThat(trips.variationNanos()).isEqualTo(5000);
     trips.lost(0, 2);
-    assertThat(trips.loss(0)).isEqualTo(0.5);
-    assertThat(trips.loss(3 * RoundTrips.WINDOW.toNanos())).isZero();
+    assertThat(trips.telemetry(0).getLoss()).isZero();
+    trips.lost(0, 1);
+    assertThat(trips.telemetry(0).getLoss()).isEqualTo(0.6);
+    assertThat(trips.telemetry(3 * RoundTrips.WINDOW.toNanos()).getLoss()).isZero();
   }
 
   @Test

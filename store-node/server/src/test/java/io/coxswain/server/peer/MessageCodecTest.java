@@ -3,6 +3,7 @@ package io.coxswain.server.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.InvalidProtocolBufferException;
 import io.coxswain.api.peer.Envelope;
 import io.coxswain.api.peer.SnapshotHead;
 import io.coxswain.api.raftpb.Entry;
@@ -69,6 +70,25 @@ class MessageCodecTest {
   void comesBackFromTheWire(Message message) throws Exception {
     byte[] wire = MessageEncoder.encode(message).build().toByteArray();
     assertThat(MessageDecoder.decode(Envelope.parseFrom(wire))).isEqualTo(message);
+  }
+
+  @ParameterizedTest
+  @MethodSource("messages")
+  void noFlippedBitPassesTheChecksum(Message message) throws Exception {
+    Envelope sent = Checksums.sealed(MessageEncoder.encode(message));
+    assertThat(Checksums.isIntact(Envelope.parseFrom(sent.toByteArray()))).isTrue();
+    for (int bit = 0; bit < 8 * sent.getSerializedSize(); bit++) {
+      byte[] wire = sent.toByteArray();
+      wire[bit / 8] ^= (byte) (1 << (bit % 8));
+      try {
+        Envelope arrived = Envelope.parseFrom(wire);
+        assertThat(arrived.hasCrc32C() && Checksums.isIntact(arrived) && !arrived.equals(sent))
+            .as("bit %d", bit)
+            .isFalse();
+      } catch (InvalidProtocolBufferException refused) {
+        // gRPC ends the stream
+      }
+    }
   }
 
   @Test

@@ -35,6 +35,21 @@ public final class SimulatedClock implements Clock {
     return originNanos + (long) ((world.nowNanos() - bornNanos) * pace);
   }
 
+  /// The same time, for parts of the simulation itself: nothing happens when they look.
+  public Clock unobserved() {
+    return new Clock() {
+      @Override
+      public long nanoTime() {
+        return showing();
+      }
+
+      @Override
+      public long wallMillis() {
+        return SimulatedClock.this.wallMillis();
+      }
+    };
+  }
+
   /// Runs `what` between each look at the monotonic clock and the use of what it showed.
   public void afterEachLook(Runnable what) {
     afterEachLook = what;

@@ -22,7 +22,7 @@ class MetersTest {
     // Four wakings of 24 004, but 1.6 s of 241.6 s: well within the 99.9th percentile by time.
     assertThat(meter.figures().p999Nanos()).isEqualTo(400 * MILLI);
     assertThat(meter.figures().p50Nanos()).isLessThan(MILLI);
-    assertThat(PauseMonitor.expectedNanos(meter.figures())).isEqualTo(400 * MILLI);
+    assertThat(meter.peaks(clock.nanoTime()).getRecurringMillis()).isEqualTo(400);
   }
 
   @Test
@@ -33,20 +33,8 @@ class MetersTest {
     assertThat(meter.figures().maxNanos()).isZero();
   }
 
-  @Test
-  void onePauseIsAnAccidentTwoAreExpected() {
-    PauseMonitor meter = new PauseMonitor(clock);
-    for (int i = 0; i < 300_000; i++) {
-      wakeLate(meter, 0);
-    }
-    wakeLate(meter, 900 * MILLI);
-    assertThat(PauseMonitor.expectedNanos(meter.figures())).isLessThan(MILLI);
-    wakeLate(meter, 700 * MILLI);
-    assertThat(PauseMonitor.expectedNanos(meter.figures())).isEqualTo(700 * MILLI);
-  }
-
   private void wakeLate(PauseMonitor meter, long nanos) {
-    clock.advanceNanos(meter.wakeAtNanos() - clock.nanoTime() + nanos);
+    clock.advanceNanos(meter.nextDeadlineNanos() - clock.nanoTime() + nanos);
     assertThat(meter.wake()).isEqualTo(nanos);
   }
 

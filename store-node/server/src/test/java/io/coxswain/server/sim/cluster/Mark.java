@@ -61,6 +61,8 @@ public enum Mark {
   ROOM_AGAIN("disks with room again", "there is room on the disk again"),
   LEAD_GIVEN_UP(
       "leads handed over because of damage", "leadership was transferred because of damage"),
+  TUNED("timings that a leader proposed by itself", "tuning the timing"),
+  GAVE_WAY("leads handed to a fitter voter", "handing the lead to a fitter voter"),
   SNAPSHOT_REFUSED("damaged snapshots refused", "a snapshot that arrived is refused");
 
   /// As the report says it.

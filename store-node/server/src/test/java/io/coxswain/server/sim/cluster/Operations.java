@@ -1,5 +1,6 @@
 package io.coxswain.server.sim.cluster;
 
+import io.coxswain.api.telemetry.TimingPolicy;
 import io.coxswain.raft.RaftStatus;
 import io.coxswain.raft.Timing;
 import io.coxswain.server.sim.SeededRandomness;
@@ -21,8 +22,22 @@ final class Operations {
     this.random = cluster.world().split();
   }
 
-  /// Asks for another timing.
+  /// The bound keeps timeouts within the patience of clients and judges.
+  private void setPolicy(SimulatedHost host) {
+    TimingPolicy policy =
+        TimingPolicy.newBuilder()
+            .setAutomatic(random.chance(0.8))
+            .setFast(random.chance(0.5))
+            .setMaxElectionMillis(500L + random.below(4000))
+            .build();
+    cluster.call(host, member -> member.tuner().setPolicy(policy), (_, _) -> {});
+  }
+
+  /// Asks for another timing, and perhaps that the leader tunes it from then on.
   void retime(SimulatedHost host) {
+    if (random.chance(0.5)) {
+      setPolicy(host);
+    }
     long heartbeat = (20 + random.below(400)) * MILLI;
     long election = heartbeat * (5 + random.below(10));
     cluster.call(

@@ -25,10 +25,7 @@ import io.coxswain.server.sim.SimulatedLanes;
 import io.coxswain.server.state.DamagedSnapshots;
 import io.coxswain.server.state.IncomingSnapshots;
 import io.coxswain.server.state.StateDirectory;
-import io.coxswain.server.timing.ContactMeter;
-import io.coxswain.server.timing.DiskMeter;
 import io.coxswain.server.timing.Meters;
-import io.coxswain.server.timing.PauseMonitor;
 import io.coxswain.server.wal.LogIdentity;
 import io.coxswain.server.wal.WriteAheadLog;
 import java.io.IOException;
@@ -122,11 +119,7 @@ final class SimulatedBootstrap {
             begun.clock,
             cluster.world().split(),
             begun.memory);
-    Meters measured =
-        new Meters(
-            new DiskMeter(begun.clock),
-            new PauseMonitor(begun.clock),
-            new ContactMeter(begun.clock));
+    Meters measured = Meters.of(begun.clock, _ -> new byte[0]);
     long self = begun.identity.memberId();
     WriteAheadLog.Opened log = begun.plan.open();
     SafetyObserver judge = host.hasLostItsDisk() ? new SafetyObserver(_ -> {}) : host.witness();

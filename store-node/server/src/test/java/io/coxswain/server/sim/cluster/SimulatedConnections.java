@@ -1,14 +1,16 @@
 package io.coxswain.server.sim.cluster;
 
 import io.coxswain.server.peer.LinkFigures;
+import io.coxswain.server.peer.LinkMeter;
+import io.coxswain.server.peer.LinkObserver;
 import io.coxswain.server.peer.PeerSettings;
 import io.coxswain.server.sim.SeededRandomness;
 import io.coxswain.server.sim.SimulatedNetwork;
 import java.net.URI;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -28,23 +30,24 @@ final class SimulatedConnections {
   private final TreeMap<Long, String> addresses = new TreeMap<>();
   private final TreeMap<Long, Connection> standing = new TreeMap<>();
   private final TreeMap<Long, Long> boots = new TreeMap<>();
+  private final TreeMap<Long, LinkMeter> meters = new TreeMap<>();
   private @Nullable SimulatedLife life;
 
   /// One that stands.
   private final class Connection {
     final long to;
     final String name;
-    final long sinceNanos;
+
     final long bootId;
     final Runnable ended;
 
     /// When nothing gets through any more and nobody says so, it is given up then.
     long silentUntilNanos = Long.MAX_VALUE;
 
-    Connection(long to, String name, long sinceNanos, long bootId) {
+    Connection(long to, String name, long bootId) {
       this.to = to;
       this.name = name;
-      this.sinceNanos = sinceNanos;
+
       this.bootId = bootId;
       this.ended = network.connect(host.name(), name, () -> outside(this::wasReset));
     }
@@ -52,9 +55,7 @@ final class SimulatedConnections {
     private void wasReset() {
       if (broke()) {
         cluster.count(Mark.LINK_RESET);
-        long roundTrip =
-            network.delayNanos(host.name(), name) + network.delayNanos(name, host.name());
-        cluster.world().after(roundTrip, () -> outside(() -> dial(to)));
+        cluster.world().after(roundTripNanos(name), () -> outside(() -> dial(to)));
       }
     }
 
@@ -63,6 +64,7 @@ final class SimulatedConnections {
       ended.run();
       boolean stood = standing.remove(to, this);
       if (stood) {
+        meter(to).down();
         alive().inbox.onUnreachable(to);
       }
       return stood;
@@ -112,24 +114,24 @@ final class SimulatedConnections {
         .filter(other -> other.identity.memberId() == id);
   }
 
-  /// What is known of the ways to the others: nothing is measured on them.
+  /// Measured by the real meters; a probe is sent at each look.
   Map<Long, LinkFigures> figures() {
     Map<Long, LinkFigures> figures = new TreeMap<>();
-    standing.forEach((id, connection) ->
-        figures.put(
-            id,
-            new LinkFigures(
-                OptionalLong.of(connection.sinceNanos),
-                connection.bootId,
-                0,
-                0,
-                0,
-                0,
-                0,
-                0,
-                0,
-                0)));
+    List.copyOf(addresses.keySet()).forEach(id -> figures.put(id, meter(id).figures()));
     return figures;
+  }
+
+  private LinkMeter meter(long id) {
+    LinkMeter known = meters.get(id);
+    if (known == null) {
+      known = new LinkMeter(id, alive().clock.unobserved(), LinkObserver.NONE, Duration.ZERO);
+      meters.put(id, known);
+    }
+    return known;
+  }
+
+  private long roundTripNanos(String name) {
+    return network.delayNanos(host.name(), name) + network.delayNanos(name, host.name());
   }
 
   private SimulatedLife alive() {
@@ -160,6 +162,13 @@ final class SimulatedConnections {
     Connection connection = standing.get(id);
     if (connection != null && isOver(connection)) {
       connection.broke();
+    } else if (connection != null && cluster.canTalk(host.name(), connection.name)) {
+      long roundTrip = roundTripNanos(connection.name);
+      cluster
+          .world()
+          .after(
+              roundTrip,
+              () -> outside(() -> meter(id).answered(alive().clock.showing(), roundTrip)));
     }
     dial(id);
   }
@@ -227,7 +236,8 @@ final class SimulatedConnections {
           .after(random.below(LATE_NANOS_MAX), () -> outside(() -> mayBeGone(id, bootId)));
     }
     boots.merge(id, bootId, (before, now) -> before == 0 ? now : before);
-    standing.put(id, new Connection(id, name, alive().clock.nanoTime(), bootId));
+    standing.put(id, new Connection(id, name, bootId));
+    meter(id).up(alive().clock.showing(), bootId);
     links.toLife(name, id, other -> other.links.called(links.introduction(id)));
     alive().inbox.onReachable(id);
   }

@@ -131,15 +131,16 @@ public final class SimulatedHost {
   /// Somebody wants the lead to be elsewhere, or this member to be removed.
   ///
   /// @param within what was asked for comes about by then, if it does
-  void mayHandOver(Duration within) {
+  public void mayHandOver(Duration within) {
     handsOverUntilNanos =
         Math.max(handsOverUntilNanos, cluster.world().nowNanos() + within.toNanos());
   }
 
-  /// Its member hands over the lead. It does so when it is asked to, and when its own disk has changed or lost its
+  /// Its member hands over the lead. It does so when it is asked to or unfit, and when its own disk has changed or lost its
   /// state; not for what another one's disk does.
   void requireReasonToHandOver() {
-    if (cluster.world().nowNanos() > handsOverUntilNanos && !ends.hasReason()) {
+    boolean unfit = life().flatMap(now -> now.core().filter(now.tuning::handsOver)).isPresent();
+    if (cluster.world().nowNanos() > handsOverUntilNanos && !unfit && !ends.hasReason()) {
       throw new AssertionError(name + " hands over the lead without a reason");
     }
   }

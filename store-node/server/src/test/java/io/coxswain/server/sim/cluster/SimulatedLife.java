@@ -34,6 +34,7 @@ public final class SimulatedLife {
   final Mailboxes mailboxes;
   final ReservedDisk disk;
   final TimingObserver timing;
+  final TuningObserver tuning = new TuningObserver();
 
   /// The snapshot that is on its way to it, if one is.
   @Nullable SimulatedTransfer arriving;
@@ -112,6 +113,7 @@ public final class SimulatedLife {
     public void takes(String lane, Object event) {
       if (lane.equals("consensus")) {
         timing.takes(event);
+        core().ifPresent(member -> tuning.takes(event, member));
       }
     }
   }

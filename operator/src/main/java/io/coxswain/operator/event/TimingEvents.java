@@ -1,0 +1,60 @@
+package io.coxswain.operator.event;
+
+import io.coxswain.crd.v1alpha1.TimingStatus;
+import io.coxswain.tempo.Binding;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// Events for what the members have done and found by themselves. They follow the status that was written, so no restart of the operator repeats one.
+public final class TimingEvents {
+  private TimingEvents() {}
+
+  /// Null: no timing was known.
+  public static void tell(
+      EventWriter events,
+      EventWriter.Subject subject,
+      @Nullable TimingStatus before,
+      @Nullable TimingStatus after) {
+    if (after == null) {
+      return;
+    }
+    boolean tuned = after.binding() != null && !after.binding().equals(Binding.FIXED.word());
+    if (before != null && before.epoch() != after.epoch() && tuned) {
+      events.normal(
+          subject,
+          Reason.TIMING_CHANGED,
+          "the leader has set %d/%d ms; %s"
+              .formatted(after.heartbeatMillis(), after.electionMillis(), after.reason()));
+    }
+    for (TimingStatus.Finding old : findings(before)) {
+      if (findings(after).stream().noneMatch(now -> now.reason().equals(old.reason()))) {
+        events.normal(
+            subject,
+            Reason.FINDING_ENDED,
+            "%s (%s) has ended; it began at %s"
+                .formatted(old.reason(), old.culprit(), old.since()));
+      }
+    }
+    for (TimingStatus.Finding now : findings(after)) {
+      if (findings(before).stream()
+          .noneMatch(old -> old.reason().equals(now.reason()) && old.harmful() == now.harmful())) {
+        begin(events, subject, now);
+      }
+    }
+  }
+
+  private static void begin(
+      EventWriter events, EventWriter.Subject subject, TimingStatus.Finding finding) {
+    Reason reason = Reason.ofFinding(finding.reason());
+    if (finding.harmful()) {
+      events.failure(subject, reason, finding.message(), finding.since(), 1);
+    } else {
+      events.normal(subject, reason, finding.message());
+    }
+  }
+
+  private static List<TimingStatus.Finding> findings(@Nullable TimingStatus status) {
+    return Optional.ofNullable(status).map(TimingStatus::findings).orElse(List.of());
+  }
+}

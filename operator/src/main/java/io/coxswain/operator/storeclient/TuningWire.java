@@ -1,0 +1,75 @@
+package io.coxswain.operator.storeclient;
+
+import io.coxswain.api.admin.SetTimingPolicyRequest;
+import io.coxswain.api.telemetry.Assessment;
+import io.coxswain.api.telemetry.Finding;
+import io.coxswain.api.telemetry.TimingPolicy;
+import io.coxswain.api.telemetry.TimingProposal;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/// [Wire] for assessments. Everything is cut to what a status takes, which would else be refused as a whole.
+final class TuningWire {
+  private static final int FINDINGS_MAX = 16;
+  private static final int WORD_MAX = 64;
+  private static final int CULPRIT_MAX = 140;
+  private static final int REASON_MAX = 512;
+  private static final int MESSAGE_MAX = 1024;
+
+  private TuningWire() {}
+
+  static Tuning tuning(Assessment wire) {
+    TimingPolicy policy = wire.getPolicy();
+    return new Tuning(
+        new Tuning.Policy(
+            policy.getAutomatic(),
+            policy.getFast(),
+            policy.getMinHeartbeatMillis(),
+            policy.getMaxElectionMillis()),
+        proposal(wire.getTarget()),
+        proposal(wire.getChange()),
+        wire.hasSettlesInMillis()
+            ? Optional.of(Duration.ofMillis(wire.getSettlesInMillis()))
+            : Optional.empty(),
+        wire.getFindingsList().stream().limit(FINDINGS_MAX).map(TuningWire::finding).toList(),
+        wire.getLeftOutIdsList().stream().map(MemberId::new).toList(),
+        wire.getUnfitIdsList().stream().map(MemberId::new).toList(),
+        wire.getComplete());
+  }
+
+  static SetTimingPolicyRequest request(Tuning.Policy policy) {
+    return SetTimingPolicyRequest.newBuilder()
+        .setPolicy(
+            TimingPolicy.newBuilder()
+                .setAutomatic(policy.automatic())
+                .setFast(policy.fast())
+                .setMinHeartbeatMillis(policy.minHeartbeatMillis())
+                .setMaxElectionMillis(policy.maxElectionMillis()))
+        .build();
+  }
+
+  private static Optional<Tuning.Proposal> proposal(TimingProposal wire) {
+    return wire.getElectionMillis() <= 0
+        ? Optional.empty()
+        : Optional.of(
+            new Tuning.Proposal(
+                (int) wire.getHeartbeatMillis(),
+                (int) wire.getElectionMillis(),
+                Wire.cut(wire.getBinding(), WORD_MAX),
+                Wire.cut(wire.getReason(), REASON_MAX),
+                wire.getEpoch()));
+  }
+
+  private static Tuning.Finding finding(Finding wire) {
+    return new Tuning.Finding(
+        Wire.cut(wire.getCause(), WORD_MAX),
+        Wire.cut(wire.getCulprit(), CULPRIT_MAX),
+        wire.getHarmful(),
+        Instant.ofEpochMilli(wire.getSinceUnixMillis()),
+        Wire.cut(
+            "%s. So far: %s. To do: %s"
+                .formatted(wire.getEvidence(), wire.getAction(), wire.getRemedy()),
+            MESSAGE_MAX));
+  }
+}

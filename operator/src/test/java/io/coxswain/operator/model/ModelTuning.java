@@ -1,0 +1,51 @@
+package io.coxswain.operator.model;
+
+import io.coxswain.operator.status.Outcome;
+import io.coxswain.operator.storeclient.MemberId;
+import io.coxswain.operator.storeclient.MemberReport;
+import io.coxswain.operator.storeclient.Tuning;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// The measurements of the members, and their leader's assessment.
+public final class ModelTuning {
+  public double roundTripMillis = 0.5;
+  public long roundTrips = 500;
+  public Tuning.Policy policy = new Tuning.Policy(true, false, 0, 0);
+  public Optional<Tuning.Proposal> target = Optional.empty();
+  public Optional<Duration> settlesIn = Optional.empty();
+  private final List<Tuning.Finding> findings = new ArrayList<>();
+
+  /// From now on the diagnosis finds this too, of the third member.
+  public void find(String cause, boolean harmful) {
+    findings.add(
+        new Tuning.Finding(cause, "config-2", harmful, Instant.EPOCH, "it shows " + cause));
+  }
+
+  Outcome set(Tuning.Policy next) {
+    policy = next;
+    return new Outcome.Done();
+  }
+
+  Tuning of(List<ModelMember> members) {
+    List<MemberId> unfit =
+        members.stream().filter(member -> member.unfit).map(member -> member.id).toList();
+    return new Tuning(
+        policy,
+        target,
+        target,
+        settlesIn,
+        List.copyOf(findings),
+        unfit,
+        unfit,
+        members.stream().allMatch(member -> member.up));
+  }
+
+  MemberReport.Link link(ModelMember peer) {
+    long nanos = Math.round(roundTripMillis * 1e6);
+    return new MemberReport.Link(peer.id, true, roundTrips, nanos, nanos * 11 / 10);
+  }
+}

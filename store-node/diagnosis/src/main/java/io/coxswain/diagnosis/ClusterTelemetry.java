@@ -1,0 +1,131 @@
+package io.coxswain.diagnosis;
+
+import io.coxswain.api.telemetry.LinkTelemetry;
+import io.coxswain.api.telemetry.Peaks;
+import io.coxswain.api.telemetry.Telemetry;
+import io.coxswain.tempo.LinkMeasurement;
+import io.coxswain.tempo.Measurements;
+import io.coxswain.tempo.MemberMeasurement;
+import io.coxswain.tempo.Tail;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.stream.Collectors;
+
+/// The telemetry of all members, as one of them has collected it.
+///
+/// @param self the id of that one
+/// @param leads whether it is the leader; else nobody is
+/// @param names of all members by id, no two alike
+/// @param members those that have answered of late, `self` among them
+public record ClusterTelemetry(
+    long self,
+    boolean leads,
+    List<Long> voters,
+    Map<Long, String> names,
+    SortedMap<Long, Telemetry> members) {
+  /// A delay this little above a pause or a retransmission is put down to that.
+  static final double EXPLAINED_MARGIN = 1.25;
+
+  /// A link, and who has measured it.
+  record Link(long from, LinkTelemetry measured) {
+    long to() {
+      return measured.getMemberId();
+    }
+  }
+
+  String name(long id) {
+    return names.getOrDefault(id, Long.toHexString(id));
+  }
+
+  /// All zeros of one that has not answered.
+  Telemetry of(long id) {
+    return members.getOrDefault(id, Telemetry.getDefaultInstance());
+  }
+
+  List<Link> links() {
+    List<Link> links = new ArrayList<>();
+    members.forEach(
+        (id, member) -> member.getLinksList().forEach(link -> links.add(new Link(id, link))));
+    return links;
+  }
+
+  /// Those that stand and are measured, between voters that can be reached from here.
+  List<Link> votersLinks() {
+    return links().stream()
+        .filter(link ->
+            link.measured().getConnected()
+                && link.measured().hasRoundTripMillis()
+                && isLiveVoter(link.from())
+                && isLiveVoter(link.to()))
+        .toList();
+  }
+
+  private boolean isLiveVoter(long id) {
+    return voters.contains(id)
+        && (id == self
+            || of(self).getLinksList().stream()
+                .anyMatch(link -> link.getMemberId() == id && link.getConnected()));
+  }
+
+  /// As the timing planner takes it.
+  Measurements measurements() {
+    return new Measurements(
+        leads ? Optional.of(name(self)) : Optional.empty(),
+        voters.stream().map(this::name).collect(Collectors.toSet()),
+        votersLinks().stream()
+            .map(link ->
+                measurement(
+                    link, unexplained(link, tail(link.measured().getDelays()).expectedMillis())))
+            .toList(),
+        members.keySet().stream().filter(this::isLiveVoter).map(this::measurement).toList());
+  }
+
+  private MemberMeasurement measurement(long id) {
+    Telemetry member = of(id);
+    return new MemberMeasurement(
+        name(id),
+        member.getUptimeMillis(),
+        member.getDisk().getP99Millis(),
+        tail(member.getPauses()),
+        tail(member.getContactDelays()),
+        member.getTimerShare());
+  }
+
+  private LinkMeasurement measurement(Link link, double jitterMillis) {
+    LinkTelemetry measured = link.measured();
+    return new LinkMeasurement(
+        name(link.from()),
+        name(link.to()),
+        measured.getRoundTripMillis(),
+        jitterMillis,
+        measured.getLoss(),
+        measured.getTcpRtoMillis());
+  }
+
+  double retransmissionMillis(Link link) {
+    return measurement(link, 0).retransmissionMillis();
+  }
+
+  /// The delay of an echo, or 0 if a pause of either end or a retransmission explains it.
+  double unexplained(Link link, double delayMillis) {
+    double pause =
+        Math.max(
+            of(link.from()).getPauses().getRecentMillis(),
+            of(link.to()).getPauses().getRecentMillis());
+    return delayMillis > EXPLAINED_MARGIN * Math.max(pause, retransmissionMillis(link))
+        ? delayMillis
+        : 0;
+  }
+
+  private static Tail tail(Peaks peaks) {
+    return new Tail(
+        peaks.getLongestMillis(),
+        peaks.getSecondLongestMillis(),
+        peaks.getExceedances(),
+        peaks.getThresholdMillis(),
+        peaks.getMeanExcessMillis());
+  }
+}

@@ -1,0 +1,64 @@
+package io.coxswain.diagnosis;
+
+import io.coxswain.api.telemetry.Assessment;
+import io.coxswain.api.telemetry.Finding;
+import java.util.List;
+import java.util.Optional;
+
+/// Keeps findings from flickering: one begins when it was seen for 6 s without a break, and ends when it was clearly absent for 20 s.
+///
+/// @param next takes the findings
+record Debounce(Assessment before, Assessment.Builder next, long elapsedMillis, long unixMillis) {
+  private static final long BEGIN_MILLIS = 6000;
+
+  /// Names and connections of a member that has just started take a while.
+  private static final long PATH_BEGIN_MILLIS = 20_000;
+
+  private static final long END_MILLIS = 20_000;
+
+  /// @param beyond the finding by the limits themselves
+  /// @param near the same by lower limits
+  void track(Cause cause, Optional<Finding> beyond, Optional<Finding> near) {
+    Optional<Finding> found = of(cause, before.getFindingsList());
+    boolean worse =
+        beyond.isPresent()
+            && (found.isEmpty() || (beyond.get().getHarmful() && !found.get().getHarmful()));
+    Optional<Finding> begun = worse ? suspect(cause, beyond.orElseThrow()) : Optional.empty();
+    begun
+        .or(() -> found.flatMap(old -> carried(cause, old, beyond, near)))
+        .ifPresent(next::addFindings);
+  }
+
+  private Optional<Finding> suspect(Cause cause, Finding seen) {
+    long lasted =
+        of(cause, before.getSuspectedList())
+            .map(old -> old.getPendingMillis() + elapsedMillis)
+            .orElse(0L);
+    if (lasted >= (cause == Cause.ONE_WAY_PATH ? PATH_BEGIN_MILLIS : BEGIN_MILLIS)) {
+      return Optional.of(seen.toBuilder().setSinceUnixMillis(unixMillis - lasted).build());
+    }
+    next.addSuspected(seen.toBuilder().setPendingMillis(lasted));
+    return Optional.empty();
+  }
+
+  private Optional<Finding> carried(
+      Cause cause, Finding old, Optional<Finding> beyond, Optional<Finding> near) {
+    // The planner raises for what is beyond the limit: to ask for more would be to complain for
+    // ever.
+    boolean retimed = cause.isLateness() && before.getEpoch() != next.getEpoch();
+    boolean exact = retimed || (cause.isLateness() && next.getPolicy().getAutomatic());
+    Optional<Finding> now = old.getHarmful() ? (exact ? beyond : near) : beyond.or(() -> near);
+    long pending = old.getPendingMillis() + elapsedMillis;
+    if (now.isPresent() && now.get().getHarmful() && !old.getHarmful()) {
+      return Optional.of(old);
+    }
+    boolean holds = now.isPresent() && now.get().getHarmful() == old.getHarmful();
+    return holds || retimed || pending >= END_MILLIS
+        ? now.map(seen -> seen.toBuilder().setSinceUnixMillis(old.getSinceUnixMillis()).build())
+        : Optional.of(old.toBuilder().setPendingMillis(pending).build());
+  }
+
+  private static Optional<Finding> of(Cause cause, List<Finding> findings) {
+    return findings.stream().filter(finding -> finding.getCause().equals(cause.word())).findFirst();
+  }
+}

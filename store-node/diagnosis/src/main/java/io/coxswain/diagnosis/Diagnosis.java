@@ -1,0 +1,105 @@
+package io.coxswain.diagnosis;
+
+import io.coxswain.api.telemetry.Assessment;
+import io.coxswain.api.telemetry.Finding;
+import io.coxswain.api.telemetry.TimingProposal;
+import io.coxswain.tempo.Binding;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The findings of one look, without regard to those before.
+///
+/// @param plan with the policy, the target, and who is left out or unfit
+record Diagnosis(ClusterTelemetry cluster, Assessment plan) {
+  /// The worst of each cause.
+  Map<Cause, Finding> findings(Limits limits) {
+    Map<Cause, Finding> found = new EnumMap<>(Cause.class);
+    symptoms(limits)
+        .sorted(
+            Comparator.comparing(Symptom::harmful).thenComparingDouble(Symptom::size).reversed())
+        .forEachOrdered(symptom -> found.computeIfAbsent(symptom.cause(), _ -> finding(symptom)));
+    // Late answers and long queues are only told when nothing explains them.
+    if (found.entrySet().stream()
+        .anyMatch(
+            one -> one.getKey().compareTo(Cause.OVERLOADED) < 0 && one.getValue().getHarmful())) {
+      found.remove(Cause.OVERLOADED);
+      found.remove(Cause.TIMING_TOO_TIGHT);
+    }
+    return found;
+  }
+
+  private Stream<Symptom> symptoms(Limits limits) {
+    Stream<Symptom> ofMembers =
+        cluster.members().keySet().stream()
+            .flatMap(id ->
+                new MemberRules(
+                        id, cluster.name(id), cluster.of(id), cluster.voters().contains(id), limits)
+                    .symptoms());
+    Stream<Symptom> flapping =
+        Elections.flapping(cluster).stream()
+            .map(one ->
+                new Symptom(
+                    Cause.FLAPPING_MEMBER,
+                    List.of(one.member()),
+                    true,
+                    0,
+                    "%s is behind %d of the %d campaigns that nobody asked for in the last hour, the limit is 90 %%"
+                        .formatted(cluster.name(one.member()), one.campaigns(), one.ofAll())));
+    return Stream.concat(
+        Stream.concat(ofMembers, flapping), new LinkRules(cluster, limits).symptoms());
+  }
+
+  private Finding finding(Symptom symptom) {
+    return Finding.newBuilder()
+        .setCause(symptom.cause().word())
+        .setCulprit(
+            symptom.members().stream().map(cluster::name).collect(Collectors.joining(" to ")))
+        .setHarmful(symptom.harmful())
+        .setEvidence(symptom.evidence())
+        .setAction(action(symptom))
+        .setRemedy(symptom.cause().remedy())
+        .build();
+  }
+
+  private String action(Symptom symptom) {
+    Optional<String> unfit =
+        among(symptom, plan.getUnfitIdsList()).map(name -> name + " is kept from leading");
+    return switch (symptom.cause()) {
+      case DAMAGED_BYTES -> "they were refused";
+      case SPACE_EXCEEDED -> "writes are refused, reads and deletions go on";
+      case ONE_WAY_PATH -> "it is dialled again and again";
+      case OVERLOADED -> "heartbeats go first, and requests that don't fit are refused";
+      case SLOW_DISK, FLAPPING_MEMBER -> unfit.orElse("heartbeats don't wait for it");
+      case CPU_STARVED, LONG_PAUSES, PACKET_LOSS, NETWORK_SLOW, NETWORK_JITTER, TIMING_TOO_TIGHT ->
+          tuning(symptom) + unfit.map(", and "::concat).orElse("");
+    };
+  }
+
+  private String tuning(Symptom symptom) {
+    if (!symptom.harmful()) {
+      return "the timing covers it";
+    }
+    TimingProposal target = plan.getTarget();
+    String timing = target.getHeartbeatMillis() + "/" + target.getElectionMillis() + " ms";
+    Optional<String> leftOut = among(symptom, plan.getLeftOutIdsList());
+    if (leftOut.isPresent()) {
+      return "%s is left out of the timing, since %s suit the others"
+          .formatted(leftOut.get(), timing);
+    }
+    if (!plan.getPolicy().getAutomatic()) {
+      return "the timing is not tuned, " + timing + " are recommended";
+    }
+    return target.getBinding().equals(Binding.BOUND.word())
+        ? "no longer timing than " + timing + " is allowed"
+        : "the timing is being raised to " + timing;
+  }
+
+  private Optional<String> among(Symptom symptom, List<Long> ids) {
+    return symptom.members().stream().filter(ids::contains).findFirst().map(cluster::name);
+  }
+}

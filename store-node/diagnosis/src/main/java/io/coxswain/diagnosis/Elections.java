@@ -1,0 +1,80 @@
+package io.coxswain.diagnosis;
+
+import io.coxswain.api.telemetry.Campaign;
+import io.coxswain.api.telemetry.Telemetry;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/// Reads the campaigns of all members together.
+final class Elections {
+  /// A leader that is back within this was not gone.
+  private static final long FALSE_WITHIN_MILLIS = 30_000;
+
+  private static final int FLAPS_MIN = 5;
+  private static final double FLAPPING_SHARE = 0.9;
+
+  /// A member is behind so many of the campaigns that nobody asked for.
+  record Flapping(long member, int campaigns, int ofAll) {}
+
+  private Elections() {}
+
+  /// The election that this member has just won against a leader which has answered since, without a restart.
+  static Optional<Campaign> falseElection(ClusterTelemetry cluster) {
+    return cluster.of(cluster.self()).getCampaignsList().reversed().stream()
+        .findFirst()
+        .filter(won ->
+            isUnasked(won)
+                && won.getLeaderId() == cluster.self()
+                && won.getPreviousLeaderId() != cluster.self()
+                && won.getAgeMillis() < FALSE_WITHIN_MILLIS)
+        .filter(won -> {
+          Telemetry deposed = cluster.of(won.getPreviousLeaderId());
+          return deposed.getAgeMillis() < won.getAgeMillis()
+              && deposed.getUptimeMillis() > FALSE_WITHIN_MILLIS + won.getAgeMillis();
+        });
+  }
+
+  /// Milliseconds since the lead was last handed over.
+  static long sinceHandOverMillis(ClusterTelemetry cluster) {
+    return cluster.members().values().stream()
+        .flatMap(member -> member.getCampaignsList().stream())
+        .filter(campaign -> campaign.getTrigger() == Campaign.Trigger.HAND_OVER)
+        .mapToLong(Campaign::getAgeMillis)
+        .min()
+        .orElse(Long.MAX_VALUE);
+  }
+
+  /// A campaign that is won counts against the leader before, one against a leader that stays counts against the candidate.
+  static Optional<Flapping> flapping(ClusterTelemetry cluster) {
+    Map<Long, List<Long>> ages = new TreeMap<>();
+    cluster
+        .members()
+        .forEach((id, member) -> {
+          for (Campaign campaign : member.getCampaignsList()) {
+            boolean won = campaign.getLeaderId() == id;
+            if (isUnasked(campaign)
+                && (won || campaign.getLeaderId() == campaign.getPreviousLeaderId())) {
+              ages.computeIfAbsent(
+                      won ? campaign.getPreviousLeaderId() : id, _ -> new ArrayList<>())
+                  .add(campaign.getAgeMillis());
+            }
+          }
+        });
+    int all = ages.values().stream().mapToInt(List::size).sum();
+    return ages.entrySet().stream()
+        .filter(one -> one.getValue().size() >= Math.max(FLAPS_MIN, FLAPPING_SHARE * all))
+        .filter(one -> Recurrence.goesOn(one.getValue().stream().sorted().toList()))
+        .map(one -> new Flapping(one.getKey(), one.getValue().size(), all))
+        .findFirst();
+  }
+
+  private static boolean isUnasked(Campaign campaign) {
+    return switch (campaign.getTrigger()) {
+      case SILENT, OWN_PAUSE, LOST_QUORUM -> true;
+      case RESTART, KILLED, HAND_OVER, UNRECOGNIZED -> false;
+    };
+  }
+}

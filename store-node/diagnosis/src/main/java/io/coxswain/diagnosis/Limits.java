@@ -1,0 +1,45 @@
+package io.coxswain.diagnosis;
+
+import static io.coxswain.tempo.TempoFormula.millis;
+
+import io.coxswain.tempo.Profile;
+import io.coxswain.tempo.TempoFormula;
+import java.util.List;
+
+/// The limits that measurements are held against.
+///
+/// @param heartbeatMillis the one in force, or the planner's if that is shorter: then no more is asked for than the planner does
+/// @param electionMillis in force
+/// @param scale of every limit: 1 for a finding to begin, less for it to last
+record Limits(long heartbeatMillis, long electionMillis, Profile profile, double scale) {
+  /// Lateness that etcd's default would not cover is worth knowing, also when the timing in force does.
+  private static final double NOTABLE_MILLIS = 1000;
+
+  boolean exceeds(double value, double limit) {
+    return value > scale * limit;
+  }
+
+  /// The election timeout that a delay asks for.
+  double needed(double roundTripMillis, double delayMillis) {
+    return delayMillis > 0
+        ? TempoFormula.latenessMillis(heartbeatMillis, roundTripMillis, delayMillis)
+        : 0;
+  }
+
+  boolean isNotable(double neededMillis) {
+    return exceeds(neededMillis, Math.min(NOTABLE_MILLIS, (double) electionMillis));
+  }
+
+  /// A symptom that is harmful unless the timing covers it.
+  Symptom lateness(Cause cause, List<Long> members, double neededMillis, String what) {
+    return new Symptom(
+        cause,
+        members,
+        exceeds(neededMillis, (double) electionMillis),
+        neededMillis,
+        neededMillis == 0
+            ? what
+            : "%s, which asks for an election timeout of %s (%d ms are in force)"
+                .formatted(what, millis(neededMillis), electionMillis));
+  }
+}

@@ -1,0 +1,125 @@
+package io.coxswain.diagnosis;
+
+import static io.coxswain.diagnosis.Symptom.percent;
+import static io.coxswain.tempo.TempoFormula.millis;
+
+import io.coxswain.api.telemetry.Peaks;
+import io.coxswain.diagnosis.ClusterTelemetry.Link;
+import io.coxswain.tempo.Timing;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Symptoms on the ways between members.
+record LinkRules(ClusterTelemetry cluster, Limits limits) {
+  private static final double LOSS_NOTABLE = 0.01;
+  private static final double JITTER_MILLIS_MIN = 100;
+  private static final long DAMAGE_MILLIS = 30_000;
+
+  /// Older telemetry may be a dead member's.
+  private static final long FRESH_MILLIS = 6000;
+
+  Stream<Symptom> symptoms() {
+    return Stream.concat(
+            cluster.links().stream().flatMap(link -> Stream.of(damage(link), oneWay(link))),
+            cluster.votersLinks().stream()
+                .flatMap(link -> Stream.of(loss(link), distance(link), jitter(link))))
+        .flatMap(Optional::stream);
+  }
+
+  private Optional<Symptom> damage(Link link) {
+    Peaks damaged = link.measured().getDamaged();
+    boolean goesOn =
+        damaged.getRecurringMillis() > 0
+            || (damaged.getCount() > 0 && damaged.getNewestAgeMillis() < DAMAGE_MILLIS);
+    return !goesOn
+        ? Optional.empty()
+        : Optional.of(
+            new Symptom(
+                Cause.DAMAGED_BYTES,
+                List.of(link.to(), link.from()),
+                true,
+                damaged.getCount(),
+                "messages from %s reached %s with a wrong checksum in %d seconds of the last hour, and none may"
+                    .formatted(
+                        cluster.name(link.to()), cluster.name(link.from()), damaged.getCount())));
+  }
+
+  /// A member that nobody reaches or hears is down, which is no fault of a path.
+  private Optional<Symptom> oneWay(Link link) {
+    if (link.measured().getConnected() || !isFresh(link)) {
+      return Optional.empty();
+    }
+    boolean heard = link.measured().getHeard();
+    boolean reached =
+        cluster.links().stream()
+            .anyMatch(other ->
+                other.to() == link.to() && other.measured().getConnected() && isFresh(other));
+    return !heard && !reached
+        ? Optional.empty()
+        : Optional.of(
+            new Symptom(
+                Cause.ONE_WAY_PATH,
+                ends(link),
+                true,
+                heard ? 1 : 0,
+                "no connection can be made %s, although %s"
+                    .formatted(
+                        way(link), heard ? "the other direction works" : "others get there")));
+  }
+
+  private boolean isFresh(Link link) {
+    return cluster.of(link.from()).getAgeMillis() < FRESH_MILLIS;
+  }
+
+  private Optional<Symptom> loss(Link link) {
+    double loss = link.measured().getLoss();
+    double needed =
+        limits.needed(link.measured().getRoundTripMillis(), cluster.retransmissionMillis(link));
+    return link.measured().getLosing()
+            && (limits.isNotable(needed) || limits.exceeds(loss, LOSS_NOTABLE))
+        ? Optional.of(
+            limits.lateness(
+                Cause.PACKET_LOSS,
+                ends(link),
+                needed,
+                "%s of the messages %s have to be sent again".formatted(percent(loss), way(link))))
+        : Optional.empty();
+  }
+
+  private Optional<Symptom> distance(Link link) {
+    double roundTrip = link.measured().getRoundTripMillis();
+    double needed = limits.profile().roundTrips() * roundTrip;
+    return limits.isNotable(needed)
+        ? Optional.of(
+            limits.lateness(
+                Cause.NETWORK_SLOW,
+                ends(link),
+                Math.min(needed, Timing.ELECTION_MILLIS_MAX),
+                "the round trip %s is %s".formatted(way(link), millis(roundTrip))))
+        : Optional.empty();
+  }
+
+  private Optional<Symptom> jitter(Link link) {
+    double roundTrip = link.measured().getRoundTripMillis();
+    double delay = cluster.unexplained(link, link.measured().getDelays().getRecurringMillis());
+    double needed = limits.needed(roundTrip, delay);
+    return delay > Math.max(JITTER_MILLIS_MIN, roundTrip) && limits.isNotable(needed)
+        ? Optional.of(
+            limits.lateness(
+                Cause.NETWORK_JITTER,
+                ends(link),
+                needed,
+                "round trips %s take %s again and again, and %s as a rule"
+                    .formatted(way(link), millis(roundTrip + delay), millis(roundTrip))))
+        : Optional.empty();
+  }
+
+  private static List<Long> ends(Link link) {
+    return List.of(link.from(), link.to());
+  }
+
+  private String way(Link link) {
+    return "from " + cluster.name(link.from()) + " to " + cluster.name(link.to());
+  }
+}

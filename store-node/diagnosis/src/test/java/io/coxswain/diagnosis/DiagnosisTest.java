@@ -1,0 +1,179 @@
+package io.coxswain.diagnosis;
+
+import static io.coxswain.diagnosis.Patient.recurring;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coxswain.api.telemetry.Campaign.Trigger;
+import io.coxswain.api.telemetry.Finding;
+import java.util.Random;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class DiagnosisTest {
+  private final Patient patient = new Patient();
+
+  /// Answers what the finding is to say.
+  private String inflict(Cause cause) {
+    return switch (cause) {
+      case DAMAGED_BYTES -> {
+        patient.link(2, 1).setDamaged(recurring(1));
+        yield "messages from a reached b with a wrong checksum";
+      }
+      case SPACE_EXCEEDED -> {
+        patient.member(2).getSpaceAlarmBuilder().setUsedBytes(9 << 20).setQuotaBytes(8 << 20);
+        yield "b has raised NOSPACE, with 9 MiB of data, a quota of 8 MiB";
+      }
+      case ONE_WAY_PATH -> {
+        patient.link(1, 3).setConnected(false);
+        yield "from a to c, although the other direction works";
+      }
+      case SLOW_DISK -> {
+        patient.member(2).getDiskBuilder().setRecentMillis(200);
+        patient.member(3).getDiskBuilder().setP99Millis(4).setStalls(recurring(900));
+        yield "c had 48 syncs above 500 ms in an hour, p99 is 4.0 ms: burst credits or a neighbour";
+      }
+      case CPU_STARVED -> {
+        patient
+            .member(2)
+            .setPauses(recurring(400))
+            .getHostBuilder()
+            .setThrottledShare(0.8)
+            .setLimitCores(0.2);
+        yield "b is throttled in 80 % of its periods by a CPU limit of 200m";
+      }
+      case LONG_PAUSES -> {
+        patient
+            .member(1)
+            .setPauses(recurring(700))
+            .setContactDelays(recurring(690))
+            .getDiskBuilder()
+            .setStalls(recurring(705));
+        patient.link(2, 1).setDelays(recurring(710));
+        yield "a stands still for 700 ms";
+      }
+      case PACKET_LOSS -> {
+        patient.link(1, 2).setLoss(0.03).setLosing(true).setDelays(recurring(600));
+        yield "3.0 % of the messages from a to b";
+      }
+      case NETWORK_SLOW -> {
+        patient.link(2, 3).setRoundTripMillis(160);
+        yield "from b to c is 160 ms, which asks for an election timeout of 1600 ms (500 ms are";
+      }
+      case FLAPPING_MEMBER -> {
+        LongStream.range(0, 8).forEach(i -> patient.campaign(3, Trigger.SILENT, 1, 1, i * 9000));
+        patient.campaign(2, Trigger.SILENT, 3, 2, 90_000);
+        patient.campaign(1, Trigger.SILENT, 2, 1, 80_000);
+        patient.campaign(2, Trigger.HAND_OVER, 1, 2, 99_000);
+        yield "c is behind 9 of the 10 campaigns";
+      }
+      case NETWORK_JITTER -> {
+        patient.link(1, 2).setDelays(recurring(600));
+        yield "from a to b take 601 ms again and again";
+      }
+      case OVERLOADED -> {
+        patient.member(1).getQueuesBuilder().setBacklog(recurring(2000));
+        yield "2000 ms in the queues of a";
+      }
+      case TIMING_TOO_TIGHT -> {
+        patient.member(1).setContactDelays(recurring(300));
+        yield "a hears its quorum 300 ms late";
+      }
+    };
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void eachCauseIsNamedAloneAndEndsWithIt(Cause cause) {
+    String evidence = inflict(cause);
+    assertThat(patient.after(4)).isEmpty();
+    assertThat(patient.after(20))
+        .singleElement()
+        .satisfies(finding -> {
+          assertThat(finding.getCause()).isEqualTo(cause.word());
+          assertThat(finding.getEvidence()).contains(evidence);
+          assertThat(finding.getHarmful()).isTrue();
+          assertThat(finding.getSinceUnixMillis()).isEqualTo(2000);
+        });
+    assertThat(patient.timing).as("nobody asked for tuning").hasToString("50/500 ms");
+    patient.heal();
+    assertThat(patient.after(16)).hasSize(1);
+    assertThat(patient.after(4)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void tuningMakesLatenessHarmlessAndNothingElse(Cause cause) {
+    inflict(cause);
+    patient.after(30);
+    patient.tune();
+    assertThat(patient.after(24).stream().noneMatch(Finding::getHarmful))
+        .isEqualTo(cause.isLateness());
+  }
+
+  @Test
+  void whateverThePlannerHasCoveredIsHarmless() {
+    for (int seed = 0; seed < 300; seed++) {
+      Random random = new Random(seed);
+      Patient any = new Patient();
+      any.tune();
+      for (long id = 1; id <= 3; id++) {
+        any.member(id)
+            .setPauses(recurring(Math.exp(random.nextDouble(8))))
+            .setContactDelays(recurring(Math.exp(random.nextDouble(7))));
+        any.link(id, id % 3 + 1)
+            .setRoundTripMillis(Math.exp(random.nextDouble(6)))
+            .setDelays(recurring(Math.exp(random.nextDouble(7))))
+            .setLoss(random.nextInt(2) * 0.02)
+            .setLosing(true);
+      }
+      assertThat(any.after(70))
+          .as("seed %d", seed)
+          .noneMatch(finding -> finding.getHarmful() && !finding.getAction().contains("left out"));
+    }
+  }
+
+  @Test
+  void severalAreOrderedByHarm() {
+    patient.member(2).getDiskBuilder().setP99Millis(40);
+    inflict(Cause.NETWORK_SLOW);
+    inflict(Cause.DAMAGED_BYTES);
+    assertThat(patient.after(10))
+        .extracting(Finding::getCause)
+        .containsExactly("DamagedBytes", "NetworkSlow", "SlowDisk");
+  }
+
+  @Test
+  void aMeasurementAtItsLimitDoesNotFlicker() {
+    for (int i = 0; i < 10; i++) {
+      patient.link(1, 2).setRoundTripMillis(i % 2 == 0 ? 52 : 48);
+      assertThat(patient.after(100)).extracting(Finding::getSinceUnixMillis).containsExactly(2000L);
+    }
+  }
+
+  @Test
+  void aMemberThatIsDownIsNoFaultOfAPath() {
+    patient.link(1, 3).setConnected(false).setHeard(false);
+    patient.link(2, 3).setConnected(false).setHeard(false);
+    assertThat(patient.after(60)).isEmpty();
+    assertThat(patient.assessment.getComplete()).isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "SILENT, 600000, 1000, 800",
+    "SILENT, 3000, 1000, 500",
+    "SILENT, 600000, 9000, 500",
+    "HAND_OVER, 600000, 1000, 500"
+  })
+  void anElectionIsFalseIfTheSameProcessAnswersAfterwards(
+      Trigger trigger, long uptime, long answeredAgo, long election) {
+    patient.tune();
+    patient.campaign(1, trigger, 2, 1, 5000);
+    patient.member(2).setUptimeMillis(uptime).setAgeMillis(answeredAgo);
+    patient.after(60);
+    assertThat(patient.timing.electionMillis()).isEqualTo(election);
+  }
+}

@@ -1,0 +1,105 @@
+package io.coxswain.diagnosis;
+
+import io.coxswain.api.telemetry.Assessment;
+import io.coxswain.api.telemetry.Campaign;
+import io.coxswain.api.telemetry.Finding;
+import io.coxswain.api.telemetry.LinkTelemetry;
+import io.coxswain.api.telemetry.Peaks;
+import io.coxswain.api.telemetry.Telemetry;
+import io.coxswain.api.telemetry.TimingPolicy;
+import io.coxswain.tempo.Timing;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/// Three voters `a`, `b` and `c` with the ids 1 to 3, healthy at first, as `a` sees them while it leads.
+final class Patient {
+  private final SortedMap<Long, Telemetry.Builder> members = new TreeMap<>();
+  Timing timing = new Timing(50, 500, 50);
+  Assessment assessment = Assessment.getDefaultInstance();
+  private long epoch = 1;
+  private long nowMillis;
+
+  Patient() {
+    for (long id = 1; id <= 3; id++) {
+      Telemetry.Builder member = Telemetry.newBuilder().setUptimeMillis(600_000);
+      for (long to = 1; to <= 3; to++) {
+        if (to != id) {
+          member
+              .addLinksBuilder()
+              .setMemberId(to)
+              .setConnected(true)
+              .setHeard(true)
+              .setRoundTripMillis(0.5);
+        }
+      }
+      members.put(id, member);
+    }
+  }
+
+  static Peaks recurring(double millis) {
+    return Peaks.newBuilder()
+        .setCount(48)
+        .setLongestMillis(millis)
+        .setSecondLongestMillis(millis)
+        .setRecurringMillis(millis)
+        .setRecentMillis(millis)
+        .build();
+  }
+
+  Telemetry.Builder member(long id) {
+    return Objects.requireNonNull(members.get(id));
+  }
+
+  LinkTelemetry.Builder link(long from, long to) {
+    return member(from).getLinksBuilderList().stream()
+        .filter(link -> link.getMemberId() == to)
+        .findFirst()
+        .orElseThrow();
+  }
+
+  void campaign(long by, Campaign.Trigger trigger, long before, long after, long ageMillis) {
+    member(by)
+        .addCampaignsBuilder()
+        .setTrigger(trigger)
+        .setPreviousLeaderId(before)
+        .setLeaderId(after)
+        .setAgeMillis(ageMillis)
+        .setTerm(7);
+  }
+
+  void heal() {
+    members.putAll(new Patient().members);
+  }
+
+  void tune() {
+    assessment =
+        assessment.toBuilder().setPolicy(TimingPolicy.newBuilder().setAutomatic(true)).build();
+  }
+
+  ClusterTelemetry telemetry() {
+    SortedMap<Long, Telemetry> built = new TreeMap<>();
+    members.forEach((id, member) -> built.put(id, member.build()));
+    return new ClusterTelemetry(
+        1, true, List.of(1L, 2L, 3L), Map.of(1L, "a", 2L, "b", 3L, "c"), built);
+  }
+
+  /// The findings after so many seconds.
+  List<Finding> after(int seconds) {
+    for (int i = 0; i < seconds; i += 2) {
+      nowMillis += 2000;
+      Assessor.Result result =
+          new Assessor(telemetry(), timing, epoch, 7, false, 2000, nowMillis).assess(assessment);
+      assessment = result.assessment();
+      result
+          .change()
+          .ifPresent(next -> {
+            timing = next;
+            epoch++;
+          });
+    }
+    return assessment.getFindingsList();
+  }
+}

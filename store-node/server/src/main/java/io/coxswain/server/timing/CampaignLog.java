@@ -1,0 +1,127 @@
+package io.coxswain.server.timing;
+
+import io.coxswain.api.telemetry.Campaign;
+import io.coxswain.api.telemetry.Campaign.Trigger;
+import io.coxswain.raft.Input;
+import io.coxswain.raft.MemberId;
+import io.coxswain.raft.Message;
+import io.coxswain.raft.Ready;
+import io.coxswain.raft.RoleKind;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongUnaryOperator;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Records this member's campaigns, each with its trigger as it was at that moment, and how near it came to one. Fed by the consensus lane; read
+/// by any thread.
+public final class CampaignLog {
+  private static final Logger LOG = LoggerFactory.getLogger(CampaignLog.class);
+  private static final int CAMPAIGNS_MAX = 32;
+  private static final long WINDOW_NANOS = Duration.ofHours(1).toNanos();
+  private static final long SHARE_NANOS = Duration.ofSeconds(10).toNanos();
+
+  private final LongUnaryOperator pauseNanos;
+  private final ArrayDeque<Ended> ended = new ArrayDeque<>();
+  private final Map<Trigger, Long> counts = new EnumMap<>(Trigger.class);
+
+  /// The last that was known, and why this member would stand against it now.
+  private long leader;
+
+  private Trigger next = Trigger.RESTART;
+  private @Nullable Trigger running;
+  private long beatTerm;
+  private long beatNanos;
+  private volatile Share worst = new Share(0, 0);
+
+  private record Ended(long atNanos, Campaign campaign) {}
+
+  private record Share(long atNanos, double ofTimer) {}
+
+  /// @param pauseNanos by the time: the length of a pause that has just ended
+  CampaignLog(LongUnaryOperator pauseNanos) {
+    this.pauseNanos = pauseNanos;
+  }
+
+  /// The core has taken this in.
+  public void onInput(Input input, long nowNanos) {
+    if (input instanceof Input.PeerGone(long peer) && peer == leader) {
+      next = Trigger.KILLED;
+    } else if (input instanceof Input.Receive(Message.TimeoutNow order) && order.from() == leader) {
+      next = Trigger.HAND_OVER;
+    } else if (input instanceof Input.Receive(Message.Heartbeat beat)) {
+      double share = (double) (nowNanos - beatNanos) / beat.timing().electionNanos();
+      if (beat.term() == beatTerm && share > timerShare(nowNanos)) {
+        worst = new Share(nowNanos, share);
+      }
+      beatTerm = beat.term();
+      beatNanos = nowNanos;
+    }
+  }
+
+  /// Role, term or leader have changed.
+  public void onRole(Ready.RoleChange change, long nowNanos) {
+    if (running == null && change.role() != RoleKind.FOLLOWER) {
+      boolean paused =
+          next == Trigger.SILENT && 2 * pauseNanos.applyAsLong(nowNanos) > nowNanos - beatNanos;
+      running = paused ? Trigger.OWN_PAUSE : next;
+    }
+    if (change.leader() == MemberId.NONE) {
+      return;
+    }
+    if (running != null) {
+      end(
+          Campaign.newBuilder()
+              .setTrigger(running)
+              .setPreviousLeaderId(leader)
+              .setLeaderId(change.leader())
+              .setTerm(change.term())
+              .build(),
+          nowNanos);
+    }
+    running = null;
+    leader = change.leader();
+    next = change.role() == RoleKind.LEADER ? Trigger.LOST_QUORUM : Trigger.SILENT;
+  }
+
+  private synchronized void end(Campaign campaign, long nowNanos) {
+    if (ended.size() == CAMPAIGNS_MAX) {
+      ended.removeFirst();
+    }
+    ended.add(new Ended(nowNanos, campaign));
+    counts.merge(campaign.getTrigger(), 1L, Long::sum);
+    LOG.atInfo()
+        .addKeyValue("trigger", campaign.getTrigger())
+        .addKeyValue("previous-leader", MemberId.format(campaign.getPreviousLeaderId()))
+        .addKeyValue("leader", MemberId.format(campaign.getLeaderId()))
+        .addKeyValue("term", campaign.getTerm())
+        .log("this member has stood for election");
+  }
+
+  /// Of the last hour, the oldest first.
+  public synchronized List<Campaign> campaigns(long nowNanos) {
+    return ended.stream()
+        .filter(one -> nowNanos - one.atNanos < WINDOW_NANOS)
+        .map(one ->
+            one.campaign.toBuilder()
+                .setAgeMillis(TimeUnit.NANOSECONDS.toMillis(nowNanos - one.atNanos))
+                .build())
+        .toList();
+  }
+
+  /// Since the start.
+  public synchronized long count(Trigger trigger) {
+    return counts.getOrDefault(trigger, 0L);
+  }
+
+  /// The largest share of the election timeout that has passed between two heartbeats, for 10 s after it.
+  public double timerShare(long nowNanos) {
+    Share seen = worst;
+    return nowNanos - seen.atNanos < SHARE_NANOS ? seen.ofTimer : 0;
+  }
+}

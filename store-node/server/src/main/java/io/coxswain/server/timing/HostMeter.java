@@ -1,0 +1,130 @@
+package io.coxswain.server.timing;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import io.coxswain.api.telemetry.HostTelemetry;
+import io.coxswain.server.world.HostFiles;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/// Reads from Linux how much this process was kept from running: throttling by control groups of either version, steal, and pressure (PSI). What
+/// can't be read is 0. For one thread.
+public final class HostMeter {
+  private static final long EVERY_NANOS = 5_000_000_000L;
+  private static final int SAMPLES_MAX = 6;
+  private static final String GROUPS = "/sys/fs/cgroup";
+  private static final Pattern SEPARATORS = Pattern.compile("[\\s=]+");
+
+  /// In the first line of `/proc/stat`, the last of the times that add up to all.
+  private static final int STEAL_COLUMN = 8;
+
+  private final HostFiles files;
+  private final String group;
+  private final ArrayDeque<Sample> samples = new ArrayDeque<>();
+  private HostTelemetry latest = HostTelemetry.getDefaultInstance();
+
+  private record Sample(
+      long atNanos, double periods, double throttled, double ticks, double stolen) {}
+
+  HostMeter(HostFiles files) {
+    this.files = files;
+    this.group = findGroup();
+  }
+
+  /// A unit of systemd finds its group under the path that the kernel names, a container at the root.
+  private String findGroup() {
+    List<String> candidates = new ArrayList<>();
+    for (String line : text("/proc/self/cgroup").lines().toList()) {
+      String[] parts = line.split(":", 3);
+      if (parts.length == 3 && parts[1].isEmpty()) {
+        candidates.add(GROUPS + parts[2]);
+      } else if (parts.length == 3 && List.of(parts[1].split(",", -1)).contains("cpu")) {
+        candidates.addAll(0, List.of(GROUPS + "/cpu" + parts[2], GROUPS + "/cpu"));
+      }
+    }
+    return candidates.stream()
+        .filter(path -> !text(path + "/cpu.stat").isEmpty())
+        .findFirst()
+        .orElse(GROUPS);
+  }
+
+  /// Of the last 30 s; looks once in five.
+  public HostTelemetry telemetry(long nowNanos) {
+    if (!samples.isEmpty() && nowNanos - samples.getLast().atNanos < EVERY_NANOS) {
+      return latest;
+    }
+    Sample now = sample(nowNanos);
+    samples.add(now);
+    Sample first = samples.size() < SAMPLES_MAX ? samples.getFirst() : samples.removeFirst();
+    latest =
+        HostTelemetry.newBuilder()
+            .setThrottledShare(ratio(now.throttled - first.throttled, now.periods - first.periods))
+            .setLimitCores(now.periods > first.periods ? limitCores() : 0)
+            .setStealShare(ratio(now.stolen - first.stolen, now.ticks - first.ticks))
+            .setCpuPressure(pressure("cpu"))
+            .setIoPressure(pressure("io"))
+            .setMemoryPressure(pressure("memory"))
+            .build();
+    return latest;
+  }
+
+  private Sample sample(long nowNanos) {
+    List<String> stat = words(group + "/cpu.stat");
+    List<String> machine = words("/proc/stat");
+    double ticks =
+        IntStream.rangeClosed(1, STEAL_COLUMN).mapToDouble(i -> number(machine, i)).sum();
+    return new Sample(
+        nowNanos,
+        after(stat, "nr_periods"),
+        after(stat, "nr_throttled"),
+        ticks,
+        number(machine, STEAL_COLUMN));
+  }
+
+  private double limitCores() {
+    List<String> max = words(group + "/cpu.max");
+    return max.size() > 1
+        ? ratio(number(max, 0), number(max, 1))
+        : ratio(
+            number(words(group + "/cpu.cfs_quota_us"), 0),
+            number(words(group + "/cpu.cfs_period_us"), 0));
+  }
+
+  /// Of the group alone: the machine's would blame this member for its neighbours' waiting.
+  private double pressure(String resource) {
+    return after(words(group + "/" + resource + ".pressure"), "avg10") / 100;
+  }
+
+  private static double ratio(double part, double whole) {
+    return part > 0 && whole > 0 ? part / whole : 0;
+  }
+
+  private static double after(List<String> words, String key) {
+    return words.contains(key) ? number(words, words.indexOf(key) + 1) : 0;
+  }
+
+  private static double number(List<String> words, int index) {
+    try {
+      return index < words.size() ? Double.parseDouble(words.get(index)) : 0;
+    } catch (NumberFormatException none) {
+      return 0;
+    }
+  }
+
+  /// The first of them: `/proc/stat` has thousands.
+  private List<String> words(String path) {
+    return List.of(SEPARATORS.split(text(path), 24));
+  }
+
+  private String text(String path) {
+    try {
+      return new String(files.read(path), US_ASCII);
+    } catch (IOException absent) {
+      return "";
+    }
+  }
+}

@@ -1,0 +1,106 @@
+package io.coxswain.server.timing;
+
+import io.coxswain.api.telemetry.Peaks;
+import io.coxswain.diagnosis.Recurrence;
+import io.coxswain.tempo.Tail;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/// Durations above a threshold, with their moments. Those within a second are one peak: a pause makes many answers late at once. Thread-safe.
+public final class PeakLog {
+  /// Below this a delay is the noise of any scheduler.
+  public static final Duration NOISE = Duration.ofMillis(20);
+
+  private static final long SECOND_NANOS = 1_000_000_000L;
+  private static final long RECENT_NANOS = 300 * SECOND_NANOS;
+  private static final double NANOS_PER_MILLI = 1e6;
+
+  private final long thresholdNanos;
+  private final long windowNanos;
+
+  /// The newest first.
+  private final ArrayDeque<Peak> peaks = new ArrayDeque<>();
+
+  private record Peak(long atNanos, long nanos) {}
+
+  public PeakLog(Duration threshold, Duration window) {
+    this.thresholdNanos = threshold.toNanos();
+    this.windowNanos = window.toNanos();
+  }
+
+  /// Costs a comparison unless the duration is above the threshold.
+  public void record(long nowNanos, long nanos) {
+    if (nanos > thresholdNanos) {
+      add(nowNanos, nanos);
+    }
+  }
+
+  private synchronized void add(long nowNanos, long nanos) {
+    forget(nowNanos);
+    boolean same = !peaks.isEmpty() && nowNanos - peaks.getFirst().atNanos < SECOND_NANOS;
+    Peak before = same ? peaks.removeFirst() : new Peak(nowNanos, 0);
+    peaks.addFirst(new Peak(before.atNanos, Math.max(before.nanos, nanos)));
+  }
+
+  private void forget(long nowNanos) {
+    while (!peaks.isEmpty() && nowNanos - peaks.getLast().atNanos > windowNanos) {
+      peaks.removeLast();
+    }
+  }
+
+  private synchronized List<Peak> current(long nowNanos) {
+    forget(nowNanos);
+    return List.copyOf(peaks);
+  }
+
+  /// Of the whole window.
+  public Peaks summary(long nowNanos) {
+    List<Peak> all = current(nowNanos);
+    if (all.isEmpty()) {
+      return Peaks.getDefaultInstance();
+    }
+    int count = all.size();
+    long[] sizes = new long[count];
+    long recent = 0;
+    for (int i = 0; i < count; i++) {
+      sizes[i] = all.get(i).nanos;
+      recent = nowNanos - all.get(i).atNanos < RECENT_NANOS ? Math.max(recent, sizes[i]) : recent;
+    }
+    Arrays.sort(sizes);
+    int exceedances = Math.min(count, Tail.EXCEEDANCES_ENOUGH);
+    long threshold = count > exceedances ? sizes[count - exceedances - 1] : thresholdNanos;
+    double mean = Arrays.stream(sizes, count - exceedances, count).average().orElseThrow();
+    return Peaks.newBuilder()
+        .setCount(count)
+        .setLongestMillis(sizes[count - 1] / NANOS_PER_MILLI)
+        .setSecondLongestMillis(count > 1 ? sizes[count - 2] / NANOS_PER_MILLI : 0)
+        .setRecurringMillis(recurringNanos(all, sizes[count - 1], nowNanos) / NANOS_PER_MILLI)
+        .setRecentMillis(recent / NANOS_PER_MILLI)
+        .setNewestAgeMillis(ageMillis(all.getFirst(), nowNanos))
+        .setExceedances(exceedances)
+        .setThresholdMillis(threshold / NANOS_PER_MILLI)
+        .setMeanExcessMillis((mean - threshold) / NANOS_PER_MILLI)
+        .build();
+  }
+
+  /// Takes in ever smaller peaks until they go on, so that neither old large ones hide present trouble, nor present noise keeps old trouble alive.
+  private long recurringNanos(List<Peak> all, long longest, long nowNanos) {
+    for (long size = longest; size > thresholdNanos; size /= 2) {
+      long above = size / 2;
+      List<Peak> newest =
+          all.stream().filter(peak -> peak.nanos > above).limit(Recurrence.EVENTS_MAX).toList();
+      if (Recurrence.goesOn(newest.stream().map(peak -> ageMillis(peak, nowNanos)).toList())) {
+        return Math.min(
+            size, newest.stream().mapToLong(Peak::nanos).sorted().toArray()[newest.size() / 2]);
+      }
+    }
+    return 0;
+  }
+
+  private static long ageMillis(Peak peak, long nowNanos) {
+    return TimeUnit.NANOSECONDS.toMillis(nowNanos - peak.atNanos);
+  }
+}

@@ -1,0 +1,99 @@
+package io.coxswain.server.tuning;
+
+import io.coxswain.diagnosis.ClusterTelemetry;
+import io.coxswain.diagnosis.Fitness;
+import io.coxswain.raft.Bytes;
+import io.coxswain.raft.Input;
+import io.coxswain.raft.MemberId;
+import io.coxswain.raft.Payload;
+import io.coxswain.raft.RaftStatus;
+import io.coxswain.raft.Timing;
+import io.coxswain.server.consensus.ConsensusEvent;
+import io.coxswain.server.lane.Mailbox;
+import io.coxswain.server.timing.TimingFloor;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Tells the consensus lane what follows from an assessment. For the [Tuner]'s lane; what is lost is asked for again in a later round.
+final class Actions {
+  private static final Logger LOG = LoggerFactory.getLogger(Actions.class);
+  private static final long NANOS_PER_MILLI = 1_000_000;
+
+  /// One for a vote, and room for two disks and a new connection.
+  private static final int ROUND_TRIPS_PER_CAMPAIGN = 3;
+
+  private final Mailbox<ConsensusEvent> consensus;
+  private long widenedNanos;
+  private List<Long> rankedLast = List.of();
+  private long handOverFromNanos;
+  private long commitBefore;
+
+  Actions(Mailbox<ConsensusEvent> consensus, long nowNanos) {
+    this.consensus = consensus;
+    this.handOverFromNanos = nowNanos;
+  }
+
+  /// A member whose quorum is further away than the timing allows waits longer by itself: else nobody could be elected to widen the timing.
+  void reach(long quorumRoundTripNanos, Timing inForce) {
+    long needed =
+        Math.min(ROUND_TRIPS_PER_CAMPAIGN * quorumRoundTripNanos, TimingFloor.ELECTION_NANOS_MAX);
+    long wanted = needed > inForce.electionNanos() ? needed : 0;
+    if (wanted != widenedNanos && feed(new Input.WidenTimer(wanted))) {
+      widenedNanos = wanted;
+    }
+  }
+
+  void rankLast(List<Long> unfit) {
+    if (!unfit.equals(rankedLast) && feed(new Input.RankLast(unfit))) {
+      rankedLast = unfit;
+    }
+  }
+
+  void retime(RaftStatus status, io.coxswain.tempo.Timing to, String reason) {
+    LOG.atInfo().addKeyValue("timing", to).addKeyValue("reason", reason).log("tuning the timing");
+    Timing next =
+        new Timing(
+            status.timing().current().epoch() + 1,
+            to.heartbeatMillis() * NANOS_PER_MILLI,
+            to.electionMillis() * NANOS_PER_MILLI,
+            to.jitterMillis() * NANOS_PER_MILLI);
+    consensus.offerUrgent(
+        new ConsensusEvent.ProposeAsLeader(
+            status.term(), List.of(new Payload.Retiming(next, Bytes.EMPTY))));
+  }
+
+  /// An attempt stops writes until it ends, so one that fails counts like one that succeeds.
+  void handOverIfUnfit(RaftStatus status, ClusterTelemetry cluster, long nowNanos) {
+    List<Fitness.Heir> heirs = new ArrayList<>();
+    status
+        .progress()
+        .forEach((id, peer) -> {
+          if (!peer.learner() && peer.recentlyActive() && peer.match() >= commitBefore) {
+            heirs.add(new Fitness.Heir(id, peer.match() > status.persisted()));
+          }
+        });
+    commitBefore = status.commit();
+    Optional<Long> successor =
+        Fitness.successor(
+            cluster,
+            rankedLast,
+            heirs,
+            status.timing().current().electionNanos() / NANOS_PER_MILLI);
+    if (successor.isPresent()
+        && nowNanos - handOverFromNanos >= 0
+        && status.transferee() == MemberId.NONE) {
+      handOverFromNanos = nowNanos + Fitness.HAND_OVER_MILLIS_MIN * NANOS_PER_MILLI;
+      LOG.atWarn()
+          .addKeyValue("to", MemberId.format(successor.get()))
+          .log("handing the lead to a fitter voter");
+      feed(new Input.TransferLeadership(successor.get()));
+    }
+  }
+
+  private boolean feed(Input input) {
+    return consensus.offerUrgent(new ConsensusEvent.Feed(input));
+  }
+}

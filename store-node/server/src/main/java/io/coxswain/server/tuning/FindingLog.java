@@ -1,0 +1,37 @@
+package io.coxswain.server.tuning;
+
+import io.coxswain.api.telemetry.Finding;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Logs when a finding begins and when it ends.
+final class FindingLog {
+  private static final Logger LOG = LoggerFactory.getLogger(FindingLog.class);
+
+  private FindingLog() {}
+
+  static void changes(List<Finding> before, List<Finding> after) {
+    for (Finding now : after) {
+      if (before.stream()
+          .noneMatch(old ->
+              old.getCause().equals(now.getCause()) && old.getHarmful() == now.getHarmful())) {
+        (now.getHarmful() ? LOG.atWarn() : LOG.atInfo())
+            .addKeyValue("cause", now.getCause())
+            .addKeyValue("culprit", now.getCulprit())
+            .addKeyValue("evidence", now.getEvidence())
+            .addKeyValue("action", now.getAction())
+            .addKeyValue("remedy", now.getRemedy())
+            .log("the diagnosis has a finding");
+      }
+    }
+    for (Finding old : before) {
+      if (after.stream().noneMatch(now -> now.getCause().equals(old.getCause()))) {
+        LOG.atInfo()
+            .addKeyValue("cause", old.getCause())
+            .addKeyValue("culprit", old.getCulprit())
+            .log("a finding has ended");
+      }
+    }
+  }
+}

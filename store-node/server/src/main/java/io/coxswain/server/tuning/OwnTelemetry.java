@@ -1,0 +1,89 @@
+package io.coxswain.server.tuning;
+
+import io.coxswain.api.telemetry.QueueTelemetry;
+import io.coxswain.api.telemetry.SpaceAlarm;
+import io.coxswain.api.telemetry.Telemetry;
+import io.coxswain.raft.MemberId;
+import io.coxswain.raft.RaftStatus;
+import io.coxswain.server.consensus.PendingRequests;
+import io.coxswain.server.peer.LinkFigures;
+import io.coxswain.server.timing.Meters;
+import io.coxswain.server.timing.PeakLog;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/// Reads the meters of this member. For the [Tuner]'s lane.
+public final class OwnTelemetry {
+  private static final double NANOS_PER_MILLI = 1e6;
+
+  /// A few writes that wait long tell of a disk or a network, not of load.
+  private static final int MANY_WRITES = 200;
+
+  private final Meters meters;
+  private final Supplier<Map<Long, LinkFigures>> links;
+  private final PendingRequests<?> writes;
+  private final Supplier<Optional<SpaceAlarm>> spaceAlarm;
+  private final long startNanos;
+  private final PeakLog backlog = new PeakLog(PeakLog.NOISE, Duration.ofMinutes(5));
+
+  /// An index that could have been applied since then.
+  private long dueIndex;
+
+  private long dueNanos;
+
+  public OwnTelemetry(
+      Meters meters,
+      Supplier<Map<Long, LinkFigures>> links,
+      PendingRequests<?> writes,
+      Supplier<Optional<SpaceAlarm>> spaceAlarm,
+      long startNanos) {
+    this.meters = meters;
+    this.links = links;
+    this.writes = writes;
+    this.spaceAlarm = spaceAlarm;
+    this.startNanos = startNanos;
+  }
+
+  Meters meters() {
+    return meters;
+  }
+
+  /// @param queuedNanos how long the question for `status` had waited
+  Telemetry.Builder read(RaftStatus status, long queuedNanos, long nowNanos) {
+    Telemetry.Builder own =
+        Telemetry.newBuilder()
+            .setUptimeMillis(TimeUnit.NANOSECONDS.toMillis(nowNanos - startNanos))
+            .setDisk(meters.disk().telemetry(nowNanos))
+            .setHost(meters.host().telemetry(nowNanos))
+            .setPauses(meters.pauses().peaks(nowNanos))
+            .setContactDelays(meters.contact().delays(nowNanos))
+            .setTimerShare(meters.campaigns().timerShare(nowNanos))
+            .addAllCampaigns(meters.campaigns().campaigns(nowNanos))
+            .setQueues(queues(status, queuedNanos, nowNanos));
+    new TreeMap<>(links.get()).values().forEach(link -> own.addLinks(link.telemetry()));
+    spaceAlarm.get().ifPresent(own::setSpaceAlarm);
+    return own;
+  }
+
+  private QueueTelemetry queues(RaftStatus status, long queuedNanos, long nowNanos) {
+    if (status.applied() >= dueIndex || status.installingSnapshot()) {
+      dueIndex = Math.min(status.commit(), status.persisted());
+      dueNanos = nowNanos;
+    }
+    long applyNanos = nowNanos - dueNanos;
+    long writeNanos = writes.oldestNanos(nowNanos);
+    boolean many = writes.size() >= MANY_WRITES && status.leader() != MemberId.NONE;
+    backlog.record(nowNanos, Math.max(Math.max(queuedNanos, applyNanos), many ? writeNanos : 0));
+    return QueueTelemetry.newBuilder()
+        .setConsensusMillis(queuedNanos / NANOS_PER_MILLI)
+        .setApplyMillis(applyNanos / NANOS_PER_MILLI)
+        .setWriteMillis(writeNanos / NANOS_PER_MILLI)
+        .setWrites(writes.size())
+        .setBacklog(backlog.summary(nowNanos))
+        .build();
+  }
+}

@@ -1,0 +1,59 @@
+package io.coxswain.server.tuning;
+
+import io.coxswain.api.telemetry.Telemetry;
+import io.coxswain.diagnosis.ClusterTelemetry;
+import io.coxswain.raft.RaftStatus;
+import io.coxswain.raft.RoleKind;
+import io.coxswain.server.contract.Membership.Member;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
+/// The newest telemetry of the other members. For the [Tuner]'s lane.
+final class PeerTelemetry {
+  /// A member that pauses or flaps stays known for it between its answers.
+  private static final long KEEP_NANOS = 30_000_000_000L;
+
+  private final Map<Long, Answer> answers = new HashMap<>();
+
+  private record Answer(long askedNanos, Telemetry telemetry) {}
+
+  void add(long member, long askedNanos, Telemetry telemetry) {
+    answers.merge(
+        member,
+        new Answer(askedNanos, telemetry),
+        (one, other) -> other.askedNanos - one.askedNanos > 0 ? other : one);
+  }
+
+  /// Together with this member's own.
+  ClusterTelemetry with(Telemetry own, RaftStatus status, List<Member> members, long nowNanos) {
+    answers
+        .entrySet()
+        .removeIf(answer ->
+            nowNanos - answer.getValue().askedNanos > KEEP_NANOS
+                || !status.conf().contains(answer.getKey()));
+    SortedMap<Long, Telemetry> all = new TreeMap<>(Map.of(status.id(), own));
+    answers.forEach((id, answer) ->
+        all.put(
+            id,
+            answer.telemetry.toBuilder()
+                .setAgeMillis(TimeUnit.NANOSECONDS.toMillis(nowNanos - answer.askedNanos))
+                .build()));
+    return new ClusterTelemetry(
+        status.id(), status.role() == RoleKind.LEADER, status.conf().voters(), names(members), all);
+  }
+
+  /// etcd lets members share a name; those are known by their ids.
+  private static Map<Long, String> names(List<Member> members) {
+    List<String> all = members.stream().map(Member::name).toList();
+    return members.stream()
+        .filter(
+            member -> !member.name().isEmpty() && Collections.frequency(all, member.name()) == 1)
+        .collect(Collectors.toMap(Member::id, Member::name));
+  }
+}

@@ -1,0 +1,244 @@
+package io.coxswain.server.tuning;
+
+import com.google.protobuf.UnknownFieldSet;
+import io.coxswain.api.error.WireError;
+import io.coxswain.api.telemetry.Assessment;
+import io.coxswain.api.telemetry.LinkTelemetry;
+import io.coxswain.api.telemetry.Telemetry;
+import io.coxswain.api.telemetry.TimingPolicy;
+import io.coxswain.diagnosis.Assessor;
+import io.coxswain.diagnosis.ClusterTelemetry;
+import io.coxswain.diagnosis.Fitness;
+import io.coxswain.raft.MemberId;
+import io.coxswain.raft.RaftStatus;
+import io.coxswain.raft.RoleKind;
+import io.coxswain.server.consensus.ConsensusEvent;
+import io.coxswain.server.consensus.ConsensusView;
+import io.coxswain.server.contract.Membership;
+import io.coxswain.server.contract.RequestFailed;
+import io.coxswain.server.forward.PeerCalls;
+import io.coxswain.server.lane.Lane;
+import io.coxswain.server.lane.Mailbox;
+import io.coxswain.server.timing.QuorumDistance;
+import io.coxswain.server.world.Clock;
+import io.coxswain.tempo.Timing;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/// The lane of the rounds. Every two seconds a member reads its meters. The leader then assesses the cluster, acts, and sends the assessment to
+/// the others, who answer with their telemetry for the next round. While nobody leads, each assesses for itself.
+public final class Tuner implements Lane<Tuner.Event> {
+  private static final long ROUND_NANOS = 2_000_000_000L;
+  private static final long NANOS_PER_MILLI = 1_000_000;
+
+  /// A leader's stalled disk does not wait for the next round.
+  private static final long STALL_NANOS = Fitness.STALL_MILLIS * NANOS_PER_MILLI;
+
+  private final Mailbox<Event> own;
+  private final Context member;
+  private final Clock clock;
+  private final Actions actions;
+  private final PeerTelemetry others = new PeerTelemetry();
+  private volatile Telemetry telemetry = Telemetry.getDefaultInstance();
+  private volatile Assessment assessment;
+  private long lookAtNanos;
+  private long roundNanos;
+  private boolean asking;
+
+  /// Its events.
+  public sealed interface Event {}
+
+  private record Described(RaftStatus status, long askedNanos) implements Event {}
+
+  private record Answered(long member, long askedNanos, Telemetry telemetry) implements Event {}
+
+  private record Told(long from, Assessment assessment) implements Event {}
+
+  private record SetPolicy(TimingPolicy policy, CompletableFuture<Void> done) implements Event {}
+
+  /// The member it serves.
+  ///
+  /// @param configured the policy of its flags
+  public record Context(
+      Mailbox<ConsensusEvent> consensus,
+      Supplier<ConsensusView> view,
+      Supplier<List<Membership.Member>> members,
+      OwnTelemetry measured,
+      PeerCalls peers,
+      TimingPolicy configured) {}
+
+  public Tuner(Mailbox<Event> own, Context member, Clock clock) {
+    this.own = own;
+    this.member = member;
+    this.clock = clock;
+    this.roundNanos = clock.nanoTime();
+    this.lookAtNanos = roundNanos + ROUND_NANOS;
+    this.actions = new Actions(member.consensus(), roundNanos);
+    this.assessment = Assessment.newBuilder().setPolicy(member.configured()).build();
+  }
+
+  /// This member's, of the last round. Any thread.
+  public Telemetry telemetry() {
+    return telemetry;
+  }
+
+  /// The newest that this member has made or heard. Any thread.
+  public Assessment assessment() {
+    return assessment;
+  }
+
+  /// Another member shows its assessment, and gets this one's telemetry. Any thread.
+  public Telemetry exchange(long from, Assessment theirs) {
+    own.offer(new Told(from, theirs));
+    return telemetry;
+  }
+
+  /// Replaces the policy; the others hear of it at once if this member leads. Any thread.
+  ///
+  /// @throws IllegalArgumentException if no timing fits it
+  public CompletableFuture<Void> setPolicy(TimingPolicy policy) {
+    var _ = Assessor.bounds(policy);
+    CompletableFuture<Void> done = new CompletableFuture<>();
+    TimingPolicy known =
+        policy.toBuilder().setUnknownFields(UnknownFieldSet.getDefaultInstance()).build();
+    return own.offer(new SetPolicy(known, done))
+        ? done
+        : CompletableFuture.failedFuture(new RequestFailed(WireError.TOO_MANY_REQUESTS));
+  }
+
+  @Override
+  public void on(Event event) {
+    switch (event) {
+      case Described(RaftStatus status, long askedNanos) -> round(status, askedNanos);
+      case Answered(long from, long askedNanos, Telemetry theirs) -> {
+        others.add(from, askedNanos, theirs);
+        publish(assessment, theirs.getPolicy());
+      }
+      case Told(long from, Assessment theirs) ->
+          publish(from == member.view().get().leader() ? theirs : assessment, theirs.getPolicy());
+      case SetPolicy(TimingPolicy policy, CompletableFuture<Void> done) -> {
+        publish(
+            assessment,
+            policy.toBuilder().setVersion(assessment.getPolicy().getVersion() + 1).build());
+        done.complete(null);
+        beginRound(clock.nanoTime());
+      }
+    }
+  }
+
+  @Override
+  public long nextDeadlineNanos() {
+    return lookAtNanos;
+  }
+
+  @Override
+  public void onDeadline() {
+    long now = clock.nanoTime();
+    lookAtNanos = now + STALL_NANOS;
+    if (now - roundNanos > ROUND_NANOS - STALL_NANOS / 2
+        || member.measured().meters().disk().oldestUnsyncedNanos() > STALL_NANOS) {
+      beginRound(now);
+    }
+  }
+
+  /// The question waits among the clients' requests, and so measures their queue.
+  private void beginRound(long nowNanos) {
+    if (!asking) {
+      CompletableFuture<RaftStatus> answer = new CompletableFuture<>();
+      var _ = answer.thenAccept(status -> own.offerUrgent(new Described(status, nowNanos)));
+      asking = member.consensus().offer(new ConsensusEvent.Describe(answer));
+    }
+  }
+
+  private void round(RaftStatus status, long askedNanos) {
+    asking = false;
+    long now = clock.nanoTime();
+    // Time in which this member stood still is no evidence.
+    long elapsed = Math.min(now - roundNanos, 2 * ROUND_NANOS);
+    roundNanos = now;
+    telemetry =
+        member
+            .measured()
+            .read(status, now - askedNanos, now)
+            .setPolicy(assessment.getPolicy())
+            .build();
+    if (!status.conf().isVoter(status.id())) {
+      return;
+    }
+    actions.reach(
+        QuorumDistance.roundTripNanos(status.conf(), status.id(), telemetry.getLinksList()),
+        status.timing().current());
+    if (status.role() == RoleKind.LEADER || status.leader() == MemberId.NONE) {
+      assess(status, elapsed, now);
+      telemetry.getLinksList().stream()
+          .filter(LinkTelemetry::getConnected)
+          .forEach(link -> ask(link.getMemberId(), now));
+    }
+    member.measured().meters().contact().expect(usualGapNanos(status));
+  }
+
+  /// Before the next round the heartbeat may become the one that was just proposed, and the farthest voter may be needed.
+  private long usualGapNanos(RaftStatus status) {
+    var timing = status.timing().current();
+    long proposed =
+        assessment.getChange().getEpoch() > timing.epoch()
+            ? assessment.getChange().getHeartbeatMillis()
+            : 0;
+    double farthest =
+        telemetry.getLinksList().stream()
+            .filter(link -> status.conf().isVoter(link.getMemberId()))
+            .mapToDouble(LinkTelemetry::getRoundTripMillis)
+            .max()
+            .orElse(0);
+    return Math.max(timing.heartbeatNanos(), proposed * NANOS_PER_MILLI)
+        + Math.round(farthest * NANOS_PER_MILLI);
+  }
+
+  private void assess(RaftStatus status, long elapsedNanos, long nowNanos) {
+    ClusterTelemetry cluster = others.with(telemetry, status, member.members().get(), nowNanos);
+    var timing = status.timing().current();
+    boolean changing =
+        status.progress().values().stream().anyMatch(peer -> peer.pendingSnapshot() > 0);
+    Assessor.Result result =
+        new Assessor(
+                cluster,
+                Timing.ofNanos(
+                    timing.heartbeatNanos(), timing.electionNanos(), timing.jitterNanos()),
+                timing.epoch(),
+                status.term(),
+                changing,
+                elapsedNanos / NANOS_PER_MILLI,
+                clock.wallMillis())
+            .assess(assessment);
+    publish(result.assessment(), assessment.getPolicy());
+    result.change().ifPresent(to -> actions.retime(status, to, assessment.getChange().getReason()));
+    actions.handOverIfUnfit(status, cluster, nowNanos);
+  }
+
+  private void ask(long peer, long nowNanos) {
+    var _ =
+        member
+            .peers()
+            .telemetry(peer, assessment)
+            .thenAccept(theirs -> own.offer(new Answered(peer, nowNanos, theirs)));
+  }
+
+  /// @param heard takes the place of the policy if it is newer
+  private void publish(Assessment next, TimingPolicy heard) {
+    Assessment before = assessment;
+    boolean newer = heard.getVersion() > before.getPolicy().getVersion() && isSound(heard);
+    assessment = next.toBuilder().setPolicy(newer ? heard : before.getPolicy()).build();
+    actions.rankLast(next.getUnfitIdsList());
+    FindingLog.changes(before.getFindingsList(), next.getFindingsList());
+  }
+
+  private static boolean isSound(TimingPolicy policy) {
+    try {
+      var _ = Assessor.bounds(policy);
+      return true;
+    } catch (IllegalArgumentException unsound) {
+      return false;
+    }
+  }
+}

@@ -1,0 +1,62 @@
+package io.coxswain.server.sim.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coxswain.api.telemetry.Telemetry;
+import io.coxswain.api.telemetry.TimingPolicy;
+import io.coxswain.raft.Input;
+import io.coxswain.raft.Payload;
+import io.coxswain.raft.Timing;
+import io.coxswain.server.consensus.ConsensusEvent;
+import io.coxswain.server.node.MemberCore;
+import java.util.List;
+
+/// The promises of a leader that tunes and gives way by itself, checked when its consensus lane takes the order. One for each life of a member.
+/// Its telemetry is still that of the round which decided, since the next round waits behind the order.
+final class TuningObserver {
+  private long handedOverMillis = -30_000;
+
+  void takes(Object event, MemberCore.Running member) {
+    Telemetry own = member.tuner().telemetry();
+    if (event instanceof ConsensusEvent.Feed(Input.TransferLeadership(long to))) {
+      assertThat(own.getUptimeMillis() - handedOverMillis)
+          .as("between two hand-overs")
+          .isGreaterThanOrEqualTo(30_000);
+      handedOverMillis = own.getUptimeMillis();
+      if (member.consensus().leads()) {
+        List<Long> unfit = member.tuner().assessment().getUnfitIdsList();
+        assertThat(unfit).as("the successor is fit").doesNotContain(to);
+        assertThat(unfit.contains(member.memberId()) || own.getDisk().getUnsyncedMillis() > 500)
+            .as("it has a reason to hand over")
+            .isTrue();
+      }
+    } else if (event instanceof ConsensusEvent.ProposeAsLeader(long _, var payloads)
+        && payloads.getFirst() instanceof Payload.Retiming retiming
+        && retiming.timing().epoch() > 1) {
+      retimes(retiming.timing(), own, member);
+    }
+  }
+
+  private static void retimes(Timing next, Telemetry own, MemberCore.Running member) {
+    TimingPolicy policy = own.getPolicy();
+    long longest = policy.getMaxElectionMillis() == 0 ? 50_000 : policy.getMaxElectionMillis();
+    assertThat(policy.getAutomatic()).as("it may tune").isTrue();
+    assertThat(next.electionNanos() / 1_000_000).isLessThanOrEqualTo(longest);
+    assertThat(next.heartbeatNanos() / 1_000_000)
+        .isGreaterThanOrEqualTo(policy.getFast() ? 20 : 50);
+    Timing before = member.state().standing().timing().current();
+    boolean lowers =
+        before.epoch() + 1 == next.epoch() && next.electionNanos() < before.electionNanos();
+    if (lowers && next.electionNanos() / 1_000_000 < Math.min(1000, longest)) {
+      assertThat(own.getUptimeMillis())
+          .as("evidence before a short timeout")
+          .isGreaterThanOrEqualTo(3_600_000);
+    }
+  }
+
+  /// Whether a hand-over that it has begun may still be under way.
+  boolean handsOver(MemberCore.Running member) {
+    return handedOverMillis >= 0
+        && member.tuner().telemetry().getUptimeMillis() - handedOverMillis < 60_000;
+  }
+}

@@ -1,0 +1,204 @@
+package io.coxswain.server.sim.worlds;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coxswain.api.telemetry.Campaign.Trigger;
+import io.coxswain.api.telemetry.TimingPolicy;
+import io.coxswain.server.sim.Seeds;
+import io.coxswain.server.sim.cluster.SimulatedHost;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongConsumer;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/// Whole members that tune their own timing.
+public class TuningTest {
+  /// The door through which mutants are hunted in these worlds.
+  public static final class Door implements LongConsumer {
+    @Override
+    public void accept(long seed) {
+      TuningTest test = new TuningTest();
+      test.aLeaderThatPausesGivesWayAndIsNotElectedAgain(seed);
+      test.aFarVoterIsLeftOutUntilItIsNeeded(seed);
+      test.aStepOfTheRoundTripIsFollowedWithinAMinute(seed);
+      test.aLeaderWhoseDiskStallsGivesWayWithinTwoSeconds(seed);
+      test.membersThatAreAlikeKeepTheirLeader(seed);
+      test.aFalseElectionIsRememberedByTheNextLeaderAndADeathIsNone(seed);
+      test.aPolicyOutlivesEveryProcessThatHasHeardIt(seed);
+    }
+  }
+
+  private static TunedCluster settled(long seed) {
+    return new TunedCluster(
+        seed, "--tempo=auto", "--heartbeat-interval=50", "--election-timeout=300");
+  }
+
+  static LongStream seeds() {
+    return Seeds.asked(8);
+  }
+
+  @Test
+  void aCalmClusterSettlesWithinTwoHoursThoughItsLeaderChanges() {
+    TunedCluster tuned = new TunedCluster(1, "--tempo=auto");
+    tuned.seconds(30 * 60);
+    tuned.leader().mayHandOver(Duration.ofMinutes(1));
+    var _ = tuned.leading().leadership().stepDown(0);
+    tuned.seconds(25 * 60);
+    assertThat(tuned.trigger()).isEqualTo(Trigger.HAND_OVER);
+    assertThat(tuned.electionMillis()).isEqualTo(1000);
+    assertThat(tuned.assessment().getSettlesInMillis() / 60_000).isBetween(42L, 48L);
+    tuned.seconds(50 * 60);
+    assertThat(tuned.electionMillis()).isEqualTo(300);
+    assertThat(tuned.assessment().getFindingsList()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void aFarVoterIsLeftOutUntilItIsNeeded(long seed) {
+    TunedCluster tuned = settled(seed);
+    SimulatedHost far = tuned.followers().getFirst();
+    List<SimulatedHost> good =
+        new ArrayList<>(List.of(tuned.leader(), tuned.followers().getLast()));
+    tuned.moveAway(far, 5000);
+    tuned.seconds(90);
+    assertThat(tuned.write(tuned.leader())).isTrue();
+    assertThat(tuned.electionMillis()).isEqualTo(300);
+    assertThat(tuned.assessment().getFindings(0).getAction())
+        .startsWith(far.name() + " is left out");
+
+    SimulatedHost lost = good.remove(Math.floorMod(seed, 2));
+    if (seed % 4 < 2) {
+      tuned.cutOff(lost);
+    }
+    lost.kill();
+    long deadline = tuned.cluster.world().nowNanos() + Duration.ofMinutes(2).toNanos();
+    boolean written = false;
+    while (!written) {
+      written = tuned.write(good.getFirst()) && tuned.electionMillis() == 50_000;
+      assertThat(tuned.cluster.world().nowNanos()).as(tuned.cluster::events).isLessThan(deadline);
+    }
+
+    tuned.cluster.network().heal();
+    tuned.moveAway(far, 5000);
+    lost.start();
+    tuned.seconds(180);
+    assertThat(tuned.electionMillis()).as("%s", tuned.assessment()).isLessThanOrEqualTo(1000);
+    assertThat(tuned.leader()).isNotEqualTo(far);
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void aStepOfTheRoundTripIsFollowedWithinAMinute(long seed) {
+    TunedCluster tuned = new TunedCluster(seed, "--tempo=auto");
+    long term = tuned.term();
+    tuned.cluster.hosts().forEach(host -> tuned.moveAway(host, 230));
+    tuned.seconds(60);
+    assertThat(tuned.electionMillis()).isEqualTo(2500);
+    assertThat(tuned.term()).isEqualTo(term);
+    assertThat(tuned.harmful()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void aLeaderThatPausesGivesWayAndIsNotElectedAgain(long seed) {
+    TunedCluster tuned = new TunedCluster(seed);
+    SimulatedHost sick = tuned.leader();
+    for (int i = 0; i < 8; i++) {
+      TunedCluster.pause(sick, 700);
+      tuned.seconds(3);
+    }
+    assertThat(tuned.trigger()).isEqualTo(Trigger.HAND_OVER);
+    assertThat(tuned.assessment().getFindings(0).getCulprit()).isEqualTo(sick.name());
+    tuned.cutOff(tuned.leader());
+    tuned.seconds(5);
+    assertThat(tuned.leader()).isNotEqualTo(sick);
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void aLeaderWhoseDiskStallsGivesWayWithinTwoSeconds(long seed) {
+    TunedCluster tuned = settled(seed);
+    SimulatedHost sick = tuned.leader();
+    AtomicReference<SimulatedHost> soon = new AtomicReference<>(sick);
+    tuned.cluster.world().after(2000 * TunedCluster.MILLI, () -> soon.set(tuned.leader()));
+    TunedCluster.slowSyncs(sick, 5000);
+    assertThat(tuned.write(tuned.followers().getFirst())).isTrue();
+    assertThat(soon.get()).isNotEqualTo(sick);
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void membersThatAreAlikeKeepTheirLeader(long seed) {
+    TunedCluster tuned = new TunedCluster(seed, "--tempo=auto");
+    long term = tuned.term();
+    for (int i = 0; i < 90; i++) {
+      TunedCluster.pause(tuned.cluster.hosts().get(i % 3), 200L + 20L * i);
+      tuned.seconds(3);
+    }
+    assertThat(tuned.term()).isEqualTo(term);
+    assertThat(tuned.harmful()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void aFalseElectionIsRememberedByTheNextLeaderAndADeathIsNone(long seed) {
+    TunedCluster tuned = settled(seed);
+    tuned.cutOff(tuned.leader());
+    tuned.seconds(3);
+    tuned.cluster.network().heal();
+    tuned.seconds(20);
+    assertThat(tuned.trigger()).isEqualTo(Trigger.SILENT);
+    assertThat(tuned.electionMillis()).isEqualTo(500);
+    SimulatedHost killed = tuned.leader();
+    killed.kill();
+    tuned.seconds(3);
+    killed.start();
+    tuned.seconds(40);
+    assertThat(tuned.trigger())
+        .as("the simulation does not always tell of a death")
+        .isIn(Trigger.KILLED, Trigger.SILENT);
+    assertThat(tuned.electionMillis()).isEqualTo(500);
+    assertThat(tuned.assessment().getTarget().getBinding()).isEqualTo("FalseElection");
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void aPolicyOutlivesEveryProcessThatHasHeardIt(long seed) {
+    TunedCluster tuned = new TunedCluster(seed);
+    var _ =
+        tuned
+            .leading()
+            .tuner()
+            .setPolicy(TimingPolicy.newBuilder().setAutomatic(true).setFast(true).build());
+    for (SimulatedHost host : tuned.cluster.hosts()) {
+      tuned.seconds(10);
+      host.kill();
+      host.start();
+    }
+    tuned.cluster.hosts().forEach(host -> tuned.moveAway(host, 230));
+    tuned.seconds(60);
+    assertThat(tuned.electionMillis()).isEqualTo(1300);
+  }
+
+  @Test
+  void aMemberThatKeepsLosingItsLeaderIsNamed() {
+    TunedCluster tuned = settled(7);
+    SimulatedHost flapping = tuned.followers().getFirst();
+    for (int i = 0; i < 10; i++) {
+      tuned.cutOff(flapping);
+      tuned.seconds(1);
+      tuned.cluster.network().heal();
+      tuned.seconds(4);
+    }
+    assertThat(tuned.harmful()).containsExactly("FlappingMember");
+    assertThat(tuned.assessment().getUnfitIdsList())
+        .containsExactly(flapping.core().orElseThrow().memberId());
+    tuned.seconds(90);
+    assertThat(tuned.harmful()).isEmpty();
+  }
+}
