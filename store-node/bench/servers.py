@@ -70,9 +70,11 @@ class Member:
         self.system, self.name, self.folder, self.tls, self.peer_tls = system, name, folder, tls, peer_tls
         self.client_port, self.peer_port = free_port(), free_port()
         self.process = None
+        self.relay_port, self.environment = None, {}
 
-    def peer_url(self):
-        return f"http{'s' if self.peer_tls else ''}://127.0.0.1:{self.peer_port}"
+    def peer_url(self, port=None):
+        """Where the others find it: at its relay, if it has one."""
+        return f"http{'s' if self.peer_tls else ''}://127.0.0.1:{port or self.relay_port or self.peer_port}"
 
     def client_url(self):
         return f"http{'s' if self.tls else ''}://127.0.0.1:{self.client_port}"
@@ -83,7 +85,7 @@ class Member:
             "data-dir": self.folder / self.name,
             "listen-client-urls": self.client_url(),
             "advertise-client-urls": self.client_url(),
-            "listen-peer-urls": self.peer_url(),
+            "listen-peer-urls": self.peer_url(self.peer_port),
             "initial-advertise-peer-urls": self.peer_url(),
             "initial-cluster": initial_cluster,
             "initial-cluster-token": self.system,
@@ -97,7 +99,7 @@ class Member:
             flags |= {"peer-cert-file": self.tls[0], "peer-key-file": self.tls[1], "peer-trusted-ca-file": self.tls[0]}
         log = open(self.folder / f"{self.name}.log", "ab")
         command = [binary(self.system)] + [f"--{flag}={value}" for flag, value in flags.items()]
-        self.process = subprocess.Popen(command, stdout=log, stderr=log)
+        self.process = subprocess.Popen(command, stdout=log, stderr=log, env=os.environ | self.environment)
 
     def call(self, path, body=None, seconds=5.0):
         """One request to the JSON gateway; raises OSError when it fails for any reason."""

@@ -1,0 +1,166 @@
+"""What `stress` does to a cluster. Each fault is a generator: it goes by the seconds since its beginning, and yields how hard it was."""
+
+import asyncio
+import contextlib
+import pathlib
+import random
+import signal
+import subprocess
+import threading
+import time
+
+from servers import free_port
+
+
+def ramp(seconds):
+    """From 0.2 to 2 within a minute."""
+    return min(2.0, 0.2 + 0.03 * seconds)
+
+
+def harder(seconds):
+    """1 for 20 s, then twice as much every 20 s."""
+    return 2 ** max(0, seconds / 20 - 1)
+
+
+def pause(member, seconds):
+    member.signal(signal.SIGSTOP)
+    time.sleep(seconds)
+    member.signal(signal.SIGCONT)
+
+
+@contextlib.contextmanager
+def running(*command):
+    with subprocess.Popen(command) as process:
+        try:
+            yield process
+        finally:
+            process.terminate()
+
+
+def slow_syncs(member, seconds, which="1+"):
+    """etcd makes its system calls without a C library, so nothing can be preloaded."""
+    return running("strace", "-qq", "-f", "-o", "/dev/null", "-p", str(member.process.pid), "-e", "trace=fsync,fdatasync",
+                   "-e", f"inject=fsync,fdatasync:delay_enter={round(seconds * 1000)}ms:when={which}")
+
+
+def leader_first(cluster):
+    leader = cluster.leader()
+    return sorted(cluster.members, key=lambda member: member is not leader)
+
+
+def pauses(cluster, clock):
+    while True:
+        for member in leader_first(cluster):
+            pause(member, size := ramp(clock()))
+            time.sleep(0.3)
+            yield f"{size:.1f} s"
+
+
+def bad_leader(cluster, clock):
+    bad = cluster.leader()
+    while (size := ramp(2 * clock())) < 2:
+        pause(bad, size)
+        time.sleep(0.5)
+        yield f"{size:.1f} s"
+
+
+def stalls(cluster, clock):
+    while True:
+        for member in leader_first(cluster):
+            with slow_syncs(member, size := ramp(clock())):
+                time.sleep(size)
+            yield f"{size:.1f} s"
+
+
+def every_second_sync(cluster, clock):
+    while True:
+        size = 0.5 * harder(clock())
+        with contextlib.ExitStack() as slowed:
+            for member in cluster.members:
+                slowed.enter_context(slow_syncs(member, size, "1+2"))
+            time.sleep(8)
+        yield f"{size:.1f} s"
+
+
+def quota(cluster, clock):
+    """The leader shares 50 %, later 20 % and less, with a neighbour that spins; the period grows from 100 ms to the kernel's second."""
+    version_1 = pathlib.Path("/sys/fs/cgroup/cpu/cpu.cfs_quota_us").exists()
+    root = pathlib.Path("/sys/fs/cgroup/cpu" if version_1 else "/sys/fs/cgroup")
+    group = root / f"coxswain-{cluster.folder.name}"
+    group.mkdir()
+    try:
+        while True:
+            share, period = 0.5 if clock() < 10 else 0.2 / harder(clock() - 20), round(min(1e6, 1e5 * harder(2 * clock())))
+            allowed = max(1000, round(share * period))
+            for name, value in ({"cpu.cfs_period_us": period, "cpu.cfs_quota_us": allowed} if version_1 else {"cpu.max": f"{allowed} {period}"}).items():
+                (group / name).write_text(str(value))
+            with running("sh", "-c", "while :; do :; done") as neighbour:
+                moved = [cluster.leader().process.pid, neighbour.pid]
+                for into, seconds in ((group, 5), (root, 0)):
+                    for pid in moved:
+                        (into / "cgroup.procs").write_text(str(pid))
+                    time.sleep(seconds)
+            yield f"{share:.1%} of {period // 1000} ms"
+    finally:
+        group.rmdir()
+
+
+def loss(cluster, clock):
+    ports = ",".join(str(member.peer_port) for member in cluster.members)
+    while True:
+        share = min(0.5, min(0.05, 0.01 + clock() / 500) * harder(clock() / 2 + 10))
+        rule = f"INPUT -p tcp -m multiport --ports {ports} -m statistic --mode random --probability {share:.3f} -j DROP".split()
+        subprocess.run(["iptables", "-w", "-A", *rule], check=True)
+        time.sleep(4)
+        subprocess.run(["iptables", "-w", "-D", *rule], check=True)
+        yield f"{share:.0%}"
+
+
+def delay(cluster, clock):
+    while True:
+        times = harder(clock())
+        cluster.relays.seconds, cluster.relays.jitter = 0.1 * times, 0.03 * times
+        time.sleep(2)
+        yield f"{100 * times:.0f} +- {30 * times:.0f} ms"
+
+
+def step(cluster, clock):
+    while True:
+        far = 0.25 * harder(clock())
+        for round_trip, seconds in ((0.005, 2), (far, 5)):
+            cluster.relays.seconds = round_trip / 2
+            time.sleep(seconds)
+        yield f"5 to {far * 1000:.0f} ms"
+
+
+class Relays:
+    """One before each member's peer port. Every byte arrives `seconds` +- `jitter` later, in order."""
+
+    def __init__(self, members):
+        self.seconds = self.jitter = 0
+        self.loop = asyncio.new_event_loop()
+        for member in members:
+            member.relay_port = free_port()
+            self.loop.run_until_complete(
+                asyncio.start_server(lambda *dialled, port=member.peer_port: self.serve(port, *dialled), "127.0.0.1", member.relay_port))
+        threading.Thread(target=self.loop.run_forever, daemon=True).start()
+
+    async def serve(self, port, reader, writer):
+        try:
+            onward = await asyncio.open_connection("127.0.0.1", port)
+        except OSError:
+            writer.close()
+            return
+        await asyncio.gather(self.carry(reader, onward[1]), self.carry(onward[0], writer))
+
+    async def carry(self, reader, writer):
+        due = 0
+        with contextlib.suppress(OSError):
+            while chunk := await reader.read(1 << 16):
+                due = max(due + 1e-6, self.loop.time() + self.seconds + random.uniform(-self.jitter, self.jitter))
+                self.loop.call_at(due, lambda data=chunk: writer.is_closing() or writer.write(data))
+        self.loop.call_at(due + 1e-6, writer.close)
+
+
+ALL = {fault.__name__.replace("_", "-"): fault for fault in (pauses, stalls, every_second_sync, quota, delay, loss, step, bad_leader)}
+RELAYED = (delay, step)
