@@ -12,6 +12,8 @@ enum World {
   RAFT("io.coxswain.raft.simulation.HostileWorld"),
   /// Whole members with their clients.
   MEMBER("io.coxswain.server.sim.worlds.HostileMembers"),
+  /// Whole members that tune their timing, with one that is far, pauses or stalls.
+  TUNING("io.coxswain.server.sim.worlds.TuningTest$Door"),
   /// Histories, right ones and wrong ones, before the judges of the trials.
   HISTORY("io.coxswain.history.JudgedHistories"),
   /// The operator's planners, in a Kubernetes where anything may happen.
