@@ -1,11 +1,14 @@
 // Relay delays TCP connections that iptables REDIRECT sends to it: every byte arrives `-delay` later, in
-// each direction, order kept, throughput untouched. The kernel of a test machine may have no netem.
+// each direction, order kept, throughput untouched. The kernel of a test machine may have no netem. It can also stall
+// them, and change their bytes.
 package main
 
 import (
+	"bytes"
 	"flag"
 	"io"
 	"log"
+	"math/rand"
 	"net"
 	"syscall"
 	"time"
@@ -17,6 +20,11 @@ const (
 	chunksInFlight = 4096 // per direction; bounds what a delay may hold back
 	originalDst    = 80   // SO_ORIGINAL_DST, linux/netfilter_ipv4.h
 	dialTimeout    = 5 * time.Second
+)
+
+var (
+	stall  = flag.Duration("stall", 0, "for so long in every two seconds nothing arrives")
+	damage = flag.String("damage", "", "a text in which a bit is flipped, in one chunk of ten that hold it")
 )
 
 func main() {
@@ -45,7 +53,7 @@ func serve(client *net.TCPConn, delay time.Duration) {
 		return
 	}
 	time.Sleep(2 * delay) // the handshake takes a round trip, too
-	server, err := net.DialTimeout("tcp4", target.String(), dialTimeout)
+	server, err := (&net.Dialer{Timeout: dialTimeout, Control: mark}).Dial("tcp4", target.String())
 	if err != nil {
 		return // closing tells the client
 	}
@@ -55,6 +63,11 @@ func serve(client *net.TCPConn, delay time.Duration) {
 	go func() { pump(server.(*net.TCPConn), client, delay); done <- struct{}{} }()
 	<-done
 	<-done
+}
+
+// mark lets iptables tell the relay's own connections from those that it is to redirect.
+func mark(_, _ string, raw syscall.RawConn) error {
+	return raw.Control(func(socket uintptr) { syscall.SetsockoptInt(int(socket), syscall.SOL_SOCKET, syscall.SO_MARK, 1) })
 }
 
 type chunk struct {
@@ -82,6 +95,10 @@ func pump(from, to *net.TCPConn, delay time.Duration) {
 	}()
 	for next := range queue {
 		time.Sleep(time.Until(next.due))
+		time.Sleep(time.Until(time.Now().Truncate(2 * time.Second).Add(*stall)))
+		if at := bytes.Index(next.bytes, []byte(*damage)); *damage != "" && at >= 0 && rand.Intn(10) == 0 {
+			next.bytes[at] ^= 1
+		}
 		if _, err := to.Write(next.bytes); err != nil {
 			from.Close()
 			for range queue { // let the reader end

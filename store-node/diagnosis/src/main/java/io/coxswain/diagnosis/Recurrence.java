@@ -1,6 +1,7 @@
 package io.coxswain.diagnosis;
 
 import java.util.List;
+import java.util.stream.IntStream;
 
 /// Whether something that came again and again has ceased. What came every second is over after half a minute; what came every minute, after
 /// ten. So rare trouble does not flicker, and a cure shows soon.
@@ -20,7 +21,14 @@ public final class Recurrence {
     if (events < EVENTS_MIN) {
       return false;
     }
-    long interval = (agesMillis.get(events - 1) - agesMillis.getFirst()) / (events - 1);
+    // The longest interval does not count: it may lie between trouble that is over and one stray
+    // event.
+    long longest =
+        IntStream.range(1, events)
+            .mapToLong(i -> agesMillis.get(i) - agesMillis.get(i - 1))
+            .max()
+            .orElseThrow();
+    long interval = (agesMillis.get(events - 1) - agesMillis.getFirst() - longest) / (events - 2);
     return agesMillis.getFirst() < Math.max(QUIET_MILLIS_MIN, QUIET_INTERVALS * interval);
   }
 }

@@ -4,14 +4,13 @@ import io.coxswain.api.peer.Envelope;
 import io.coxswain.api.peer.PeerGrpc;
 import io.coxswain.api.peer.Probe;
 import io.coxswain.api.peer.Route;
+import io.coxswain.server.platform.TcpInfo;
 import io.coxswain.server.world.Network.Purpose;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
 import io.netty.channel.Channel;
-import io.netty.channel.epoll.EpollSocketChannel;
-import io.netty.channel.epoll.EpollTcpInfo;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -42,8 +41,8 @@ final class LinkConnection implements ClientResponseObserver<Envelope, Envelope>
   /// How long the last answer took.
   private long roundTripNanos;
 
-  private long retransmissions;
-  private boolean backsOff;
+  private TcpInfo inspected = new TcpInfo(0, 0, false, 0);
+  private long lostCounted;
 
   LinkConnection(Link link, LinkContext context, Purpose purpose, URI address) {
     this.link = link;
@@ -101,15 +100,16 @@ final class LinkConnection implements ClientResponseObserver<Envelope, Envelope>
 
   /// Tells the meter what the kernel knows of this connection (TCP_INFO). Retransmissions into a path that is cut are no loss that a timing could cover.
   void inspect(LinkMeter meter, long nowNanos) {
-    if (socket instanceof EpollSocketChannel tcp && tcp.isActive()) {
-      EpollTcpInfo info = tcp.tcpInfo();
-      boolean backedOff = backsOff;
-      backsOff = info.backoff() > 0;
-      if (!backsOff && !backedOff) {
-        meter.inspected(nowNanos, info.totalRetrans() - retransmissions, info.rtt(), info.rto());
-      }
-      retransmissions = info.totalRetrans();
+    TcpInfo before = inspected;
+    inspected = TcpInfo.of(socket).orElse(before);
+    if (before.backsOff() || inspected.backsOff()) {
+      lostCounted = inspected.lost();
+      return;
     }
+    // Word that the newest retransmissions were needless may still be on its way.
+    long more = Math.max(0, Math.min(before.lost(), inspected.lost()) - lostCounted);
+    lostCounted += more;
+    meter.inspected(nowNanos, more, inspected.roundTripMicros(), inspected.rtoMicros());
   }
 
   /// Whether it is time to measure: heartbeats carry probes by themselves, appends don't.

@@ -149,6 +149,7 @@ class PeerTransportTest {
     assertThat(figures.rttMeanNanos()).isBetween(1_000L, 10_000_000_000L);
     assertThat(figures.rttP50Nanos()).isBetween(1_000L, figures.rttP99Nanos());
     assertThat(figures.loss()).isZero();
+    assertThat(figures.telemetry().getTcpRtoMillis()).as("the kernel's").isBetween(200.0, 5000.0);
     assertThat(figures.reconnects()).isZero();
     assertThat(one.witness.roundTrips).hasValueGreaterThanOrEqualTo(5);
     assertThat(one.witness.sentBytes).hasPositiveValue();

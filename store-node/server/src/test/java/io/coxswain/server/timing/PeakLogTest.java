@@ -40,6 +40,13 @@ class PeakLogTest {
   }
 
   @Test
+  void oneStrayPeakDoesNotBringOldTroubleBackForLong() {
+    record(20, 2000, 900);
+    record(1, 600_000, 900);
+    assertThat(record(1, 31_000, 0).getRecurringMillis()).isZero();
+  }
+
+  @Test
   void theTailIsTheLargestFifty() {
     record(100, 1000, 60);
     record(25, 1000, 100);

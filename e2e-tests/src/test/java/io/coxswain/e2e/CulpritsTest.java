@@ -1,0 +1,178 @@
+package io.coxswain.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import io.coxswain.api.etcd.KVGrpc;
+import io.coxswain.api.etcd.TxnRequest;
+import io.coxswain.crd.v1alpha1.StoreClusterStatus;
+import io.coxswain.crd.v1alpha1.TimingStatus;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.grpc.ManagedChannel;
+import io.grpc.netty.NettyChannelBuilder;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.ForkJoinPool;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// One cluster lives through all rows. Delays of links come before the pauses and losses that would explain them for five minutes.
+@Story(
+    value =
+        "Each row of the diagnosis is brought about, named in status and Events, and clears, under"
+            + " a writing client.",
+    seconds = 1200)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class CulpritsTest {
+  private static final String CONDITION = "HeartbeatHealthy";
+  private static final Duration NAMED_WITHIN = Duration.ofSeconds(100);
+
+  private final KubernetesClient kubernetes = TestBed.connect();
+  private final StoreUnderTest store =
+      StoreUnderTest.toCome(kubernetes, TestBed.NAMESPACE, "culprit");
+
+  @BeforeAll
+  void create() {
+    store.createAgain(
+"""
+replicas: 3
+storage: {size: 4Gi}
+timing: {mode: Fixed, heartbeatMillis: 50, electionMillis: 800}
+""");
+    store.awaitSettled(3);
+    store.awaitReason(CONDITION, "HeartbeatsInTime");
+  }
+
+  @AfterAll
+  void delete() {
+    store.close();
+    kubernetes.close();
+  }
+
+  /// @param place 0 is the leader, 1 and 2 are the others
+  @Order(1)
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({
+    "TimingTooTight, 0, relay -stall 510ms",
+    "NetworkJitter, 1, relay -stall 680ms",
+    "FlappingMember, 2, relay -stall 1500ms",
+    "DamagedBytes, 1, relay -damage load/",
+    "OneWayPath, 2, one-way",
+    "NetworkSlow, 1, relay -delay 80ms",
+    "SlowDisk, 0, disk",
+    "PacketLoss, 1, loss",
+    "LongPauses, 1, pauses",
+    "CpuStarved, 2, cpu"
+  })
+  void aFaultOfOneMember(String reason, int place, String fault) throws IOException {
+    String leader = leader();
+    String pod =
+        Stream.of(leader, "culprit-0", "culprit-1", "culprit-2").distinct().toList().get(place);
+    try (Load load = Load.start(1, store::endpoints)) {
+      try (Affliction _ = Affliction.of(pod, fault)) {
+        assertThat(named(reason).culprit()).contains(pod);
+        if (fault.equals("disk")) {
+          assertThat(leader()).as("the lead has left it").isNotEqualTo(pod);
+        }
+      }
+      clears(reason, load);
+    }
+    assertThat(store.pod(pod).getStatus().getContainerStatuses().getFirst().getRestartCount())
+        .isZero();
+    assertThat(
+            store
+                .etcdctl("endpoint", "hashkv")
+                .ok()
+                .lines()
+                .map(line -> line.split(",", -1)[1])
+                .distinct())
+        .hasSize(1);
+  }
+
+  @Order(0)
+  @Test
+  void tooManyWritesAtOnce() {
+    ManagedChannel channel =
+        NettyChannelBuilder.forTarget(store.endpoints().getFirst()).usePlaintext().build();
+    try (Load load = Load.start(1, store::endpoints)) {
+      try {
+        IntStream.range(0, 1500).forEach(_ -> writeOnAndOn(channel));
+        assertThat(named("Overloaded").message()).contains("queues of culprit-");
+      } finally {
+        channel.shutdownNow();
+      }
+      clears("Overloaded", load);
+    }
+  }
+
+  /// A transaction that is much work for every member, and writes little.
+  private static void writeOnAndOn(ManagedChannel channel) {
+    ByteString key = ByteString.copyFromUtf8("crowd");
+    TxnRequest.Builder txn = TxnRequest.newBuilder();
+    IntStream.range(0, 100)
+        .forEach(_ -> txn.addSuccessBuilder().getRequestRangeBuilder().setKey(key));
+    txn.addSuccessBuilder().getRequestPutBuilder().setKey(key);
+    if (!channel.isShutdown()) {
+      KVGrpc.newFutureStub(channel)
+          .txn(txn.build())
+          .addListener(() -> writeOnAndOn(channel), ForkJoinPool.commonPool());
+    }
+  }
+
+  @Order(2)
+  @Test
+  void aFullStore() {
+    store.patch("{\"spec\":{\"store\":{\"quota\":\"32Mi\"}}}");
+    Await.until(
+        "a refused write",
+        StoreUnderTest.PATIENCE,
+        () -> Commands.run(store.etcdctlCommand("put", "large"), "x".repeat(1 << 20)).text(),
+        said -> said.contains("space exceeded"));
+    assertThat(named("SpaceExceeded").message()).contains("a quota of 32 MiB");
+    store.patch("{\"spec\":{\"store\":{\"quota\":\"1Gi\"}}}");
+    store.awaitSettled(3);
+    try (Load load = Load.start(1, store::endpoints)) {
+      clears("SpaceExceeded", load);
+    }
+  }
+
+  private String leader() {
+    return Objects.requireNonNull(
+        Objects.requireNonNull(store.await("a leader", status -> status.leader() != null).leader())
+            .name());
+  }
+
+  private TimingStatus.Finding named(String reason) {
+    StoreClusterStatus status =
+        store.await(
+            reason,
+            NAMED_WITHIN,
+            now ->
+                StoreUnderTest.condition(now, CONDITION)
+                    .filter(found -> found.reason().equals(reason))
+                    .isPresent());
+    System.out.println(StoreUnderTest.condition(status, CONDITION).orElseThrow().message());
+    TestBed.type(
+        "kubectl get events --field-selector reason=%s,type=Warning | grep culprit"
+            .formatted(reason));
+    return Objects.requireNonNull(Objects.requireNonNull(status.timing()).findings()).getFirst();
+  }
+
+  private void clears(String reason, Load load) {
+    load.awaitMoreWrites(100);
+    assertThat(load.stop().violations()).isEmpty();
+    store.awaitReason(CONDITION, "HeartbeatsInTime");
+    TestBed.type("kubectl get events --field-selector type=Normal | grep " + reason);
+  }
+}

@@ -1,0 +1,60 @@
+package io.coxswain.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coxswain.crd.v1alpha1.TimingStatus;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+@Story(
+    value =
+        "A voter behind a link of 5 s is left out of the timing; when a good one is lost, the two"
+            + " left take writes within two minutes.",
+    seconds = 300)
+class FarVoterTest {
+  @Test
+  void isLeftOutUntilItIsNeeded() throws IOException {
+    try (KubernetesClient kubernetes = TestBed.connect();
+        StoreUnderTest store =
+            StoreUnderTest.create(
+                kubernetes, TestBed.NAMESPACE, "far", "replicas: 3\nstorage: {size: 1Gi}")) {
+      String leader =
+          Objects.requireNonNull(Objects.requireNonNull(store.awaitSettled(3).leader()).name());
+      List<String> pods = Stream.of(leader, "far-0", "far-1", "far-2").distinct().toList();
+      try (Affliction _ = Affliction.of(pods.get(2), "relay -delay 2500ms")) {
+        TimingStatus timing =
+            Objects.requireNonNull(
+                store
+                    .await(
+                        "a voter left out",
+                        status ->
+                            status.timing() != null
+                                && pods.get(2).equals(status.timing().leftOut()))
+                    .timing());
+        assertThat(timing.electionMillis()).isLessThan(5000);
+        System.out.println(store.awaitReason("HeartbeatHealthy", "NetworkSlow"));
+        String good = "--endpoints=" + store.pod(pods.get(1)).getStatus().getPodIP() + ":2379";
+        try (Affliction _ = Affliction.of(leader, "relay -delay 1h")) {
+          long began = System.nanoTime();
+          Await.until(
+              "a write",
+              Duration.ofMinutes(2),
+              () ->
+                  Commands.run(
+                      TestBed.etcdctl(), good, "--command-timeout=20s", "put", "key", "value"),
+              answer -> answer.exitCode() == 0);
+          System.out.println("written after " + Duration.ofNanos(System.nanoTime() - began));
+          store.await(
+              "a timing for the far one",
+              Duration.ofMinutes(1),
+              status -> status.timing() != null && status.timing().electionMillis() == 50_000);
+        }
+      }
+    }
+  }
+}

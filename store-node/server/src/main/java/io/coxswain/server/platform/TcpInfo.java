@@ -1,0 +1,48 @@
+package io.coxswain.server.platform;
+
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelException;
+import io.netty.channel.epoll.EpollSocketChannel;
+import io.netty.channel.unix.RawUnixChannelOption;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// Linux's figures of one connection (`struct tcp_info` in `linux/tcp.h`).
+///
+/// @param backsOff whether a retransmission has timed out, and nothing was acknowledged since
+/// @param lost segments that were sent again, less those of which the receiver said that it had them (RFC 2883). A receiver that is only slow to read
+///     draws many of those.
+public record TcpInfo(long roundTripMicros, long rtoMicros, boolean backsOff, long lost) {
+  private static final int SOL_TCP = 6;
+  private static final int TCP_INFO = 11;
+
+  // Offsets of the fields. Netty's own class ends before the last, which Linux 4.19 has added.
+  private static final int BACKOFF = 4;
+  private static final int RTO = 8;
+  private static final int RTT = 68;
+  private static final int TOTAL_RETRANS = 100;
+  private static final int DSACK_DUPS = 216;
+
+  private static final RawUnixChannelOption OPTION =
+      new RawUnixChannelOption("coxswain.TCP_INFO", SOL_TCP, TCP_INFO, DSACK_DUPS + Integer.BYTES);
+
+  /// Empty unless it is an open connection of TCP under epoll.
+  public static Optional<TcpInfo> of(@Nullable Channel socket) {
+    if (!(socket instanceof EpollSocketChannel)) {
+      return Optional.empty();
+    }
+    try {
+      ByteBuffer info = socket.config().getOption(OPTION).order(ByteOrder.nativeOrder());
+      return Optional.of(
+          new TcpInfo(
+              info.getInt(RTT),
+              info.getInt(RTO),
+              info.get(BACKOFF) != 0,
+              (long) info.getInt(TOTAL_RETRANS) - info.getInt(DSACK_DUPS)));
+    } catch (ChannelException closed) {
+      return Optional.empty();
+    }
+  }
+}
