@@ -95,12 +95,21 @@ public final class TempoFormula {
             largest.millis(),
             Binding.BOUND,
             "election timeout %d ms is the longest allowed; measurement asks for %d ms (%s)"
-                .formatted(timing.electionMillis(), wanted, deciding.reason().get()))
+                .formatted(timing.electionMillis(), wanted, reason(deciding)))
         : new Target(
             timing,
             largest.millis(),
             deciding.binding(),
-            "election timeout " + timing.electionMillis() + " ms: " + deciding.reason().get());
+            "election timeout " + timing.electionMillis() + " ms: " + reason(deciding));
+  }
+
+  /// A slow link is named whichever term decides.
+  private String reason(Term deciding) {
+    boolean named =
+        deciding.binding() == Binding.ROUND_TRIP || deciding.binding() == Binding.LATENESS;
+    return named || roundTrip <= bounds.heartbeatMillisMin()
+        ? deciding.reason().get()
+        : deciding.reason().get() + "; the heartbeat follows " + slowestLink();
   }
 
   /// The election timeout that links and pauses ask for. Contact gaps don't say whose fault they are.
