@@ -8,6 +8,7 @@ import io.coxswain.server.config.Machine;
 import io.coxswain.server.config.NodeConfig;
 import io.coxswain.server.config.RestoreConfig;
 import io.coxswain.server.config.Version;
+import io.coxswain.server.consensus.ElectionWarmUp;
 import io.coxswain.server.fault.StoreFault;
 import io.coxswain.server.platform.HostAddresses;
 import java.io.IOException;
@@ -116,6 +117,7 @@ public final class CoxswainStore {
     member.awaitReady();
     log.info("ready to serve client requests");
     member.bindProcess();
+    var _ = ElectionWarmUp.run();
   }
 
   /// Ends the process with etcd's exit code: nobody will talk to this member any more. Its clients get their answers
