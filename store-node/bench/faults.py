@@ -73,42 +73,46 @@ def stalls(cluster, clock):
 
 
 def every_second_sync(cluster, clock):
+    """The leader's are out of step with the others': followers of etcd that stall with their leader don't miss it."""
     while True:
-        size = 0.5 * harder(clock())
+        size = min(3.0, 0.5 * harder(clock()))
         with contextlib.ExitStack() as slowed:
-            for member in cluster.members:
-                slowed.enter_context(slow_syncs(member, size, "1+2"))
-            time.sleep(8)
+            for member, which in zip(leader_first(cluster), ("1+2", "2+2", "2+2")):
+                slowed.enter_context(slow_syncs(member, size, which))
+            time.sleep(4)
         yield f"{size:.1f} s"
 
 
 def quota(cluster, clock):
-    """The leader shares 50 %, later 20 % and less, with a neighbour that spins; the period grows from 100 ms to the kernel's second."""
+    """The leader shares 50 %, later 20 % and less, with ever more neighbours that spin; the period grows from 100 ms to the kernel's second."""
     version_1 = pathlib.Path("/sys/fs/cgroup/cpu/cpu.cfs_quota_us").exists()
     root = pathlib.Path("/sys/fs/cgroup/cpu" if version_1 else "/sys/fs/cgroup")
     group = root / f"coxswain-{cluster.folder.name}"
     group.mkdir()
+    neighbours = []
     try:
         while True:
-            share, period = 0.5 if clock() < 10 else 0.2 / harder(clock() - 20), round(min(1e6, 1e5 * harder(2 * clock())))
+            neighbours.append(subprocess.Popen(["sh", "-c", f"echo $$ >{group}/cgroup.procs; while :; do :; done"]))
+            share, period = 0.5 if clock() < 10 else max(0.05, 0.2 / harder(clock() - 20)), round(min(1e6, 1e5 * harder(2 * clock())))
             allowed = max(1000, round(share * period))
             for name, value in ({"cpu.cfs_period_us": period, "cpu.cfs_quota_us": allowed} if version_1 else {"cpu.max": f"{allowed} {period}"}).items():
                 (group / name).write_text(str(value))
-            with running("sh", "-c", "while :; do :; done") as neighbour:
-                moved = [cluster.leader().process.pid, neighbour.pid]
-                for into, seconds in ((group, 5), (root, 0)):
-                    for pid in moved:
-                        (into / "cgroup.procs").write_text(str(pid))
-                    time.sleep(seconds)
-            yield f"{share:.1%} of {period // 1000} ms"
+            (group / "cgroup.procs").write_text(leader := str(cluster.leader().process.pid))
+            time.sleep(5)
+            (root / "cgroup.procs").write_text(leader)
+            yield f"{share:.0%} of {period // 1000} ms, {len(neighbours)} neighbours"
     finally:
+        for neighbour in neighbours:
+            neighbour.kill()
+        for neighbour in neighbours:
+            neighbour.wait()
         group.rmdir()
 
 
 def loss(cluster, clock):
     ports = ",".join(str(member.peer_port) for member in cluster.members)
     while True:
-        share = min(0.5, min(0.05, 0.01 + clock() / 500) * harder(clock() / 2 + 10))
+        share = min(0.3, min(0.05, 0.01 + clock() / 500) * harder(clock() / 2 + 10))
         rule = f"INPUT -p tcp -m multiport --ports {ports} -m statistic --mode random --probability {share:.3f} -j DROP".split()
         subprocess.run(["iptables", "-w", "-A", *rule], check=True)
         time.sleep(4)
@@ -117,11 +121,13 @@ def loss(cluster, clock):
 
 
 def delay(cluster, clock):
+    """Heartbeats that are all late elect nobody, so after 20 s spikes are added."""
+    cluster.relays.jitter = 0.03
     while True:
-        times = harder(clock())
-        cluster.relays.seconds, cluster.relays.jitter = 0.1 * times, 0.03 * times
-        time.sleep(2)
-        yield f"{100 * times:.0f} +- {30 * times:.0f} ms"
+        spike = ramp(clock() - 20) if clock() > 20 else 0.1
+        for cluster.relays.seconds, lasting in ((spike, 0.3), (0.1, 2 + spike)):
+            time.sleep(lasting)
+        yield f"100 +- 30 ms, spikes of {spike:.1f} s"
 
 
 def step(cluster, clock):

@@ -6,6 +6,7 @@ import itertools
 import json
 import os
 import pathlib
+import re
 import shutil
 import signal
 import socket
@@ -71,13 +72,14 @@ class Member:
         self.client_port, self.peer_port = free_port(), free_port()
         self.process = None
         self.relay_port, self.environment = None, {}
+        self.host, self.prefix = "127.0.0.1", []
 
     def peer_url(self, port=None):
         """Where the others find it: at its relay, if it has one."""
-        return f"http{'s' if self.peer_tls else ''}://127.0.0.1:{port or self.relay_port or self.peer_port}"
+        return f"http{'s' if self.peer_tls else ''}://{self.host}:{port or self.relay_port or self.peer_port}"
 
     def client_url(self):
-        return f"http{'s' if self.tls else ''}://127.0.0.1:{self.client_port}"
+        return f"http{'s' if self.tls else ''}://{self.host}:{self.client_port}"
 
     def start(self, initial_cluster, heartbeat, election):
         flags = {
@@ -98,15 +100,15 @@ class Member:
         if self.peer_tls:
             flags |= {"peer-cert-file": self.tls[0], "peer-key-file": self.tls[1], "peer-trusted-ca-file": self.tls[0]}
         log = open(self.folder / f"{self.name}.log", "ab")
-        command = [binary(self.system)] + [f"--{flag}={value}" for flag, value in flags.items()]
+        command = [*self.prefix, binary(self.system)] + [f"--{flag}={value}" for flag, value in flags.items()]
         self.process = subprocess.Popen(command, stdout=log, stderr=log, env=os.environ | self.environment)
 
     def call(self, path, body=None, seconds=5.0):
         """One request to the JSON gateway; raises OSError when it fails for any reason."""
         connection = (
             http.client.HTTPSConnection(
-                "127.0.0.1", self.client_port, timeout=seconds, context=ssl.create_default_context(cafile=self.tls[0]))
-            if self.tls else http.client.HTTPConnection("127.0.0.1", self.client_port, timeout=seconds))
+                self.host, self.client_port, timeout=seconds, context=ssl.create_default_context(cafile=self.tls[0]))
+            if self.tls else http.client.HTTPConnection(self.host, self.client_port, timeout=seconds))
         try:
             if body is None:
                 connection.request("GET", path)
@@ -239,13 +241,18 @@ class Cluster:
         return ",".join(m.client_url() for m in self.members)
 
     def endpoints(self):
-        return ",".join(f"127.0.0.1:{m.client_port}" for m in self.members)
+        return ",".join(f"{m.host}:{m.client_port}" for m in self.members)
 
     def cpu_seconds(self):
         return sum(m.cpu_seconds() for m in self.members)
 
     def rss_bytes(self):
         return sum(m.rss_bytes() for m in self.members)
+
+    def metric(self, name):
+        """Its value at each member."""
+        pages = [urllib.request.urlopen(f"{m.client_url()}/metrics", timeout=60).read().decode() for m in self.members]
+        return [float(value) for page in pages for value in re.findall(f"^{re.escape(name)} (.*)$", page, re.M)]
 
     def leader(self):
         """The member that leads, as a majority-backed status says; waits until there is one."""
