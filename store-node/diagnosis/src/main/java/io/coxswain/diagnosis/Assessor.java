@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 /// One round: plans the timing, and diagnoses by the same measurements.
 ///
 /// @param timing in force, under `epoch`
-/// @param changing whether a snapshot is on its way
+/// @param changing whether the membership has just changed, or a snapshot is on its way
 /// @param elapsedMillis since the round before
 /// @param unixMillis for people: since when a finding holds
 public record Assessor(

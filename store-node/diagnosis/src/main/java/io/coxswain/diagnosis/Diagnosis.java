@@ -74,7 +74,10 @@ record Diagnosis(ClusterTelemetry cluster, Assessment plan) {
       case SPACE_EXCEEDED -> "writes are refused, reads and deletions go on";
       case ONE_WAY_PATH -> "it is dialled again and again";
       case OVERLOADED -> "heartbeats go first, and requests that don't fit are refused";
-      case SLOW_DISK, FLAPPING_MEMBER -> unfit.orElse("the lead stays where it is");
+      case SLOW_DISK ->
+          unfit.orElse(
+              "it may lead, but gives way when it stalls and another voter is clearly faster");
+      case FLAPPING_MEMBER -> unfit.orElse("it does not vote any more");
       case CPU_STARVED, LONG_PAUSES, PACKET_LOSS, NETWORK_SLOW, NETWORK_JITTER, TIMING_TOO_TIGHT ->
           tuning(symptom) + unfit.map(", and "::concat).orElse("");
     };

@@ -28,7 +28,8 @@ public final class Fitness {
 
   /// A voter that could take over at once.
   ///
-  /// @param ahead whether it has entries on its disk that the leader has not synced yet
+  /// @param ahead whether it is one of a quorum that has committed what the leader has not synced yet; without such a quorum of working disks no
+  ///     election could end
   public record Heir(long id, boolean ahead) {}
 
   /// @param leftOut of the timing; they are unfit whatever else is so

@@ -55,6 +55,9 @@ public final class CampaignLog {
     } else if (input instanceof Input.Receive(Message.TimeoutNow order) && order.from() == leader) {
       next = Trigger.HAND_OVER;
     } else if (input instanceof Input.Receive(Message.Heartbeat beat)) {
+      if (next == Trigger.KILLED && beat.from() == leader) {
+        next = Trigger.SILENT; // a proxy had refused the connection, and the leader lives
+      }
       double share = (double) (nowNanos - beatNanos) / beat.timing().electionNanos();
       if (beat.term() == beatTerm && share > timerShare(nowNanos)) {
         worst = new Share(nowNanos, share);

@@ -72,7 +72,8 @@ final class Actions {
         .progress()
         .forEach((id, peer) -> {
           if (!peer.learner() && peer.recentlyActive() && peer.match() >= commitBefore) {
-            heirs.add(new Fitness.Heir(id, peer.match() > status.persisted()));
+            heirs.add(
+                new Fitness.Heir(id, Math.min(peer.match(), status.commit()) > status.persisted()));
           }
         });
     commitBefore = status.commit();

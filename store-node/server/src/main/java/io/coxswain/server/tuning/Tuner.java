@@ -45,6 +45,7 @@ public final class Tuner implements Lane<Tuner.Event> {
   private long lookAtNanos;
   private long roundNanos;
   private boolean asking;
+  private long membershipIndex;
 
   /// Its events.
   public sealed interface Event {}
@@ -199,7 +200,9 @@ public final class Tuner implements Lane<Tuner.Event> {
     ClusterTelemetry cluster = others.with(telemetry, status, member.members().get(), nowNanos);
     var timing = status.timing().current();
     boolean changing =
-        status.progress().values().stream().anyMatch(peer -> peer.pendingSnapshot() > 0);
+        status.conf().index() != membershipIndex
+            || status.progress().values().stream().anyMatch(peer -> peer.pendingSnapshot() > 0);
+    membershipIndex = status.conf().index();
     Assessor.Result result =
         new Assessor(
                 cluster,

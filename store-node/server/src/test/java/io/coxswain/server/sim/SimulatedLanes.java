@@ -113,6 +113,11 @@ public final class SimulatedLanes implements Lanes {
     return slow.name;
   }
 
+  /// The same by its name. Unlike waits in a turn, which are nested, the stalls of several members end independently.
+  public void stall(String lane, long nanos) {
+    var _ = stall(all.stream().map(each -> each.name).toList().indexOf(lane), nanos);
+  }
+
   /// Does something in the middle of a turn, at the point that follows `points` more: wherever a lane looks at
   /// the clock, writes to the disk, or sends.
   public void atPoint(int points, Runnable what) {

@@ -9,7 +9,7 @@ import java.util.SplittableRandom;
 /// `store-node/bench/elections`: three members with `--tempo=auto` take ten writes a second on hosts of a profile.
 ///
 /// etcd can't run in virtual time. Its model: a leader sends nothing while it syncs or pauses, and is replaced without further cost when the first
-/// of two timers from E to 2E runs out. Its followers never hold it up.
+/// of two timers from E to 2E runs out. Its followers never hold it up, and a slow way to them only if both are slow.
 public final class ElectionReplay {
   private static final long MILLI = TunedCluster.MILLI;
   private static final long STEP_MILLIS = 100;
@@ -18,55 +18,19 @@ public final class ElectionReplay {
   /// Writes that stand still for longer count as unavailable.
   private static final long NOTICED_MILLIS = 300;
 
-  /// @param syncs as `etcd_disk_wal_fsync_duration_seconds_bucket` counts them, from 64 ms to 8192 ms and beyond
-  /// @param pausesAnHour from 50 ms to 2 s, with a Pareto tail of index 1.5
-  private record Host(String name, List<Integer> syncs, double pausesAnHour) {
-    long syncMillis(SplittableRandom random) {
-      int drawn = random.nextInt(syncs.getLast());
-      long bucket = syncs.stream().filter(below -> below <= drawn).count();
-      return bucket == 0 ? 0 : random.nextLong(32L << bucket, 64L << bucket);
-    }
-
-    long pauseMillis(SplittableRandom random) {
-      return random.nextDouble() * STEPS_AN_HOUR >= pausesAnHour
-          ? 0
-          : (long) Math.min(2000, 50 / Math.pow(random.nextDouble(), 1 / 1.5));
-    }
-  }
-
-  private static final List<Host> HOSTS =
-      List.of(
-          new Host(
-              "disk of etcd #7312",
-              List.of(
-                  18797500, 18808099, 18813756, 18820377, 18823831, 18823904, 18823920, 18823939,
-                  18823948),
-              0),
-          new Host(
-              "disk of etcd #5870",
-              List.of(106857, 107048, 107071, 107075, 107077, 107078, 107079, 107080),
-              0),
-          new Host(
-              "disk of rke #2295",
-              List.of(
-                  11505489, 11577606, 11680821, 11747596, 11771849, 11774509, 11775099, 11775282,
-                  11775397),
-              0),
-          new Host("pauses (made up)", List.of(1), 100));
-
-  private final Host host;
+  private final HostProfile host;
   private final SplittableRandom random;
   private final TunedCluster tuned;
   private long acknowledgedNanos;
   private long unavailableMillis;
 
-  private ElectionReplay(Host host, long seed) {
+  private ElectionReplay(HostProfile host, long seed) {
     this.host = host;
     this.random = new SplittableRandom(seed);
     this.tuned = new TunedCluster(seed, "--tempo=auto", "--auto-compaction-retention=5m");
   }
 
-  /// Takes the hours and a seed.
+  /// Takes the hours, a seed, and a part of the names of the profiles.
   public static void main(String[] arguments) {
     int hours = Integer.parseInt(arguments[0]);
     System.out.println(
@@ -75,11 +39,12 @@ public final class ElectionReplay {
             + " |\n"
             + "|---|---|---|---|---|---|");
     try (LogMarks _ = new LogMarks()) {
-      for (Host host : HOSTS) {
+      for (HostProfile host :
+          HostProfile.ALL.stream().filter(one -> one.name().contains(arguments[2])).toList()) {
         ElectionReplay replay = new ElectionReplay(host, Long.parseLong(arguments[1]));
         System.out.printf(
             "| %s | %s | %s | %s |%n",
-            host.name, replay.etcd(100, 1000), replay.etcd(50, 300), replay.ours(hours));
+            host.name(), replay.etcd(100, 1000), replay.etcd(50, 300), replay.ours(hours));
       }
     }
   }
@@ -89,7 +54,10 @@ public final class ElectionReplay {
     long elections = 0;
     long unavailable = 0;
     for (long step = 0; step < hours * STEPS_AN_HOUR; step++) {
-      long stall = host.syncMillis(random) + host.pauseMillis(random);
+      long stall =
+          host.sync().millis(random)
+              + host.pause().millis(random)
+              + Math.min(host.roundTrip().millis(random), host.roundTrip().millis(random));
       long patience =
           election
               + Math.min(random.nextLong(election), random.nextLong(election))
@@ -101,13 +69,6 @@ public final class ElectionReplay {
   }
 
   private String ours(int hours) {
-    for (SimulatedHost member : tuned.cluster.hosts()) {
-      member
-          .disk()
-          .trouble()
-          .atEachSync(
-              () -> member.life().orElseThrow().lanes.waitInTurn(host.syncMillis(random) * MILLI));
-    }
     step();
     tuned.seconds(2 * 3600);
     tuned.cluster.await("a leader", () -> tuned.cluster.leader().isPresent());
@@ -133,8 +94,16 @@ public final class ElectionReplay {
   private void step() {
     tuned.cluster.world().after(STEP_MILLIS * MILLI, this::step);
     List<SimulatedHost> members = tuned.cluster.hosts();
+
     for (SimulatedHost member : members) {
-      long pause = host.pauseMillis(random);
+      for (SimulatedHost peer : members) {
+        tuned
+            .cluster
+            .network()
+            .slowDown(member.name(), peer.name(), host.roundTrip().millis(random) * MILLI);
+      }
+      TunedCluster.stallLog(member, host.sync().millis(random));
+      long pause = host.pause().millis(random);
       if (pause > 0) {
         TunedCluster.pause(member, pause);
       }

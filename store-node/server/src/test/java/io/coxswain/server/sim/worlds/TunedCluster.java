@@ -87,6 +87,10 @@ final class TunedCluster {
     host.life().orElseThrow().lanes.pause(millis * MILLI);
   }
 
+  static void stallLog(SimulatedHost host, long millis) {
+    host.life().orElseThrow().lanes.stall("wal", millis * MILLI);
+  }
+
   static void slowSyncs(SimulatedHost host, long millis) {
     host.disk()
         .trouble()

@@ -27,6 +27,7 @@ public class TuningTest {
       test.aFarVoterIsLeftOutUntilItIsNeeded(seed);
       test.aStepOfTheRoundTripIsFollowedWithinAMinute(seed);
       test.aLeaderWhoseDiskStallsGivesWayWithinTwoSeconds(seed);
+      test.aStalledLeaderStaysWhileNoQuorumOfDisksCouldElect(seed);
       test.membersThatAreAlikeKeepTheirLeader(seed);
       test.aFalseElectionIsRememberedByTheNextLeaderAndADeathIsNone(seed);
       test.aPolicyOutlivesEveryProcessThatHasHeardIt(seed);
@@ -103,6 +104,20 @@ public class TuningTest {
     assertThat(tuned.harmful()).isEmpty();
   }
 
+  @Test
+  void aSlowLinkIsNamedThoughAGapDecides() {
+    TunedCluster tuned = new TunedCluster(1, "--tempo=auto");
+    tuned.cluster.hosts().forEach(host -> tuned.moveAway(host, 70));
+    for (int i = 0; i < 2; i++) {
+      tuned.seconds(30);
+      tuned.followers().forEach(host -> TunedCluster.pause(host, 750));
+    }
+    tuned.seconds(5);
+
+    assertThat(tuned.assessment().getTarget().getReason())
+        .contains("out of touch", "round trip from");
+  }
+
   @ParameterizedTest
   @MethodSource("seeds")
   void aLeaderThatPausesGivesWayAndIsNotElectedAgain(long seed) {
@@ -129,6 +144,18 @@ public class TuningTest {
     TunedCluster.slowSyncs(sick, 5000);
     assertThat(tuned.write(tuned.followers().getFirst())).isTrue();
     assertThat(soon.get()).isNotEqualTo(sick);
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void aStalledLeaderStaysWhileNoQuorumOfDisksCouldElect(long seed) {
+    TunedCluster tuned = settled(seed);
+    long term = tuned.term();
+    TunedCluster.stallLog(tuned.leader(), 5000);
+    TunedCluster.stallLog(tuned.followers().getFirst(), 6000);
+
+    assertThat(tuned.write(tuned.followers().getLast())).isTrue();
+    assertThat(tuned.term()).isEqualTo(term);
   }
 
   @ParameterizedTest
