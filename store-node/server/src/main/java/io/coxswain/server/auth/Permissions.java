@@ -13,14 +13,15 @@ public record Permissions(boolean isRoot, KeyRanges readable, KeyRanges writable
   /// @param granted by all of the roles
   static Permissions of(boolean isRoot, List<Permission> granted) {
     return new Permissions(
-        isRoot, ranges(granted, Permission.Type.WRITE), ranges(granted, Permission.Type.READ));
+        isRoot, ranges(granted, Permission.Type.READ), ranges(granted, Permission.Type.WRITE));
   }
 
-  /// @param other the one type that doesn't allow it
-  private static KeyRanges ranges(List<Permission> granted, Permission.Type other) {
+  /// A type that nobody knows allows nothing.
+  private static KeyRanges ranges(List<Permission> granted, Permission.Type wanted) {
     return new KeyRanges(
         granted.stream()
-            .filter(permission -> permission.getPermType() != other)
+            .filter(permission ->
+                List.of(wanted, Permission.Type.READWRITE).contains(permission.getPermType()))
             .map(permission -> new Range(permission.getKey(), permission.getRangeEnd()))
             .toList());
   }
