@@ -52,7 +52,7 @@ final class Txn implements WriteTxn {
 
   @Override
   public void checkReadable(long revision) {
-    if (revision <= 0) {
+    if (revision == 0) {
       return;
     }
     if (revision > revision()) {
@@ -71,7 +71,7 @@ final class Txn implements WriteTxn {
 
   @Override
   public RangeAnswer range(RangeQuery query) {
-    checkReadable(query.revision());
+    checkReadable(Math.max(0, query.revision()));
     return working.read(
         query.revision(),
         revision(),
@@ -80,14 +80,14 @@ final class Txn implements WriteTxn {
 
   @Override
   public ReadCost cost(RangeQuery query, ReadCost max) {
-    checkReadable(query.revision());
+    checkReadable(Math.max(0, query.revision()));
     return working.read(
         query.revision(), revision(), (reader, keys) -> reader.cost(query, keys, max));
   }
 
   @Override
   public boolean visit(RangeQuery query, Predicate<KeyValue> visitor) {
-    checkReadable(query.revision());
+    checkReadable(Math.max(0, query.revision()));
     return working.read(
         query.revision(), revision(), (reader, keys) -> reader.visit(query, keys, visitor));
   }

@@ -20,7 +20,7 @@ public interface WriteTxn {
 
   /// Refuses a range's revision up front, before anything changed.
   ///
-  /// @param revision as in a query; 0 or less = the current one, always readable
+  /// @param revision 0 = the current one. A negative one is compared like any other, as in etcd's transactions, whose log an import replays
   /// @throws KvReads.RevisionCompacted below the compacted revision
   /// @throws KvReads.RevisionInFuture above [#revision()]
   void checkReadable(long revision);

@@ -74,7 +74,7 @@ public final class ReadOnlyTxn {
     if (range.getRevision() > current) {
       throw new RequestFailed(WireError.FUTURE_REV);
     }
-    if (range.getRevision() > 0 && range.getRevision() < kv.compactedRevision()) {
+    if (range.getRevision() != 0 && range.getRevision() < kv.compactedRevision()) {
       throw new RequestFailed(WireError.COMPACTED);
     }
   }
