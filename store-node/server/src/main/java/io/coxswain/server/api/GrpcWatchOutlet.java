@@ -46,6 +46,7 @@ final class GrpcWatchOutlet implements WatchOutlet {
       return;
     }
     if (call != null
+        && call.canSendLarge()
         && notice instanceof Notice.Events events
         && events.events().stream().anyMatch(SharedEvent::isLarge)) {
       sendLarge(events, call);

@@ -13,6 +13,11 @@ public interface PieceOutlet {
   /// @param sent told whether it has left: then the client has read all but what fits its window
   void send(ByteString piece, Sent sent);
 
+  /// Whether it passes bytes on as they are. If not, it takes the pieces of a `RangeResponse` alone.
+  default boolean takesAnyMessage() {
+    return true;
+  }
+
   /// The most that should be sent at once, so that a client that reads slowly can be told from one that doesn't read. Pieces may be cut
   /// anywhere for it.
   default int sliceBytesMax() {

@@ -107,6 +107,11 @@ final class WatchCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
     }
   }
 
+  /// False for a client of the JSON gateway.
+  boolean canSendLarge() {
+    return outlet.takesAnyMessage();
+  }
+
   /// Sends a message that ends with large events. It can't be the first one of the stream: that brings the headers.
   void sendLarge(WatchResponse own, List<SharedEvent> events) {
     add(new Message(own, events));

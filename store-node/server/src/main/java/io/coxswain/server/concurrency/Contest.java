@@ -127,6 +127,7 @@ final class Contest {
                   everybody()
                       .setMaxCreateRevision(contender.created() - 1)
                       .setSortOrder(SortOrder.DESCEND)
+                      .setKeysOnly(true)
                       .build());
       if (before.getKvsCount() == 0) {
         return;
@@ -138,7 +139,13 @@ final class Contest {
 
   /// Who has it, if anybody does, and when that was so.
   RangeResponse owner() {
-    return services.kv().range(everybody().setSortOrder(SortOrder.ASCEND).build());
+    // A range would send a large value in pieces, which a call inside the process can't take.
+    TxnRequest.Builder read = TxnRequest.newBuilder();
+    read.addSuccessBuilder().setRequestRange(everybody().setSortOrder(SortOrder.ASCEND));
+    TxnResponse answer = services.kv().txn(read.build());
+    return answer.getResponses(0).getResponseRange().toBuilder()
+        .setHeader(answer.getHeader())
+        .build();
   }
 
   private RangeRequest.Builder everybody() {

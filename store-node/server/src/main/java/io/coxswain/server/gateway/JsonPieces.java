@@ -6,6 +6,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor.JavaType;
 import com.google.protobuf.Message;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
@@ -19,6 +20,9 @@ final class JsonPieces implements Iterator<ByteString> {
   private static final Part COMMA = new Part.Text(",");
 
   private final ArrayDeque<Part> rest = new ArrayDeque<>();
+
+  /// Of what was printed last: a large value would else lie whole in the socket buffers of each of its readers.
+  private Iterator<ByteString> slices = Collections.emptyIterator();
 
   private sealed interface Part {
     record Text(String text) implements Part {}
@@ -39,11 +43,18 @@ final class JsonPieces implements Iterator<ByteString> {
 
   @Override
   public boolean hasNext() {
-    return !rest.isEmpty();
+    return slices.hasNext() || !rest.isEmpty();
   }
 
   @Override
   public ByteString next() {
+    if (!slices.hasNext()) {
+      slices = Exchange.slices(print());
+    }
+    return slices.hasNext() ? slices.next() : ByteString.EMPTY;
+  }
+
+  private ByteString print() {
     if (rest.isEmpty()) {
       throw new NoSuchElementException();
     }

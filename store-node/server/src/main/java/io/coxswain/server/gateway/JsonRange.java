@@ -53,6 +53,11 @@ final class JsonRange implements PieceOutlet {
     exchange.pieces(Exchange.slices(text.toByteString()), sent::progress, () -> sent.done(true));
   }
 
+  @Override
+  public boolean takesAnyMessage() {
+    return false;
+  }
+
   /// Only whole fields can be printed.
   @Override
   public int sliceBytesMax() {
