@@ -11,7 +11,7 @@
 /// | `bootstrap` | new, joining, restarting, recovering, restoring | backup state apply auth membership peer contract wal disk config memory fault world |
 /// | `backup` | the state as etcd's snapshot file, and back | apply lease auth membership contract mvcc watch bbolt lane memory fault wire world |
 /// | `state` | the applied state on disk: apply lane, flushes, snapshots in and out | apply lease auth membership peer contract watch wal mvcc disk lane memory fault wire world |
-/// | `gateway` | one port for gRPC, HTTP/1.1 and JSON | concurrency api auth contract mvcc tls platform memory metrics world |
+/// | `gateway` | one port for gRPC, HTTP/1.1 and JSON | concurrency api auth contract mvcc tls platform config memory metrics world |
 /// | `concurrency` | etcd's Lock and Election services | api |
 /// | `api` | etcd's gRPC services | txn lease auth contract watch mvcc tls memory metrics world |
 /// | `admin` | our services beside etcd's | apply auth contract timing config world |

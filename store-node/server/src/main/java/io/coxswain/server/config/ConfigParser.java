@@ -65,7 +65,8 @@ final class ConfigParser {
             oneOf(METRICS, List.of("basic", "extensive")).equals("extensive"),
             settings.isTrue(ENABLE_GRPC_GATEWAY),
             checks(),
-            compaction()),
+            compaction(),
+            new BrowserAccess(settings.list(Flag.CORS), settings.list(Flag.HOST_WHITELIST))),
         tls(urls, dataDir),
         auth(),
         logging(),
@@ -166,12 +167,14 @@ final class ConfigParser {
   }
 
   private NodeConfig.Logging logging() {
+    List<String> outputs = outputs();
     return new NodeConfig.Logging(
         level(),
         oneOf(LOG_FORMAT, List.of("json", "console")).equals("json")
             ? NodeConfig.Logging.Format.JSON
             : NodeConfig.Logging.Format.CONSOLE,
-        outputs());
+        outputs,
+        LogRotation.read(settings, outputs));
   }
 
   private NodeConfig.Logging.Level level() {

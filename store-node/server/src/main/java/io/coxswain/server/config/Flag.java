@@ -85,6 +85,13 @@ enum Flag {
   ENABLE_GRPC_GATEWAY(
       Group.FEATURES, Kind.BOOLEAN, "true", "Serve the API as JSON, too, below /v3/."),
 
+  CORS(
+      Group.SECURITY,
+      Kind.TEXT,
+      "*",
+      "Origins whose pages may read answers over HTTP, with commas."),
+  HOST_WHITELIST(
+      Group.SECURITY, Kind.TEXT, "*", "Host names by which HTTP without TLS may ask, with commas."),
   CERT_FILE(
       Group.SECURITY, Kind.TEXT, "", "Certificate for clients, in PEM; makes https possible."),
   KEY_FILE(Group.SECURITY, Kind.TEXT, "", "Its key."),
@@ -144,6 +151,13 @@ enum Flag {
   LOG_FORMAT(Group.MONITORING, Kind.TEXT, "json", "json or console."),
   LOG_OUTPUTS(
       Group.MONITORING, Kind.TEXT, "default", "stderr, stdout, files; several with commas."),
+  ENABLE_LOG_ROTATION(
+      Group.MONITORING, Kind.BOOLEAN, "false", "Rotates the one file among the log outputs."),
+  LOG_ROTATION_CONFIG_JSON(
+      Group.MONITORING,
+      Kind.TEXT,
+      "{}",
+      "maxsize (100 MiB), maxage (days) and maxbackups (0 = all), localtime, compress."),
 
   RECOVER_QUORUM(
       Group.COXSWAIN,
@@ -252,7 +266,13 @@ enum Flag {
   /// Whether an empty value is none, as in etcd.
   boolean isDefaultWhenEmpty() {
     return switch (this) {
-      case INITIAL_CLUSTER_STATE, AUTO_COMPACTION_RETENTION, METRICS, LOG_LEVEL, LOG_FORMAT -> true;
+      case INITIAL_CLUSTER_STATE,
+          AUTO_COMPACTION_RETENTION,
+          METRICS,
+          LOG_LEVEL,
+          LOG_FORMAT,
+          LOG_ROTATION_CONFIG_JSON ->
+          true;
       default -> kind == Kind.URLS;
     };
   }

@@ -4,6 +4,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /// Everything a member was told at its start, checked. One record per concern.
 ///
@@ -185,7 +186,8 @@ public record NodeConfig(
       boolean extensiveMetrics,
       boolean json,
       Checks checks,
-      CompactionMode compaction) {}
+      CompactionMode compaction,
+      BrowserAccess browsers) {}
 
   /// When members compare their data.
   ///
@@ -224,12 +226,23 @@ public record NodeConfig(
   /// Where log lines go and which.
   ///
   /// @param outputs [#STDERR], [#STDOUT] or files to append to; each gets every line
-  public record Logging(Level level, Format format, List<String> outputs) {
+  public record Logging(
+      Level level, Format format, List<String> outputs, Optional<LogRotation> rotation) {
     public static final String STDERR = "stderr";
     public static final String STDOUT = "stdout";
 
     public Logging {
       outputs = List.copyOf(outputs);
+    }
+
+    /// To stderr alone.
+    public static Logging of(Level level, Format format) {
+      return new Logging(level, format, List.of(STDERR), Optional.empty());
+    }
+
+    /// Whether an output names a file.
+    public static boolean isFile(String output) {
+      return !output.equals(STDERR) && !output.equals(STDOUT);
     }
 
     /// etcd's level names.

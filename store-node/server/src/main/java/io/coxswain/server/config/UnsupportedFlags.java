@@ -82,7 +82,6 @@ final class UnsupportedFlags {
           "pre-vote",
           "peer-skip-client-san-verification",
           "enable-pprof",
-          "enable-log-rotation",
           "enable-distributed-tracing",
           "unsafe-no-fsync",
           "experimental-initial-corrupt-check",
@@ -99,6 +98,7 @@ final class UnsupportedFlags {
     Map<String, Unserved> table = new TreeMap<>();
     ignoreWhatHasNoMeaningHere(table);
     ignoreWhatIsSoAnyway(table);
+    ignoreDetailsOfWhatIsRefused(table);
     refuseSecurity(table);
     refuseDiscovery(table);
     refuseTheRest(table);
@@ -125,26 +125,41 @@ final class UnsupportedFlags {
     ignore(table, "peers speak gRPC streams", "raft-read-timeout", "raft-write-timeout");
     ignore(
         table,
-        "it has no effect here",
-        "initial-election-tick-advance",
-        "memory-mlock",
+        "a member that starts waits for a whole election timeout",
+        "initial-election-tick-advance");
+    ignore(table, "memory is not locked; run without swap", "memory-mlock");
+    ignore(
+        table,
+        "a port can be bound again at once, and by one process",
         "socket-reuse-port",
         "socket-reuse-address",
-        "downgrade-check-time",
+        "socket-options");
+    ignore(table, "there is no earlier version to go down to", "downgrade-check-time");
+    ignore(
+        table,
+        "slow requests are logged by --warning-apply-duration",
+        "warning-unary-request-duration");
+    ignore(table, "this is no Go program; use jcmd and the Flight Recorder", "enable-pprof");
+  }
+
+  private static void ignoreDetailsOfWhatIsRefused(Map<String, Unserved> table) {
+    ignore(
+        table,
+        "discovery is not implemented",
         "discovery-fallback",
         "discovery-dial-timeout",
         "discovery-request-timeout",
         "discovery-keepalive-time",
         "discovery-keepalive-timeout",
         "discovery-insecure-transport",
-        "discovery-insecure-skip-tls-verify",
-        "log-rotation-config-json",
+        "discovery-insecure-skip-tls-verify");
+    ignore(
+        table,
+        "tracing is not implemented",
         "distributed-tracing-address",
         "distributed-tracing-service-name",
         "distributed-tracing-instance-id",
-        "distributed-tracing-sampling-rate",
-        "warning-unary-request-duration",
-        "enable-pprof");
+        "distributed-tracing-sampling-rate");
   }
 
   private static void ignoreWhatIsSoAnyway(Map<String, Unserved> table) {
@@ -188,10 +203,8 @@ final class UnsupportedFlags {
 
   private static void refuseTheRest(Map<String, Unserved> table) {
     refuse(table, "the log lives below --data-dir", "wal-dir", "");
-    refuse(table, "origin checks are not implemented", "cors", "", "*");
-    refuse(table, "host name checks are not implemented", "host-whitelist", "", "*");
+
     refuse(table, "tracing is not implemented", "enable-distributed-tracing", "false");
-    refuse(table, "log rotation is not implemented", "enable-log-rotation", "false");
   }
 
   private static void ignore(Map<String, Unserved> table, String why, String... keys) {

@@ -5,6 +5,7 @@ import io.coxswain.server.api.MemberRooms;
 import io.coxswain.server.concurrency.ElectionService;
 import io.coxswain.server.concurrency.LockService;
 import io.coxswain.server.concurrency.WaitingCalls;
+import io.coxswain.server.config.BrowserAccess;
 import io.coxswain.server.metrics.Metric;
 import io.coxswain.server.metrics.Metrics;
 import io.coxswain.server.platform.Sockets;
@@ -91,13 +92,13 @@ public final class ClientGateway {
             .scheduleWithFixedDelay(tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
     Map<String, Handler> pages = pages(api::answerTurn, rooms, metrics);
     Handler json = e -> e.answer(HttpReply.notFound());
-    figures = new HttpRouter(withoutData(pages), json, clock, arrivals);
+    figures = new HttpRouter(withoutData(pages), json, clock, arrivals, BrowserAccess.ANY);
     if (limits.json()) {
       JsonRoutes routes = new JsonRoutes(toServices, rooms.authentication().byCertificate());
       pages.putAll(routes.byName(more));
       json = routes;
     }
-    surface = new HttpRouter(pages, json, clock, arrivals);
+    surface = new HttpRouter(pages, json, clock, arrivals, limits.browsers());
     metrics.compute(Metric.CLIENT_CONNECTIONS, arrivals.connections()::open);
     metrics.compute(Metric.CLIENT_CONNECTIONS_MAX, arrivals.connections()::max);
   }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import javax.net.ssl.SSLSession;
 
@@ -180,6 +181,15 @@ abstract class Exchange {
       cutOff();
     }
   }
+
+  /// Whether more requests may follow the body, as over a WebSocket. Then each goes to `taker`, which answers whether it wants the next at once;
+  /// if not, it calls [#readOn()] later. Called on the loop.
+  boolean streamRequestsTo(Predicate<byte[]> taker) {
+    return false;
+  }
+
+  /// Called on the loop.
+  void readOn() {}
 
   abstract void writeWhole(HttpReply answer);
 

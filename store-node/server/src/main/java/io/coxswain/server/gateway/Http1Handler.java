@@ -72,12 +72,25 @@ final class Http1Handler extends SimpleChannelInboundHandler<HttpObject> {
     boolean last = content instanceof LastHttpContent;
     if (!request.body().add(content.content(), last)) {
       refuse(context, request.head(), HttpReply.tooLarge());
+    } else if (last && WebSocketHandler.isAskedFor(request.head())) {
+      upgrade(context, request.head());
     } else if (last) {
       arriving = null;
       served = request.body();
       context.channel().config().setAutoRead(false);
       surface.handle(exchange(context, request.head(), request.body().take()));
     }
+  }
+
+  private void upgrade(ChannelHandlerContext context, HttpRequest head) {
+    passOverTheRest();
+    WebSocketHandler socket =
+        new WebSocketHandler(
+            surface, HttpCall.of("POST", head.uri(), headersOf(head), Unpooled.EMPTY_BUFFER));
+    socket
+        .objection(context.channel())
+        .ifPresentOrElse(
+            answer -> refuse(context, head, answer), () -> socket.replace(context, head));
   }
 
   /// A client that waits for leave to send its body gets an answer to its headers alone.
@@ -288,7 +301,7 @@ final class Http1Handler extends SimpleChannelInboundHandler<HttpObject> {
 
     private void setHeaders(HttpResponse response, Map<String, String> headers) {
       HttpHeaders all = response.headers();
-      surface.commonHeaders().forEach(all::set);
+      surface.commonHeaders(call()).forEach(all::set);
       all.set("date", surface.date());
       headers.forEach(all::set);
       if (surface.arrivals().connections().isGuest(context.channel())) {

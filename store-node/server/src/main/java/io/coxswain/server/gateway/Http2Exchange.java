@@ -90,7 +90,7 @@ final class Http2Exchange extends Exchange {
 
   private Http2Headers head(int status, Map<String, String> headers) {
     Http2Headers all = new DefaultHttp2Headers().status(Integer.toString(status));
-    surface.commonHeaders().forEach(all::set);
+    surface.commonHeaders(call()).forEach(all::set);
     all.set("date", surface.date());
     headers.forEach(all::set);
     return all;

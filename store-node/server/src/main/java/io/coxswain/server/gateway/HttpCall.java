@@ -41,6 +41,11 @@ record HttpCall(
     return Optional.ofNullable(headers.get(lowerCaseName));
   }
 
+  /// Host and port that the client has asked for; empty if it did not say.
+  String authority() {
+    return header(":authority").or(() -> header("host")).orElse("");
+  }
+
   List<String> queryValues(String name) {
     return query.getOrDefault(name, List.of());
   }

@@ -1,6 +1,7 @@
 package io.coxswain.server.gateway;
 
 import com.google.protobuf.ByteString;
+import io.coxswain.server.config.BrowserAccess;
 import io.coxswain.server.world.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -18,21 +19,23 @@ final class HttpRouter implements Handler {
       DateTimeFormatter.ofPattern("EEE, dd MMM yyyy HH:mm:ss 'GMT'", Locale.US)
           .withZone(ZoneOffset.UTC);
 
-  /// Any origin may ask, as with etcd's default `--cors=*`.
-  private static final Map<String, String> CROSS_ORIGIN =
-      Map.of(
-          "access-control-allow-headers", "accept, content-type, authorization",
-          "access-control-allow-methods", "POST, GET, OPTIONS, PUT, DELETE",
-          "access-control-allow-origin", "*");
+  private static final int MISDIRECTED = 421;
 
   private final Map<String, Handler> byPath;
   private final Handler json;
   private final Clock clock;
   private final Arrivals arrivals;
+  private final BrowserAccess browsers;
 
   /// @param json serves everything below `/v3/`
   /// @param arrivals what is still coming in, over all ports
-  HttpRouter(Map<String, Handler> byPath, Handler json, Clock clock, Arrivals arrivals) {
+  HttpRouter(
+      Map<String, Handler> byPath,
+      Handler json,
+      Clock clock,
+      Arrivals arrivals,
+      BrowserAccess browsers) {
+    this.browsers = browsers;
     this.arrivals = arrivals;
     this.byPath = Map.copyOf(byPath);
     this.json = json;
@@ -49,13 +52,23 @@ final class HttpRouter implements Handler {
     String path = exchange.call().path();
     if (path.equals(HttpCall.MALFORMED)) {
       exchange.answer(HttpReply.error(400, "400 Bad Request"));
+    } else if (!browsers.allowsHost(exchange.call().authority())
+        && exchange.tlsSession().isEmpty()) {
+      exchange.answer(
+          HttpReply.error(
+              MISDIRECTED,
+              "The Host of this request is not in --host-whitelist. Add it there, or use https."));
     } else if (exchange.call().method().equals("OPTIONS")) {
       exchange.answer(new HttpReply(200, Map.of(), ByteString.EMPTY));
-    } else if (path.startsWith(JSON_PREFIX) || path.startsWith(OLD_JSON_PREFIX)) {
+    } else if (isJson(path)) {
       json.handle(exchange);
     } else {
       byPath.getOrDefault(path, e -> e.answer(HttpReply.notFound())).handle(exchange);
     }
+  }
+
+  static boolean isJson(String path) {
+    return path.startsWith(JSON_PREFIX) || path.startsWith(OLD_JSON_PREFIX);
   }
 
   /// The part of a JSON path that names the method.
@@ -68,8 +81,21 @@ final class HttpRouter implements Handler {
     return arrivals;
   }
 
-  Map<String, String> commonHeaders() {
-    return CROSS_ORIGIN;
+  /// Whether no page of a browser asks, or one that `--cors` allows.
+  boolean allowsOrigin(HttpCall call) {
+    return call.header("origin").isEmpty()
+        || browsers.allowedOrigin(call.header("origin")).isPresent();
+  }
+
+  Map<String, String> commonHeaders(HttpCall call) {
+    return browsers
+        .allowedOrigin(call.header("origin"))
+        .map(origin ->
+            Map.of(
+                "access-control-allow-headers", "accept, content-type, authorization",
+                "access-control-allow-methods", "POST, GET, OPTIONS, PUT, DELETE",
+                "access-control-allow-origin", origin))
+        .orElse(Map.of());
   }
 
   /// The `Date` header's value.

@@ -87,7 +87,26 @@ final class JsonCall<Q extends Message, R extends Message> extends ClientCall.Li
     }
     started.request(1);
     requests.forEach(request -> started.sendMessage(asRequest(request)));
-    started.halfClose();
+    if (method.getType().clientSendsOneMessage() || !exchange.streamRequestsTo(this::sendMore)) {
+      started.halfClose();
+    }
+  }
+
+  private boolean sendMore(byte[] documents) {
+    ClientCall<Q, R> running = Objects.requireNonNull(call);
+    try {
+      Json.parse(documents, prototype(), Integer.MAX_VALUE)
+          .forEach(request -> running.sendMessage(asRequest(request)));
+      return running.isReady();
+    } catch (InvalidProtocolBufferException malformed) {
+      running.cancel(malformed.getMessage(), null);
+      return false;
+    }
+  }
+
+  @Override
+  public void onReady() {
+    exchange.onLoop(exchange::readOn);
   }
 
   @Override

@@ -21,7 +21,7 @@ import javax.net.ssl.SSLSession;
 
 /// etcd's JSON paths and the methods they stand for; the paths are those of its protocol files' HTTP annotations.
 final class JsonRoutes implements Handler {
-  private static final Map<String, MethodDescriptor<?, ?>> METHODS =
+  static final Map<String, MethodDescriptor<?, ?>> METHODS =
       Map.ofEntries(
           Map.entry("kv/range", KVGrpc.getRangeMethod()),
           Map.entry("kv/put", KVGrpc.getPutMethod()),

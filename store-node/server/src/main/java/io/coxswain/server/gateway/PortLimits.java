@@ -1,5 +1,6 @@
 package io.coxswain.server.gateway;
 
+import io.coxswain.server.config.BrowserAccess;
 import java.time.Duration;
 
 /// Limits of one connection: etcd's `--max-concurrent-streams`, `--grpc-keepalive-*` and `--enable-grpc-gateway`.
@@ -14,7 +15,8 @@ public record PortLimits(
     Duration keepAliveMinTime,
     Duration keepAliveInterval,
     Duration keepAliveTimeout,
-    boolean json) {
+    boolean json,
+    BrowserAccess browsers) {
   /// etcd's defaults.
   public static final PortLimits DEFAULT =
       new PortLimits(
@@ -22,7 +24,8 @@ public record PortLimits(
           Duration.ofSeconds(5),
           Duration.ofHours(2),
           Duration.ofSeconds(20),
-          true);
+          true,
+          BrowserAccess.ANY);
 
   public PortLimits {
     if (concurrentStreamsMax < 1) {

@@ -55,7 +55,8 @@ final class ClientSide {
             grpc.keepaliveMinTime(),
             grpc.keepaliveTimeout().isZero() ? Duration.ZERO : grpc.keepaliveInterval(),
             grpc.keepaliveTimeout(),
-            config.features().json());
+            config.features().json(),
+            config.features().browsers());
     gateway = new ClientGateway(loops, api, more, rooms, metrics, clock, portLimits);
   }
 

@@ -11,6 +11,7 @@ import io.coxswain.server.config.Version;
 import io.coxswain.server.consensus.ElectionWarmUp;
 import io.coxswain.server.fault.StoreFault;
 import io.coxswain.server.platform.HostAddresses;
+import io.coxswain.server.platform.ServiceManager;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,10 +38,7 @@ public final class CoxswainStore {
     }
     if (!given.isEmpty() && List.of("backup", "import", "diagnose").contains(given.getFirst())) {
       LogSetup.apply(
-          new NodeConfig.Logging(
-              NodeConfig.Logging.Level.INFO,
-              NodeConfig.Logging.Format.CONSOLE,
-              List.of(NodeConfig.Logging.STDERR)));
+          NodeConfig.Logging.of(NodeConfig.Logging.Level.INFO, NodeConfig.Logging.Format.CONSOLE));
       System.exit(
           Commands.run(
               given,
@@ -116,6 +114,7 @@ public final class CoxswainStore {
     stoppable.set(true);
     member.awaitReady();
     log.info("ready to serve client requests");
+    ServiceManager.notifyReady();
     member.bindProcess();
     var _ = ElectionWarmUp.run();
   }

@@ -11,15 +11,21 @@ import ch.qos.logback.core.FileAppender;
 import ch.qos.logback.core.OutputStreamAppender;
 import ch.qos.logback.core.encoder.Encoder;
 import ch.qos.logback.core.encoder.LayoutWrappingEncoder;
+import ch.qos.logback.core.rolling.RollingFileAppender;
+import ch.qos.logback.core.rolling.SizeAndTimeBasedRollingPolicy;
 import ch.qos.logback.core.spi.ContextAwareBase;
+import ch.qos.logback.core.util.FileSize;
 import io.coxswain.server.config.ConfigRefused;
+import io.coxswain.server.config.LogRotation;
 import io.coxswain.server.config.NodeConfig;
-import java.util.List;
 import org.slf4j.LoggerFactory;
 
 /// Logging without a configuration file: etcd's levels, one line per event, on stderr unless told
 /// otherwise. Logback finds this class as its configurator; the real settings follow when they are read.
 public final class LogSetup extends ContextAwareBase implements Configurator {
+  /// Without a number of days Logback does not mind the total size.
+  private static final int DAYS_MAX = 3650;
+
   private static final String CONSOLE_PATTERN =
       "%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level %logger{0} %msg %kvp%n";
 
@@ -32,10 +38,7 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
   public ExecutionStatus configure(LoggerContext context) {
     install(
         context,
-        new NodeConfig.Logging(
-            NodeConfig.Logging.Level.WARN,
-            NodeConfig.Logging.Format.JSON,
-            List.of(NodeConfig.Logging.STDERR)));
+        NodeConfig.Logging.of(NodeConfig.Logging.Level.WARN, NodeConfig.Logging.Format.JSON));
     return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
   }
 
@@ -47,11 +50,16 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
     }
   }
 
-  private static void install(LoggerContext context, NodeConfig.Logging logging) {
+  static void install(LoggerContext context, NodeConfig.Logging logging) {
     Logger root = context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
     root.detachAndStopAllAppenders();
     for (String output : logging.outputs()) {
-      OutputStreamAppender<ILoggingEvent> appender = appender(output);
+      OutputStreamAppender<ILoggingEvent> appender =
+          logging
+              .rotation()
+              .filter(_ -> NodeConfig.Logging.isFile(output))
+              .map(rotation -> rolling(context, output, rotation))
+              .orElseGet(() -> appender(output));
       appender.setContext(context);
       appender.setEncoder(encoder(context, logging.format()));
       appender.start();
@@ -67,7 +75,7 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
   }
 
   private static OutputStreamAppender<ILoggingEvent> appender(String output) {
-    if (!output.equals(NodeConfig.Logging.STDERR) && !output.equals(NodeConfig.Logging.STDOUT)) {
+    if (NodeConfig.Logging.isFile(output)) {
       FileAppender<ILoggingEvent> file = new FileAppender<>();
       file.setFile(output);
       return file;
@@ -75,6 +83,30 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
     ConsoleAppender<ILoggingEvent> console = new ConsoleAppender<>();
     console.setTarget(output.equals(NodeConfig.Logging.STDOUT) ? "System.out" : "System.err");
     return console;
+  }
+
+  /// Puts `FILE` aside as `FILE.2026-12-25.0` when it is full, or the day is over.
+  private static OutputStreamAppender<ILoggingEvent> rolling(
+      LoggerContext context, String file, LogRotation rotation) {
+    RollingFileAppender<ILoggingEvent> appender = new RollingFileAppender<>();
+    appender.setFile(file);
+    SizeAndTimeBasedRollingPolicy<ILoggingEvent> policy = new SizeAndTimeBasedRollingPolicy<>();
+    policy.setContext(context);
+    policy.setParent(appender);
+    policy.setFileNamePattern(
+        file
+            + (rotation.localTime() ? ".%d.%i" : ".%d{yyyy-MM-dd,UTC}.%i")
+            + (rotation.compress() ? ".gz" : ""));
+    policy.setMaxFileSize(new FileSize(rotation.fileBytes()));
+    policy.setMaxHistory(rotation.days() == 0 ? DAYS_MAX : Math.min(rotation.days(), DAYS_MAX));
+    if (rotation.backups() > 0) {
+      // Each file is a line larger than the limit.
+      policy.setTotalSizeCap(
+          new FileSize(rotation.backups() * rotation.fileBytes() + rotation.fileBytes() / 2));
+    }
+    policy.start();
+    appender.setRollingPolicy(policy);
+    return appender;
   }
 
   private static Encoder<ILoggingEvent> encoder(

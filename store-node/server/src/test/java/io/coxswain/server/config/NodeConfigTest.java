@@ -71,13 +71,15 @@ class NodeConfigTest {
                     false,
                     true,
                     new NodeConfig.Checks(false, Duration.ZERO, false, Duration.ofMinutes(1)),
-                    CompactionMode.OFF),
+                    CompactionMode.OFF,
+                    BrowserAccess.ANY),
                 new NodeConfig.Tls(NO_TLS, NO_TLS),
                 new NodeConfig.Auth(new TokenSettings.Simple(Duration.ofMinutes(5)), 10, false),
                 new NodeConfig.Logging(
                     NodeConfig.Logging.Level.INFO,
                     NodeConfig.Logging.Format.JSON,
-                    List.of("stderr")),
+                    List.of("stderr"),
+                    Optional.empty()),
                 List.of()));
   }
 
@@ -139,6 +141,11 @@ class NodeConfigTest {
       case LOG_LEVEL -> "warn";
       case LOG_FORMAT -> "console";
       case LOG_OUTPUTS -> "stdout,/l/n1.log";
+      case ENABLE_LOG_ROTATION -> "true";
+      case LOG_ROTATION_CONFIG_JSON ->
+          "{\"MaxSize\":5,\"maxage\":2,\"maxbackups\":3,\"compress\":true}";
+      case CORS -> "https://a.example";
+      case HOST_WHITELIST -> "a, b";
       case TEMPO -> "auto";
       case TEMPO_PROFILE -> "fast";
       case SNAPSHOT_BYTES_PER_SECOND -> "2000000";
@@ -195,7 +202,8 @@ class NodeConfigTest {
               true,
               false,
               new NodeConfig.Checks(true, Duration.ofHours(1), true, Duration.ofMinutes(5)),
-              new CompactionMode.Revisions(1000)),
+              new CompactionMode.Revisions(1000),
+              new BrowserAccess(List.of("https://a.example"), List.of("a", "b"))),
           new NodeConfig.Tls(
               otherTls(List.of("a.example", "b.example"), List.of()),
               otherTls(List.of(), List.of("n1", "n2"))),
@@ -204,7 +212,8 @@ class NodeConfigTest {
           new NodeConfig.Logging(
               NodeConfig.Logging.Level.WARN,
               NodeConfig.Logging.Format.CONSOLE,
-              List.of("stdout", "/l/n1.log")),
+              List.of("stdout", "/l/n1.log"),
+              Optional.of(new LogRotation(5 << 20, 2, 3, false, true))),
           List.of());
 
   private static Stream<Flag> settable() {
@@ -346,7 +355,7 @@ class NodeConfigTest {
           --auth-token=jwt,pub-key=/k | auth: invalid auth options: --auth-token=jwt,pub-key=/k: sign-method must be one of ES256, ES384, ES512, EdDSA, HS256, HS384, HS512, PS256, PS384, PS512, RS256, RS384, RS512.
           --auth-token=jwt,sign-method=HS256,pub-key=/k | auth: missing key data: --auth-token names no priv-key.
           --auth-token=oauth | auth: invalid auth options: --auth-token=oauth: it must begin with simple or jwt.
-          --host-whitelist=a | --host-whitelist=a cannot be used: host name checks are not implemented. Remove it.
+          --enable-log-rotation | --enable-log-rotation needs exactly one file in --log-outputs.
           --cert-file=/c | KeyFile and CertFile must both be present[key: , cert: /c]
           --peer-client-key-file=/k | ClientKeyFile and ClientCertFile must both be present or both absent: key: /k, cert: ]
           --tls-min-version=TLS1.1 | unexpected TLS version "TLS1.1" (must be one of: TLS1.2, TLS1.3)

@@ -119,7 +119,7 @@ public final class RealEtcd implements AutoCloseable {
   }
 
   /// Ends the test, with the reason printed, if there is no etcd.
-  static Path program() {
+  public static Path program() {
     Path program = location();
     if (!Files.isExecutable(program)) {
       String reason =

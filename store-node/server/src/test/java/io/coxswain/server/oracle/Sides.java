@@ -61,6 +61,11 @@ final class Sides implements AutoCloseable, RandomRequests.Asked {
     ours = channel(member.clientUrl(), toUs);
   }
 
+  /// etcd's client URL, then ours.
+  List<String> urls() {
+    return List.of(etcd.clientUrl(), member.clientUrl());
+  }
+
   /// Who asks from now on.
   ///
   /// @param theirToken etcd's for it, and ours; null: none

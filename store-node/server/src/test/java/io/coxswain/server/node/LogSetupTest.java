@@ -1,0 +1,52 @@
+package io.coxswain.server.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.util.LogbackMDCAdapter;
+import com.google.common.util.concurrent.MoreExecutors;
+import io.coxswain.server.config.LogRotation;
+import io.coxswain.server.config.NodeConfig;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class LogSetupTest {
+  @Test
+  void aRotatedLogKeepsItsNewestFiles(@TempDir Path directory) throws IOException {
+    Path file = directory.resolve("store.log");
+    LoggerContext context =
+        new LoggerContext() {
+          // Logback's clean-ups delete too much when they overlap, as they would here.
+          @Override
+          public synchronized ExecutorService getAlternateExecutorService() {
+            return MoreExecutors.newDirectExecutorService();
+          }
+        };
+    context.setMDCAdapter(new LogbackMDCAdapter());
+    LogSetup.install(
+        context,
+        new NodeConfig.Logging(
+            NodeConfig.Logging.Level.INFO,
+            NodeConfig.Logging.Format.JSON,
+            List.of(file.toString()),
+            Optional.of(new LogRotation(100_000, 0, 2, false, false))));
+
+    IntStream.range(0, 500)
+        .forEach(line ->
+            context.getLogger("io.coxswain.test").info("line {} {}", line, "x".repeat(1000)));
+    context.stop();
+
+    assertThat(file).content().contains("line 499 ").doesNotContain("line 300 ");
+    try (Stream<Path> files = Files.list(directory)) {
+      assertThat(files).hasSize(3);
+    }
+  }
+}
