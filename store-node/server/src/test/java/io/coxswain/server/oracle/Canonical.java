@@ -5,6 +5,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import com.google.protobuf.TextFormat;
 import io.coxswain.api.etcd.AlarmMember;
+import io.coxswain.api.etcd.AuthenticateResponse;
 import io.coxswain.api.etcd.LeaseGrantResponse;
 import io.coxswain.api.etcd.LeaseLeasesResponse;
 import io.coxswain.api.etcd.LeaseStatus;
@@ -53,6 +54,7 @@ final class Canonical {
       case Member member when !member.getName().isEmpty() ->
           member.toBuilder().clearID().clearClientURLs().clearPeerURLs().build();
       case Member member -> member.toBuilder().clearID().build();
+      case AuthenticateResponse login -> login.toBuilder().clearToken().build();
       case AlarmMember alarm -> alarm.toBuilder().clearMemberID().build();
       case LeaseGrantResponse lease when lease.getID() >= LEAST_CHOSEN_LEASE ->
           lease.toBuilder().clearID().build();
@@ -69,6 +71,7 @@ final class Canonical {
               .clearDbSize()
               .clearDbSizeInUse()
               .clearErrors()
+              .clearStorageVersion()
               .build();
       case Message other -> other;
     };
