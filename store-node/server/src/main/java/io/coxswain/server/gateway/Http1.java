@@ -30,7 +30,7 @@ final class Http1 {
   void install(ChannelHandlerContext context) {
     ChannelPipeline pipeline = context.pipeline();
     String after = context.name();
-    for (ChannelHandler handler : handlers()) {
+    for (ChannelHandler handler : handlers(context.channel())) {
       pipeline.addAfter(after, null, handler);
       after = pipeline.context(handler).name();
     }
@@ -41,18 +41,21 @@ final class Http1 {
     return new ChannelInitializer<>() {
       @Override
       protected void initChannel(Channel channel) {
-        handlers().forEach(channel.pipeline()::addLast);
+        handlers(channel).forEach(channel.pipeline()::addLast);
       }
     };
   }
 
-  private List<ChannelHandler> handlers() {
+  private List<ChannelHandler> handlers(Channel connection) {
+    UndecodedBytes undecoded = new UndecodedBytes(surface.arrivals(), connection);
     return List.of(
         new IdleStateHandler(0, 0, IDLE_SECONDS_MAX),
+        undecoded.beforeDecoder(),
         new HttpServerCodec(
             new HttpDecoderConfig()
                 .setMaxInitialLineLength(HEAD_BYTES_MAX)
                 .setMaxHeaderSize(HEAD_BYTES_MAX)),
+        undecoded.behindDecoder(),
         new HttpServerKeepAliveHandler(),
         // One read may decode several pipelined requests; this holds them back until the one before
         // is answered.

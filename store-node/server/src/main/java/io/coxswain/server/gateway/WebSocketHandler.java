@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Serves one call of the JSON API over a WebSocket (RFC 6455), as etcd does: each message is a request, and each answer a message.
 final class WebSocketHandler extends SimpleChannelInboundHandler<WebSocketFrame> {
-  /// A message that is still arriving is booked nowhere, like the headers of a request.
+  /// Larger requests take turns for memory, which [UndecodedBytes] does not.
   private static final int MESSAGE_BYTES_MAX = Http1.HEAD_BYTES_MAX;
 
   /// A browser can't set headers, so it offers the protocols `Bearer` and its token.

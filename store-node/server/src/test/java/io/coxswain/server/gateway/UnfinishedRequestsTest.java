@@ -2,15 +2,20 @@ package io.coxswain.server.gateway;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coxswain.server.api.ApiLimits;
 import io.coxswain.server.memory.Ledger;
 import io.coxswain.server.memory.Share;
+import java.io.EOFException;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.Socket;
+import java.net.SocketException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -18,6 +23,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Clients that begin large requests and never finish them: they cost a share of memory and no more, nobody else notices, and in the
 /// end they are told.
@@ -108,6 +115,37 @@ class UnfinishedRequestsTest {
       }
     }
     assertThat(answers).contains("HTTP/1.1 429").containsOnly("HTTP/1.1 429", "HTTP/1.1 400");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  @Timeout(120)
+  void headersOverHttp1AndMessagesOfAWebSocket(boolean webSocket) throws Exception {
+    int bytes = 60_000;
+    try (Socket socket = server.connect()) {
+      OutputStream out = socket.getOutputStream();
+      out.write("GET /v3/watch HTTP/1.1\r\nSec-WebSocket-Key: a".getBytes(US_ASCII));
+      if (webSocket) {
+        out.write(
+            "\r\nUpgrade: websocket\r\nConnection: upgrade\r\nSec-WebSocket-Version: 13\r\n\r\n"
+                .getBytes(US_ASCII));
+        assertThat(socket.getInputStream().readNBytes(12)).asString().endsWith("101");
+        out.write(HexFormat.of().parseHex("81feffff00000000"));
+      }
+      out.write("a".repeat(bytes).getBytes(US_ASCII));
+      while (memory.taken(Share.REQUESTS) < bytes) {
+        assertOthersAreServed();
+      }
+
+      memory.take(Share.REQUESTS, memory.bytesMax(Share.REQUESTS));
+      // With no room left it is closed: at the latest when more of it comes.
+      assertThatThrownBy(
+              () -> {
+                out.write('a');
+                socket.getInputStream().skipNBytes(bytes);
+              })
+          .isInstanceOfAny(EOFException.class, SocketException.class);
+    }
   }
 
   private static boolean isAnswered(Socket socket) {
