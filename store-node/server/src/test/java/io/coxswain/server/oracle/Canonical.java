@@ -71,7 +71,6 @@ final class Canonical {
               .clearDbSize()
               .clearDbSizeInUse()
               .clearErrors()
-              .clearStorageVersion()
               .build();
       case Message other -> other;
     };

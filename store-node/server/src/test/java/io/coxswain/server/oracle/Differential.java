@@ -151,15 +151,11 @@ public final class Differential {
       Map<String, String> ours = tokens(sides.ours);
       for (int i = 0; i < steps.size(); i++) {
         Step step = steps.get(i);
-        if (step.json()) {
-          sides.compare(
-              "",
-              post(sides.urls().getFirst(), theirs, step),
-              post(sides.urls().getLast(), ours, step));
-        } else {
-          sides.speakAs(theirs.get(step.user()), ours.get(step.user()));
-          sides.ask(step.method(), step.request());
-        }
+        sides.speakAs(theirs.get(step.user()), ours.get(step.user()));
+        sides.compare(
+            "",
+            answer(sides.theirs, sides.urls().getFirst(), theirs, step),
+            answer(sides.ours, sides.urls().getLast(), ours, step));
 
         if (!sides.differences().isEmpty()) {
           return Optional.of(
@@ -175,6 +171,15 @@ public final class Differential {
         ? Map.of(
             "root", AuthOracleTest.logIn(side, "root"), "ann", AuthOracleTest.logIn(side, "ann"))
         : Map.of();
+  }
+
+  /// An etcd that has just started still tells the storage version 3.5.
+  private static String answer(
+      ManagedChannel side, String url, Map<String, String> tokens, Step step)
+      throws IOException, InterruptedException {
+    String text =
+        step.json() ? post(url, tokens, step) : Sides.answer(side, step.method(), step.request());
+    return text.replaceFirst("storageVersion: \\S+", "");
   }
 
   /// The answer, and the names that it was written with.
