@@ -6,7 +6,7 @@ import io.netty.buffer.Unpooled;
 /// A request's body while it arrives. It grows with what has come, never with what was announced.
 final class ArrivingBody {
   /// Besides itself a body becomes text, a tree and a message before it is a request.
-  private static final int BYTES_HELD_PER_BYTE = 4;
+  static final int BYTES_HELD_PER_BYTE = 4;
 
   private final int bytesMax;
   private final Arrivals.Arrival arrival;

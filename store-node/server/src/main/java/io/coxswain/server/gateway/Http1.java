@@ -5,9 +5,13 @@ import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelPipeline;
+import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.HttpDecoderConfig;
+import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.handler.codec.http.HttpHeadersFactory;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.codec.http.HttpServerKeepAliveHandler;
+import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.flow.FlowControlHandler;
 import io.netty.handler.timeout.IdleStateHandler;
 import java.util.List;
@@ -19,6 +23,32 @@ final class Http1 {
 
   /// The most that a request line may have, and all headers of a request; tokens of big organisations are long.
   static final int HEAD_BYTES_MAX = 64 * 1024;
+
+  /// As in Apache's servers. A header of five bytes takes thirty times as many of memory.
+  private static final int HEADERS_MAX = 100;
+
+  private static final HttpHeadersFactory FEW_HEADERS =
+      new HttpHeadersFactory() {
+        @Override
+        public HttpHeaders newHeaders() {
+          return new FewHeaders();
+        }
+
+        @Override
+        public HttpHeaders newEmptyHeaders() {
+          return new FewHeaders();
+        }
+      };
+
+  private static final class FewHeaders extends DefaultHttpHeaders {
+    @Override
+    public HttpHeaders add(CharSequence name, Object value) {
+      if (size() >= HEADERS_MAX) {
+        throw new TooLongHttpHeaderException("more than " + HEADERS_MAX + " headers");
+      }
+      return super.add(name, value);
+    }
+  }
 
   private final HttpRouter surface;
 
@@ -54,12 +84,14 @@ final class Http1 {
         new HttpServerCodec(
             new HttpDecoderConfig()
                 .setMaxInitialLineLength(HEAD_BYTES_MAX)
-                .setMaxHeaderSize(HEAD_BYTES_MAX)),
+                .setMaxHeaderSize(HEAD_BYTES_MAX)
+                .setHeadersFactory(FEW_HEADERS)
+                .setTrailersFactory(FEW_HEADERS)),
         undecoded.behindDecoder(),
         new HttpServerKeepAliveHandler(),
         // One read may decode several pipelined requests; this holds them back until the one before
         // is answered.
         new FlowControlHandler(),
-        new Http1Handler(surface));
+        new Http1Handler(surface, new HeldRequest(surface.arrivals().connections(), connection)));
   }
 }

@@ -39,6 +39,7 @@ final class Http1Handler extends SimpleChannelInboundHandler<HttpObject> {
   private static final Logger LOG = LoggerFactory.getLogger(Http1Handler.class);
 
   private final HttpRouter surface;
+  private final HeldRequest held;
 
   /// The request that still arrives; null between two, and while the rest of a refused one is passed over.
   private @Nullable Arriving arriving;
@@ -52,8 +53,9 @@ final class Http1Handler extends SimpleChannelInboundHandler<HttpObject> {
 
   private record Arriving(HttpRequest head, ArrivingBody body) {}
 
-  Http1Handler(HttpRouter surface) {
+  Http1Handler(HttpRouter surface, HeldRequest held) {
     this.surface = surface;
+    this.held = held;
   }
 
   @Override
@@ -86,7 +88,7 @@ final class Http1Handler extends SimpleChannelInboundHandler<HttpObject> {
     passOverTheRest();
     WebSocketHandler socket =
         new WebSocketHandler(
-            surface, HttpCall.of("POST", head.uri(), headersOf(head), Unpooled.EMPTY_BUFFER));
+            surface, held, HttpCall.of("POST", head.uri(), headersOf(head), Unpooled.EMPTY_BUFFER));
     socket
         .objection(context.channel())
         .ifPresentOrElse(
@@ -102,7 +104,9 @@ final class Http1Handler extends SimpleChannelInboundHandler<HttpObject> {
             new ArrivingBody(
                 surface.arrivals(), context.channel(), announced, new Sender(context, head)));
     boolean asksFirst = HttpUtil.is100ContinueExpected(head);
-    if (announced > surface.arrivals().bodyBytesMax()) {
+    if (!held.admits(head)) {
+      refuse(context, head, HttpReply.tooManyRequests().with("connection", "close"));
+    } else if (announced > surface.arrivals().bodyBytesMax()) {
       // Whether the body follows all the same is the client's choice: the next request could not be
       // told from it.
       refuse(

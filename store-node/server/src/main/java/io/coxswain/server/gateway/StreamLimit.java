@@ -21,7 +21,7 @@ final class StreamLimit extends Http2FrameListenerDecorator {
   private static final long BYTES_EACH = 4 * 1024;
 
   /// [ConnectionLimit#BYTES_EACH] has room for one stream with ordinary headers.
-  private static final long FIRST_BYTES = 5 * 1024;
+  static final long FIRST_BYTES = 5 * 1024;
 
   /// What surrounds a header.
   private static final int HEADER_BYTES = 64;
@@ -103,9 +103,9 @@ final class StreamLimit extends Http2FrameListenerDecorator {
     return true;
   }
 
-  private static long bytesOf(Http2Headers headers) {
+  static <T extends CharSequence> long bytesOf(Iterable<Map.Entry<T, T>> headers) {
     long bytes = BYTES_EACH;
-    for (Map.Entry<CharSequence, CharSequence> header : headers) {
+    for (Map.Entry<T, T> header : headers) {
       bytes += HEADER_BYTES + header.getKey().length() + header.getValue().length();
     }
     return bytes;

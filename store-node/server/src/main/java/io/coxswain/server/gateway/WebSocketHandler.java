@@ -34,10 +34,12 @@ final class WebSocketHandler extends SimpleChannelInboundHandler<WebSocketFrame>
   private static final String BEARER = "Bearer";
 
   private final HttpRouter surface;
+  private final HeldRequest held;
   private final HttpCall opening;
   private @Nullable WebSocketExchange exchange;
 
-  WebSocketHandler(HttpRouter surface, HttpCall opening) {
+  WebSocketHandler(HttpRouter surface, HeldRequest held, HttpCall opening) {
+    this.held = held;
     this.surface = surface;
     this.opening = opening;
   }
@@ -95,6 +97,10 @@ final class WebSocketHandler extends SimpleChannelInboundHandler<WebSocketFrame>
   private void take(ChannelHandlerContext context, byte[] message) {
     if (exchange != null) {
       exchange.take(message);
+      return;
+    }
+    if (!held.admitsMore((long) ArrivingBody.BYTES_HELD_PER_BYTE * message.length)) {
+      WebSocketExchange.close(context, WebSocketCloseStatus.TRY_AGAIN_LATER);
       return;
     }
     Map<String, String> headers = new HashMap<>(opening.headers());
