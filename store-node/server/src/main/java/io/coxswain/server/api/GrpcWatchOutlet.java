@@ -53,8 +53,9 @@ final class GrpcWatchOutlet implements WatchOutlet {
       return;
     }
     WatchResponse message = toWire(notice, headers);
+    boolean packed = call != null && call.wouldPack(message);
     client.onNext(message);
-    unread.sent(message.getSerializedSize());
+    unread.sent(message.getSerializedSize(), packed);
   }
 
   private void sendLarge(Notice.Events notice, WatchCall<?, ?> past) {

@@ -13,13 +13,16 @@ import org.jspecify.annotations.Nullable;
 /// Bytes sent on one stream that its client has not taken yet, booked in [Share#WATCHES]. Thread-safe.
 ///
 /// gRPC tells when nothing waits any more; between two such moments everything sent counts. It puts every message into buffers of its
-/// own, so a small one costs a whole buffer. Large events lie in memory once for all streams; each costs its stream what of it lies in
+/// own, so a small one costs a whole buffer, unless [WatchCall] packs it with others. Large events lie in memory once for all streams; each costs its stream what of it lies in
 /// the socket's buffers, and nearly nothing while the client's window is closed.
 final class UnreadBytes {
   /// So much may wait for a client that reads slowly; then it is sent nothing until it has taken all.
   private static final long FEW = 32 * 1024;
 
   private static final int BUFFER_BYTES = 4096;
+
+  /// The objects around a message that waits to be packed.
+  private static final int PACKED_BYTES = 64;
 
   /// A large event that waits for its client's window.
   private static final long WAITING_BYTES = 1024;
@@ -33,6 +36,10 @@ final class UnreadBytes {
 
   private final AtomicLong bytes = new AtomicLong();
   private final Queue<SharedEvent> large = new ConcurrentLinkedQueue<>();
+
+  /// What large events take beside [#bytes] while they may lie in the socket's buffers.
+  private final AtomicLong socketBytes = new AtomicLong();
+
   private volatile long sinceNanos;
   private volatile boolean awaited;
 
@@ -59,15 +66,20 @@ final class UnreadBytes {
   }
 
   /// Books a message after it was handed to gRPC: then whatever gRPC says of it comes later, or is seen here.
-  void sent(int messageBytes) {
-    book(Math.ceilDiv(messageBytes + 1L, BUFFER_BYTES) * BUFFER_BYTES);
+  void sent(int messageBytes, boolean packed) {
+    book(
+        packed
+            ? messageBytes + PACKED_BYTES
+            : Math.ceilDiv(messageBytes + 1L, BUFFER_BYTES) * BUFFER_BYTES);
   }
 
   /// The same for a message that ends with large events.
   void sent(List<SharedEvent> events) {
     events.forEach(event -> event.hold(memory));
     large.addAll(events);
-    book(FEW);
+    memory.take(Share.WATCHES, FEW);
+    socketBytes.addAndGet(FEW);
+    book(WAITING_BYTES);
   }
 
   private void book(long booked) {
@@ -93,8 +105,7 @@ final class UnreadBytes {
   /// For how long something has waited for the client. Whoever asks is short of memory: what costs less by now is given back.
   long waitingNanos() {
     if (call != null && call.waitsForItsClient()) {
-      long before = bytes.getAndUpdate(now -> Math.min(now, WAITING_BYTES));
-      memory.giveBack(Share.WATCHES, before - Math.min(before, WAITING_BYTES));
+      memory.giveBack(Share.WATCHES, socketBytes.getAndSet(0));
     }
     return bytes.get() == 0 ? 0 : clock.nanoTime() - sinceNanos;
   }
@@ -109,6 +120,6 @@ final class UnreadBytes {
     for (SharedEvent next = large.poll(); next != null; next = large.poll()) {
       next.letGo(memory);
     }
-    memory.giveBack(Share.WATCHES, bytes.getAndSet(0));
+    memory.giveBack(Share.WATCHES, bytes.getAndSet(0) + socketBytes.getAndSet(0));
   }
 }

@@ -22,27 +22,30 @@ import java.util.concurrent.Executor;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/// The call of a watch stream. It sends large events past gRPC, which would copy them for every stream; everything outside sees an
-/// ordinary call. Thread-safe.
+/// The call of a watch stream. It sends two kinds of messages past gRPC: large events, which that would copy for every stream, and small ones that
+/// come while others wait, to each of which it would give a buffer. Everything outside sees an ordinary call. Thread-safe.
 final class WatchCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
   private static final Context.Key<WatchCall<?, ?>> CURRENT = Context.key("watch call");
   private static final int PREFIX_BYTES = 5;
+
+  /// Messages below this size may leave together.
+  private static final int SMALL_BYTES = 4096;
 
   private final PieceOutlet outlet;
   private final Executor loop;
   private final LongConsumer sentBytes;
   private Runnable onReady = () -> {};
 
-  /// What waits until gRPC has sent all it was given. Guarded by `this`, as all below.
-  private final Queue<Message> waiting = new ArrayDeque<>();
+  /// Framed messages that wait until gRPC has sent all it was given. Guarded by `this`, as all below.
+  private final Queue<ByteString> waiting = new ArrayDeque<>();
 
-  /// Messages that went past gRPC and have not left yet.
+  /// Pieces that went past gRPC and have not left yet.
   private int leaving;
 
-  private boolean ended;
+  /// The first message goes through gRPC, behind the headers.
+  private boolean begun;
 
-  /// @param own comes first
-  private record Message(MessageLite own, List<SharedEvent> events) {}
+  private boolean ended;
 
   private WatchCall(
       ServerCall<Q, R> call, PieceOutlet outlet, Executor loop, LongConsumer sentBytes) {
@@ -100,11 +103,21 @@ final class WatchCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
 
   @Override
   public synchronized void sendMessage(R message) {
-    if (waiting.isEmpty()) {
+    MessageLite own = (MessageLite) message;
+    if (waiting.isEmpty() && !wouldPack(own)) {
+      begun = true;
       super.sendMessage(message);
     } else {
-      add(new Message((MessageLite) message, List.of()));
+      add(framed(own, List.of()));
     }
+  }
+
+  /// Whether this message, sent now, would share its buffer with others.
+  synchronized boolean wouldPack(MessageLite message) {
+    return begun
+        && canSendLarge()
+        && message.getSerializedSize() + PREFIX_BYTES < SMALL_BYTES
+        && !isReady();
   }
 
   /// False for a client of the JSON gateway.
@@ -114,12 +127,16 @@ final class WatchCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
 
   /// Sends a message that ends with large events. It can't be the first one of the stream: that brings the headers.
   void sendLarge(WatchResponse own, List<SharedEvent> events) {
-    add(new Message(own, events));
+    add(framed(own, events));
   }
 
-  private synchronized void add(Message message) {
-    if (!ended) {
-      waiting.add(message);
+  private synchronized void add(ByteString message) {
+    if (ended) {
+      return;
+    }
+    waiting.add(message);
+    sentBytes.accept(message.size() - PREFIX_BYTES);
+    if (waiting.size() == 1) {
       loop.execute(this::sendWaiting);
     }
   }
@@ -147,40 +164,58 @@ final class WatchCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
 
   /// On the client's loop, on which gRPC writes as well: what it is given from here on comes behind this.
   private void sendWaiting() {
-    while (super.isReady()) { // else it will be, and say so
-      Message next = nextWaiting();
-      if (next == null) {
-        return;
-      }
-      ByteString whole = encode(next);
-      outlet.send(whole, _ -> hasLeft());
-      sentBytes.accept(whole.size() - PREFIX_BYTES);
+    for (ByteString next = nextPiece(); next != null; next = nextPiece()) {
+      outlet.send(next, _ -> hasLeft());
     }
   }
 
-  private synchronized @Nullable Message nextWaiting() {
-    Message next = waiting.poll();
-    leaving += next == null ? 0 : 1;
-    return next;
+  /// The next message, and if that is small, all small ones behind it; they gather until the piece before has left. Null: nothing may leave now.
+  private synchronized @Nullable ByteString nextPiece() {
+    // Under the lock, or gRPC could be given an earlier message in between. It says when it is
+    // ready.
+    if (waiting.isEmpty() || !super.isReady()) {
+      return null;
+    }
+    boolean small = waiting.element().size() < SMALL_BYTES;
+    if (small && leaving > 0) {
+      return null;
+    }
+    leaving++;
+    return small ? packed() : waiting.remove();
+  }
+
+  private synchronized ByteString packed() {
+    List<ByteString> run = new ArrayList<>();
+    while (!waiting.isEmpty() && waiting.element().size() < SMALL_BYTES) {
+      run.add(waiting.remove());
+    }
+    ByteBuffer packed = ByteBuffer.allocate(run.stream().mapToInt(ByteString::size).sum());
+    run.forEach(message -> message.copyTo(packed));
+    return UnsafeByteOperations.unsafeWrap(packed.array());
   }
 
   /// As gRPC frames it; the events are not copied.
-  private static ByteString encode(Message message) {
-    int length = message.own().getSerializedSize();
-    for (SharedEvent event : message.events()) {
+  ///
+  /// @param own comes first
+  private static ByteString framed(MessageLite own, List<SharedEvent> events) {
+    int length = own.getSerializedSize();
+    for (SharedEvent event : events) {
       length += event.bytes().size();
     }
-    ByteBuffer own = ByteBuffer.allocate(PREFIX_BYTES + message.own().getSerializedSize());
-    own.put((byte) 0).putInt(length).put(message.own().toByteArray()).flip(); // 0: not compressed
+    ByteBuffer head = ByteBuffer.allocate(PREFIX_BYTES + own.getSerializedSize());
+    head.put((byte) 0).putInt(length).put(own.toByteArray()); // 0: not compressed
     List<ByteString> parts = new ArrayList<>();
-    parts.add(UnsafeByteOperations.unsafeWrap(own));
-    message.events().forEach(event -> parts.add(event.bytes()));
+    parts.add(UnsafeByteOperations.unsafeWrap(head.array()));
+    events.forEach(event -> parts.add(event.bytes()));
     return ByteString.copyFrom(parts);
   }
 
   private void hasLeft() {
     synchronized (this) {
       leaving--;
+      if (!waiting.isEmpty()) {
+        loop.execute(this::sendWaiting);
+      }
     }
     tellIfReady();
   }

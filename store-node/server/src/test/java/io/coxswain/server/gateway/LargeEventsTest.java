@@ -95,6 +95,30 @@ class LargeEventsTest {
     assertThat(clients).noneMatch(client -> client.watch.outlet.isReady());
   }
 
+  /// A client with a thousand watchers on one key is sent as many small messages for each put.
+  @Test
+  void smallMessagesShareBuffersAndKeepTheirPlacesAmongOthers() throws Exception {
+    Client client = new Client();
+    client.watch.outlet.send(new Notice.Events(0, 1, List.of(large), false));
+    long before = server.member.memory.taken(Share.WATCHES);
+    for (int revision = 2; revision <= 100; revision++) {
+      client.watch.outlet.send(new Notice.Events(0, revision, List.of(small), false));
+    }
+    assertThat(server.member.memory.taken(Share.WATCHES) - before).isLessThan(100 * 200);
+
+    client.call.request(Integer.MAX_VALUE);
+    Event middling =
+        Event.newBuilder()
+            .setKv(KeyValue.newBuilder().setValue(ByteString.copyFrom(new byte[5000])))
+            .build();
+    for (int revision = 1; revision <= 10_000; revision++) {
+      int ahead = revision + 100;
+      Event next = ahead % 7 == 0 ? middling : small;
+      client.watch.outlet.send(new Notice.Events(0, ahead, List.of(next), false));
+      assertThat(client.next().getHeader().getRevision()).isEqualTo(revision);
+    }
+  }
+
   private List<Client> clients() throws Exception {
     List<Client> clients = new ArrayList<>();
     for (int i = 0; i < CLIENTS; i++) {
