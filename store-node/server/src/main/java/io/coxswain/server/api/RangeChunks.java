@@ -77,6 +77,7 @@ final class RangeChunks {
       return;
     }
     try {
+      allowed.run(); // first: a stranger is not told which revisions there are
       RangeRequest inKeyOrder = request.toBuilder().clearSortTarget().build();
       RangeScan begun =
           kv.scan(RangeTranslation.query(inKeyOrder), 0); // nothing is held to be sorted

@@ -100,6 +100,11 @@ final class TimedRooms {
     public long compactedRevision() {
       return kv.compactedRevision();
     }
+
+    @Override
+    public boolean wasCompacted() {
+      return kv.wasCompacted();
+    }
   }
 
   private final class Watches implements WatchHub {

@@ -45,6 +45,11 @@ public interface KvReads {
   /// Everything below is gone; reading at it is allowed. 0 = never compacted.
   long compactedRevision();
 
+  /// Whether there ever was a compaction; one at revision 0 counts, though it removes nothing.
+  default boolean wasCompacted() {
+    return compactedRevision() > 0;
+  }
+
   /// An answer would take more than it may.
   final class AnswerTooLarge extends RuntimeException {
     private static final long serialVersionUID = 1L;

@@ -105,6 +105,11 @@ public final class MvccStore implements KvReads, KvWrites {
     return Math.max(0, published.compacted());
   }
 
+  @Override
+  public boolean wasCompacted() {
+    return published.compacted() >= 0;
+  }
+
   /// How many keys live now.
   public long keys() {
     return published.keys().size();

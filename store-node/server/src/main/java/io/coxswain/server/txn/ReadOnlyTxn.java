@@ -74,7 +74,8 @@ public final class ReadOnlyTxn {
     if (range.getRevision() > current) {
       throw new RequestFailed(WireError.FUTURE_REV);
     }
-    if (range.getRevision() != 0 && range.getRevision() < kv.compactedRevision()) {
+    long first = kv.wasCompacted() ? kv.compactedRevision() : -1; // as etcd counts
+    if (range.getRevision() != 0 && range.getRevision() < first) {
       throw new RequestFailed(WireError.COMPACTED);
     }
   }

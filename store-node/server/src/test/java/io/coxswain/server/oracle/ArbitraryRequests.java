@@ -11,6 +11,7 @@ import io.coxswain.api.etcd.DowngradeRequest;
 import io.coxswain.api.etcd.HashKVRequest;
 import io.coxswain.api.etcd.LeaseGrantRequest;
 import io.coxswain.api.etcd.MemberUpdateRequest;
+import io.coxswain.api.etcd.WatchCreateRequest;
 import io.coxswain.api.lock.LockRequest;
 import io.grpc.MethodDescriptor;
 import java.nio.charset.StandardCharsets;
@@ -23,7 +24,7 @@ import java.util.stream.Stream;
 /// Requests of every unary method, filled in from their descriptors with no regard to sense: fields left out, numbers at their limits, enums that
 /// nobody knows. Names are few, so that requests meet.
 final class ArbitraryRequests {
-  /// `Hash` is not etcd's value; the others would change who may ask, or stop all writes. Scripts cover them.
+  /// `Hash` is not etcd's value; scripts cover what changes who may ask, and `DrawnSteps` raises alarms that end again.
   private static final Set<String> LEFT_OUT = Set.of("Hash", "AuthEnable", "AuthDisable", "Alarm");
 
   private static final List<MethodDescriptor<Message, Message>> METHODS =
@@ -45,6 +46,12 @@ final class ArbitraryRequests {
   void ask(RandomRequests.Asked asked) {
     MethodDescriptor<Message, Message> method = oneOf(random.nextInt(3) == 0 ? KV : METHODS);
     asked.ask(method, repeatable(fill(RequestLines.empty(method).newBuilderForType(), 0)));
+  }
+
+  /// Never under the id -1, which in answers means that there is no watch.
+  WatchCreateRequest watch() {
+    var watch = (WatchCreateRequest) fill(WatchCreateRequest.newBuilder(), 0);
+    return watch.getWatchId() == -1 ? watch.toBuilder().clearWatchId().build() : watch;
   }
 
   /// Takes out what waits, expires, is left to chance, or differs on purpose (`docs/etcd-differences.md`).
@@ -96,7 +103,9 @@ final class ArbitraryRequests {
       case BOOLEAN -> true;
       case LONG ->
           oneOf(List.of(1L, 2L, 3L, -1L, random.nextLong(200), Long.MAX_VALUE, Long.MIN_VALUE));
-      case STRING -> oneOf(List.of("a", "b", "ü /"));
+      // A hash that is no Base64 is refused in other words than etcd's.
+      case STRING ->
+          field.getName().equals("hashedPassword") ? "YQ==" : oneOf(List.of("a", "b", "ü /"));
       case BYTE_STRING ->
           ByteString.copyFrom(
               oneOf(List.of("\0", "ka", "kc", "kf", "kc\0", "lock1", "lock1/1", "ÿÿ")),

@@ -8,7 +8,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// The short form of `store-node/differential`: seeds that have found a difference.
 class DifferentialTest {
   @ParameterizedTest
-  @ValueSource(longs = {4, 6})
+  @ValueSource(longs = {6, 8, 131})
   void drawnRequestsAreAnsweredAsByEtcd(long seed) throws Exception {
     assertThat(new Differential(seed).run()).isEmpty();
   }

@@ -16,6 +16,7 @@ import io.coxswain.api.etcd.RangeRequest.SortOrder;
 import io.coxswain.api.etcd.RangeRequest.SortTarget;
 import io.coxswain.api.etcd.RequestOp;
 import io.coxswain.api.etcd.TxnRequest;
+import io.coxswain.api.etcd.WatchCreateRequest;
 import io.grpc.MethodDescriptor;
 import java.util.Random;
 
@@ -64,6 +65,20 @@ final class RandomRequests {
           LeaseGrpc.getLeaseTimeToLiveMethod(),
           LeaseTimeToLiveRequest.newBuilder().setID(lease()).setKeys(true).build());
     }
+  }
+
+  /// From now, or from a revision around those that exist.
+  WatchCreateRequest watch() {
+    WatchCreateRequest.Builder watch =
+        WatchCreateRequest.newBuilder()
+            .setKey(key())
+            .setRangeEnd(end())
+            .setStartRevision(random.nextBoolean() ? 0 : revision())
+            .setPrevKv(random.nextBoolean());
+    if (random.nextInt(3) == 0) {
+      watch.addFiltersValue(random.nextInt(2));
+    }
+    return watch.build();
   }
 
   private PutRequest put() {

@@ -167,7 +167,7 @@ final class Sides implements AutoCloseable, RandomRequests.Asked {
   }
 
   /// Go's protobuf writes now a plain and now a hard space, so that nobody relies on its words.
-  private static String describe(Status status) {
+  static String describe(Status status) {
     return (status.getCode() + " " + status.getDescription()).replace('\u00a0', ' ');
   }
 
