@@ -7,6 +7,7 @@ import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
 import ch.qos.logback.classic.spi.Configurator;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.ConsoleAppender;
+import ch.qos.logback.core.ContextBase;
 import ch.qos.logback.core.FileAppender;
 import ch.qos.logback.core.OutputStreamAppender;
 import ch.qos.logback.core.encoder.Encoder;
@@ -18,6 +19,8 @@ import ch.qos.logback.core.util.FileSize;
 import io.coxswain.server.config.ConfigRefused;
 import io.coxswain.server.config.LogRotation;
 import io.coxswain.server.config.NodeConfig;
+import io.coxswain.server.platform.PassingThreads;
+import java.util.concurrent.ExecutorService;
 import org.slf4j.LoggerFactory;
 
 /// Logging without a configuration file: etcd's levels, one line per event, on stderr unless told
@@ -58,7 +61,7 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
           logging
               .rotation()
               .filter(_ -> NodeConfig.Logging.isFile(output))
-              .map(rotation -> rolling(context, output, rotation))
+              .map(rotation -> rolling(output, rotation))
               .orElseGet(() -> appender(output));
       appender.setContext(context);
       appender.setEncoder(encoder(context, logging.format()));
@@ -86,12 +89,11 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
   }
 
   /// Puts `FILE` aside as `FILE.2026-12-25.0` when it is full, or the day is over.
-  private static OutputStreamAppender<ILoggingEvent> rolling(
-      LoggerContext context, String file, LogRotation rotation) {
+  private static OutputStreamAppender<ILoggingEvent> rolling(String file, LogRotation rotation) {
     RollingFileAppender<ILoggingEvent> appender = new RollingFileAppender<>();
     appender.setFile(file);
     SizeAndTimeBasedRollingPolicy<ILoggingEvent> policy = new SizeAndTimeBasedRollingPolicy<>();
-    policy.setContext(context);
+    policy.setContext(new InTurn());
     policy.setParent(appender);
     policy.setFileNamePattern(
         file
@@ -107,6 +109,16 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
     policy.start();
     appender.setRollingPolicy(policy);
     return appender;
+  }
+
+  /// Compresses and deletes old files one task after the other. Logback's own threads overlap when files fill fast, and then delete them all.
+  private static final class InTurn extends ContextBase {
+    private final ExecutorService thread = PassingThreads.inTurn();
+
+    @Override
+    public synchronized ExecutorService getAlternateExecutorService() {
+      return thread;
+    }
   }
 
   private static Encoder<ILoggingEvent> encoder(

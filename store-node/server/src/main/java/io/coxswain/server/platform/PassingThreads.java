@@ -1,9 +1,16 @@
 package io.coxswain.server.platform;
 
 import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 
 /// Runs each task on a thread of its own, for what blocks and comes once in a long while.
 public final class PassingThreads implements Executor {
+  /// The same for tasks that must not overlap.
+  public static ExecutorService inTurn() {
+    return Executors.newSingleThreadExecutor(Thread.ofVirtual().name("passing").factory());
+  }
+
   @Override
   public void execute(Runnable task) {
     Thread.ofVirtual().name("passing").start(task);

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.util.LogbackMDCAdapter;
-import com.google.common.util.concurrent.MoreExecutors;
 import io.coxswain.server.config.LogRotation;
 import io.coxswain.server.config.NodeConfig;
 import java.io.IOException;
@@ -12,24 +11,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ExecutorService;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.io.TempDir;
 
 class LogSetupTest {
-  @Test
+  @RepeatedTest(20)
   void aRotatedLogKeepsItsNewestFiles(@TempDir Path directory) throws IOException {
     Path file = directory.resolve("store.log");
-    LoggerContext context =
-        new LoggerContext() {
-          // Logback's clean-ups delete too much when they overlap, as they would here.
-          @Override
-          public synchronized ExecutorService getAlternateExecutorService() {
-            return MoreExecutors.newDirectExecutorService();
-          }
-        };
+    LoggerContext context = new LoggerContext();
     context.setMDCAdapter(new LogbackMDCAdapter());
     LogSetup.install(
         context,
