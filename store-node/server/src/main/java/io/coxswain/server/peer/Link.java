@@ -187,7 +187,10 @@ final class Link {
       if (message == null) {
         return;
       }
-      send(current, MessageEncoder.encode(message), purpose == Purpose.CONTROL);
+      send(
+          current,
+          MessageEncoder.encode(message),
+          current.carriesProbe(context.clock().nanoTime()));
     }
   }
 

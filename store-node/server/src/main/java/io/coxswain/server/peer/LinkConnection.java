@@ -22,6 +22,9 @@ final class LinkConnection implements ClientResponseObserver<Envelope, Envelope>
   /// The greeting takes up to four round trips, with TLS; and one may be about as long as a silence.
   private static final int GREETING_SILENCES = 5;
 
+  /// Each round of linearizable reads is a heartbeat, and an echo for each would double their messages. Tuned heartbeats are at least twice as far apart.
+  private static final long PROBE_SPACING_NANOS = 10_000_000;
+
   private final Link link;
   private final LinkContext context;
   private final Purpose purpose;
@@ -34,6 +37,7 @@ final class LinkConnection implements ClientResponseObserver<Envelope, Envelope>
 
   private @Nullable ClientCallStreamObserver<Envelope> stream;
   private long lastSentNanos;
+  private long lastProbeNanos;
   private long lastHeardNanos;
   private boolean heard;
   private volatile @Nullable Channel socket;
@@ -53,6 +57,7 @@ final class LinkConnection implements ClientResponseObserver<Envelope, Envelope>
     this.dialledAtNanos = context.clock().nanoTime();
     this.lastHeardNanos = dialledAtNanos;
     this.lastSentNanos = dialledAtNanos;
+    this.lastProbeNanos = dialledAtNanos - PROBE_SPACING_NANOS;
   }
 
   URI address() {
@@ -78,6 +83,7 @@ final class LinkConnection implements ClientResponseObserver<Envelope, Envelope>
     if (probe) {
       envelope.setProbe(Probe.newBuilder().setSentNanos(nowNanos));
       unanswered.add(nowNanos);
+      lastProbeNanos = nowNanos;
     }
     lastSentNanos = nowNanos;
     Envelope complete = Checksums.sealed(envelope);
@@ -110,6 +116,11 @@ final class LinkConnection implements ClientResponseObserver<Envelope, Envelope>
     long more = Math.max(0, Math.min(before.lost(), inspected.lost()) - lostCounted);
     lostCounted += more;
     meter.inspected(nowNanos, more, inspected.roundTripMicros(), inspected.rtoMicros());
+  }
+
+  /// Whether a message that leaves now is to measure the link.
+  boolean carriesProbe(long nowNanos) {
+    return purpose == Purpose.CONTROL && nowNanos - lastProbeNanos >= PROBE_SPACING_NANOS;
   }
 
   /// Whether it is time to measure: heartbeats carry probes by themselves, appends don't.
