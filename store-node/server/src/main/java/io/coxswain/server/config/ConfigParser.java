@@ -2,6 +2,8 @@ package io.coxswain.server.config;
 
 import static io.coxswain.server.config.Flag.*;
 
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -46,6 +48,7 @@ final class ConfigParser {
     return new NodeConfig(
         name,
         dataDir,
+        walDir(dataDir),
         urls,
         bootstrap(cluster),
         new NodeConfig.Timing(
@@ -59,18 +62,38 @@ final class ConfigParser {
             duration(GRPC_KEEPALIVE_MIN_TIME),
             duration(GRPC_KEEPALIVE_INTERVAL),
             duration(GRPC_KEEPALIVE_TIMEOUT)),
-        new NodeConfig.Features(
-            progressInterval(),
-            duration(WARNING_APPLY_DURATION),
-            oneOf(METRICS, List.of("basic", "extensive")).equals("extensive"),
-            settings.isTrue(ENABLE_GRPC_GATEWAY),
-            checks(),
-            compaction(),
-            new BrowserAccess(settings.list(Flag.CORS), settings.list(Flag.HOST_WHITELIST))),
+        features(),
         tls(urls, dataDir),
         auth(),
         logging(),
         warnings);
+  }
+
+  /// Empty if it is not given, or names the place where the log lies anyway.
+  private String walDir(String dataDir) {
+    String given = settings.get(Flag.WAL_DIR);
+    if (given.isEmpty()) {
+      return "";
+    }
+    Path data = path(DATA_DIR, dataDir);
+    Path log = path(Flag.WAL_DIR, given);
+    if (log.equals(data.resolve("member/wal"))) {
+      return "";
+    }
+    if (data.startsWith(log) || log.startsWith(data.resolve("member"))) {
+      throw new ConfigRefused(
+          "--wal-dir must be a directory of its own: neither --data-dir, nor one above it, nor one"
+              + " in its directory member.");
+    }
+    return given;
+  }
+
+  private static Path path(Flag flag, String text) {
+    try {
+      return Path.of(text).toAbsolutePath().normalize();
+    } catch (InvalidPathException wrong) {
+      throw new ConfigRefused("%s is no path: %s.".formatted(flag.option(), wrong.getReason()));
+    }
   }
 
   private NodeConfig.Tls tls(NodeConfig.Urls urls, String dataDir) {
@@ -152,13 +175,21 @@ final class ConfigParser {
     return asked;
   }
 
-  private NodeConfig.Checks checks() {
+  private NodeConfig.Features features() {
     FeatureGates gates = FeatureGates.parse(settings.get(FEATURE_GATES), warnings);
-    return new NodeConfig.Checks(
-        gates.isOn(FeatureGate.INITIAL_CORRUPT_CHECK),
-        duration(CORRUPT_CHECK_TIME),
-        gates.isOn(FeatureGate.COMPACT_HASH_CHECK),
-        duration(COMPACT_HASH_CHECK_TIME));
+    return new NodeConfig.Features(
+        progressInterval(),
+        duration(WARNING_APPLY_DURATION),
+        oneOf(METRICS, List.of("basic", "extensive")).equals("extensive"),
+        settings.isTrue(ENABLE_GRPC_GATEWAY),
+        new NodeConfig.Checks(
+            gates.isOn(FeatureGate.INITIAL_CORRUPT_CHECK),
+            duration(CORRUPT_CHECK_TIME),
+            gates.isOn(FeatureGate.COMPACT_HASH_CHECK),
+            duration(COMPACT_HASH_CHECK_TIME)),
+        compaction(),
+        new BrowserAccess(settings.list(Flag.CORS), settings.list(Flag.HOST_WHITELIST)),
+        gates.isOn(FeatureGate.LEASE_CHECKPOINT));
   }
 
   private CompactionMode compaction() {

@@ -2,6 +2,7 @@ package io.coxswain.server.config;
 
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.Set;
 
 /// The feature gates of etcd 3.7 (`server/features/etcd_features.go`), by their names there.
 public enum FeatureGate {
@@ -46,6 +47,7 @@ public enum FeatureGate {
 
   /// Whether it changes anything here; the others are accepted and ignored.
   boolean isServed() {
-    return this == INITIAL_CORRUPT_CHECK || this == COMPACT_HASH_CHECK || this == ALL_ALPHA;
+    return Set.of(INITIAL_CORRUPT_CHECK, COMPACT_HASH_CHECK, LEASE_CHECKPOINT, ALL_ALPHA)
+        .contains(this);
   }
 }

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 enum Flag {
   NAME(Group.MEMBER, Kind.TEXT, "default", "Human-readable name for this member."),
   DATA_DIR(Group.MEMBER, Kind.TEXT, "${name}.etcd", "Path to the data directory."),
+  WAL_DIR(Group.MEMBER, Kind.TEXT, "", "Directory for the write-ahead log, on a disk of its own."),
   SNAPSHOT_COUNT(
       Group.MEMBER, Kind.NUMBER, "10000", "Applied entries after which the log may be cut."),
   SNAPSHOT_CATCHUP_ENTRIES(

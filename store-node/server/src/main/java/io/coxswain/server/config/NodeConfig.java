@@ -10,10 +10,12 @@ import java.util.Optional;
 ///
 /// @param name the member's name, unique in the cluster by convention only
 /// @param dataDir the directory that holds log and state; one process at a time
+/// @param walDir holds the log in its place; empty: there is none
 /// @param warnings lines that a person should see once
 public record NodeConfig(
     String name,
     String dataDir,
+    String walDir,
     Urls urls,
     Bootstrap bootstrap,
     Timing timing,
@@ -180,6 +182,7 @@ public record NodeConfig(
   /// The rest of what clients notice.
   ///
   /// @param json whether the API is served as JSON, too
+  /// @param leaseCheckpoints whether a new leader goes by what was left of a lease
   public record Features(
       Duration watchProgressNotifyInterval,
       Duration warningApplyDuration,
@@ -187,7 +190,19 @@ public record NodeConfig(
       boolean json,
       Checks checks,
       CompactionMode compaction,
-      BrowserAccess browsers) {}
+      BrowserAccess browsers,
+      boolean leaseCheckpoints) {
+
+    /// Whether a feature gate of etcd has an effect now.
+    public boolean isOn(FeatureGate gate) {
+      return switch (gate) {
+        case INITIAL_CORRUPT_CHECK -> checks.initial;
+        case COMPACT_HASH_CHECK -> checks.compacted;
+        case LEASE_CHECKPOINT -> leaseCheckpoints;
+        default -> false;
+      };
+    }
+  }
 
   /// When members compare their data.
   ///
@@ -201,15 +216,6 @@ public record NodeConfig(
       if (compactedEvery.isZero()) {
         throw new ConfigRefused("--compact-hash-check-time must be >0 (set to 0s)");
       }
-    }
-
-    /// Whether a feature gate of etcd has an effect now.
-    public boolean isOn(FeatureGate gate) {
-      return switch (gate) {
-        case INITIAL_CORRUPT_CHECK -> initial;
-        case COMPACT_HASH_CHECK -> compacted;
-        default -> false;
-      };
     }
   }
 

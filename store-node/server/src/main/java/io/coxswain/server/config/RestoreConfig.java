@@ -84,6 +84,11 @@ public record RestoreConfig(
     }
     NodeConfig member = NodeConfig.read(others, environment, machine);
     var _ = member.bootstrap().cluster().requireMember(member.name());
+    if (own.containsKey(STAGE) && !member.walDir().isEmpty()) {
+      throw new ConfigRefused(
+          "--stage can't be used with --wal-dir. Move both directories aside, and restore without"
+              + " it.");
+    }
     return new RestoreConfig(
         file,
         bump(own),

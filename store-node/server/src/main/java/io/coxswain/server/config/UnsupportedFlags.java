@@ -101,7 +101,7 @@ final class UnsupportedFlags {
     ignoreDetailsOfWhatIsRefused(table);
     refuseSecurity(table);
     refuseDiscovery(table);
-    refuseTheRest(table);
+    refuse(table, "tracing is not implemented", "enable-distributed-tracing", "false");
     return table;
   }
 
@@ -199,12 +199,6 @@ final class UnsupportedFlags {
             "discovery-srv-name")) {
       refuse(table, "discovery is not implemented; use --initial-cluster", key, "");
     }
-  }
-
-  private static void refuseTheRest(Map<String, Unserved> table) {
-    refuse(table, "the log lives below --data-dir", "wal-dir", "");
-
-    refuse(table, "tracing is not implemented", "enable-distributed-tracing", "false");
   }
 
   private static void ignore(Map<String, Unserved> table, String why, String... keys) {

@@ -1,24 +1,32 @@
 package io.coxswain.server.consensus;
 
+import com.google.common.collect.Lists;
+import com.google.protobuf.MessageLite;
+import io.coxswain.api.etcd.LeaseCheckpoint;
+import io.coxswain.api.etcd.LeaseCheckpointRequest;
 import io.coxswain.api.etcd.LeaseRevokeRequest;
 import io.coxswain.raft.Payload;
 import io.coxswain.server.apply.RequestEncoder;
 import io.coxswain.server.contract.Caller;
-import io.coxswain.server.contract.Reads;
 import io.coxswain.server.contract.RequestKind;
 import io.coxswain.server.lane.Mailbox;
 import io.coxswain.server.lease.LeaseAuthority;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
-/// Confirms leadership for the lessor and proposes its revocations.
+/// Confirms leadership for the lessor and proposes its revocations and checkpoints.
 public final class LeaseProposer implements LeaseAuthority {
-  private final Reads reads;
+  /// Some 7 KB.
+  private static final int CHECKPOINTS_PER_ENTRY = 400;
+
+  private final RequestProposer requests;
   private final Mailbox<ConsensusEvent> consensus;
   private final RequestIds ids;
 
-  public LeaseProposer(Reads reads, Mailbox<ConsensusEvent> consensus, RequestIds ids) {
-    this.reads = reads;
+  public LeaseProposer(
+      RequestProposer requests, Mailbox<ConsensusEvent> consensus, RequestIds ids) {
+    this.requests = requests;
     this.consensus = consensus;
     this.ids = ids;
   }
@@ -27,21 +35,41 @@ public final class LeaseProposer implements LeaseAuthority {
   /// lane tells it before it asks the next leader for the round.
   @Override
   public CompletableFuture<Void> confirmLead() {
-    return reads.linearizable();
+    return requests.linearizable();
   }
 
   @Override
   public void proposeRevocations(long term, List<Long> leaseIds) {
+    proposeAsLeader(
+        term,
+        RequestKind.LEASE_REVOKE,
+        leaseIds.stream().map(id -> LeaseRevokeRequest.newBuilder().setID(id).build()));
+  }
+
+  @Override
+  public void proposeCheckpoints(long term, List<LeaseCheckpoint> checkpoints) {
+    proposeAsLeader(term, RequestKind.LEASE_CHECKPOINT, inEntries(checkpoints));
+  }
+
+  @Override
+  public CompletableFuture<Void> applyCheckpoints(List<LeaseCheckpoint> checkpoints) {
+    return CompletableFuture.allOf(
+        inEntries(checkpoints)
+            .map(entry -> requests.propose(RequestKind.LEASE_CHECKPOINT, entry))
+            .toArray(CompletableFuture<?>[]::new));
+  }
+
+  private static Stream<LeaseCheckpointRequest> inEntries(List<LeaseCheckpoint> checkpoints) {
+    return Lists.partition(checkpoints, CHECKPOINTS_PER_ENTRY).stream()
+        .map(some -> LeaseCheckpointRequest.newBuilder().addAllCheckpoints(some).build());
+  }
+
+  private void proposeAsLeader(long term, RequestKind kind, Stream<? extends MessageLite> wanted) {
     List<Payload> payloads =
-        leaseIds.stream()
-            .<Payload>map(id ->
+        wanted
+            .<Payload>map(request ->
                 new Payload.Command(
-                    RequestEncoder.encode(
-                        ids.next(),
-                        0,
-                        Caller.MEMBER,
-                        RequestKind.LEASE_REVOKE,
-                        LeaseRevokeRequest.newBuilder().setID(id).build())))
+                    RequestEncoder.encode(ids.next(), 0, Caller.MEMBER, kind, request)))
             .toList();
     consensus.offer(new ConsensusEvent.ProposeAsLeader(term, payloads));
   }

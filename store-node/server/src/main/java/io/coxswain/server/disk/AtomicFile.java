@@ -79,7 +79,7 @@ public record AtomicFile(Disk disk, String directory, String name) {
   }
 
   private String path() {
-    return directory + "/" + name;
+    return directory.isEmpty() ? name : directory + "/" + name;
   }
 
   @Override

@@ -6,6 +6,7 @@ package io.coxswain.server.disk;
 /// restoring/                there while `member` is made from a snapshot file
 /// staged/NAME/              a restored data directory that waits for --take-staged
 /// replaced/NAME/            the data directory that it has replaced; never removed
+/// pairing                   names the --wal-dir, which then holds wal* and reserve in the place of `member`
 /// member/
 ///   wal/                    the log, in etcd's format
 ///   wal.recovering/         a log that is being written anew after a lost quorum

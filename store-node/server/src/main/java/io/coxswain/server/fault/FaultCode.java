@@ -35,5 +35,7 @@ public enum FaultCode {
   /// The applied state is not that of the other members.
   STATE_DIFFERS,
   /// The state store refused a write.
-  STATE_WRITE_FAILED
+  STATE_WRITE_FAILED,
+  /// The data directory and `--wal-dir` are not those of one member.
+  WAL_DIR_MISMATCH
 }

@@ -2,6 +2,7 @@ package io.coxswain.server.lease;
 
 import io.coxswain.server.world.Clock;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -9,9 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.ToLongFunction;
 
 /// The leader's watch over deadlines. Keeps nothing and expires nothing between [#end()] and
-/// [#begin(long)]. Lessor's lane only.
+/// [#begin]. Lessor's lane only.
 ///
 /// A renewal moves only the lease's own deadline: the queue holds one look per lease, and a look that
 /// comes too early is put off to the deadline of then.
@@ -24,14 +26,13 @@ final class Expiry {
   static final long RETRY_NANOS = 3_000_000_000L;
 
   /// About 90 years: TTLs beyond it never end, and sums don't overflow.
-  private static final long TTL_SECONDS_KEPT_MAX = 3_000_000_000L;
+  static final long TTL_SECONDS_KEPT_MAX = 3_000_000_000L;
 
   private static final long NANOS = 1_000_000_000L;
 
   private final LeaseStore book;
   private final Clock clock;
 
-  /// The leases whose deadline is kept.
   private final Map<Long, Lease> kept = new HashMap<>();
 
   private final PriorityQueue<Look> looks = new PriorityQueue<>(Look.SOONEST_FIRST);
@@ -50,12 +51,12 @@ final class Expiry {
     this.clock = clock;
   }
 
-  /// This member leads now: every lease gets its whole TTL and the extension.
-  void begin(long extensionNanos) {
+  /// This member leads now: every lease gets its seconds and the extension.
+  void begin(ToLongFunction<Lease> seconds, long extensionNanos) {
     end();
     keeping = true;
     for (Lease lease : book.all()) {
-      keep(lease, extensionNanos);
+      keep(lease, nanos(seconds.applyAsLong(lease)) + extensionNanos);
     }
   }
 
@@ -79,7 +80,7 @@ final class Expiry {
         forget(id);
       } else if (keeping && kept.get(id) != lease) {
         forget(id);
-        keep(lease, 0);
+        keep(lease, nanos(lease.ttlSeconds()));
       }
     }
     return gone;
@@ -87,10 +88,15 @@ final class Expiry {
 
   /// Gives the whole TTL again, counted from `fromNanos`; never takes time away.
   void renew(Lease lease, long fromNanos) {
-    long deadline = fromNanos + ttlNanos(lease);
+    long deadline = fromNanos + nanos(lease.ttlSeconds());
     if (deadline - lease.deadlineNanos() > 0) {
       lease.setDeadlineNanos(deadline);
     }
+  }
+
+  /// The leases whose deadline is kept.
+  Collection<Lease> kept() {
+    return kept.values();
   }
 
   /// Whether it has expired and is being revoked: it can't be renewed any more.
@@ -140,8 +146,8 @@ final class Expiry {
     return inFlight < IN_FLIGHT_MAX && !looks.isEmpty();
   }
 
-  private void keep(Lease lease, long extensionNanos) {
-    lease.setDeadlineNanos(clock.nanoTime() + ttlNanos(lease) + extensionNanos);
+  private void keep(Lease lease, long forNanos) {
+    lease.setDeadlineNanos(clock.nanoTime() + forNanos);
     kept.put(lease.id(), lease);
     looks.add(new Look(lease, lease.deadlineNanos()));
   }
@@ -171,8 +177,8 @@ final class Expiry {
     return kept.get(lease.id()) == lease;
   }
 
-  private static long ttlNanos(Lease lease) {
-    return Math.min(lease.ttlSeconds(), TTL_SECONDS_KEPT_MAX) * NANOS;
+  private static long nanos(long ttlSeconds) {
+    return Math.min(ttlSeconds, TTL_SECONDS_KEPT_MAX) * NANOS;
   }
 
   /// A proposal to revoke a lease.

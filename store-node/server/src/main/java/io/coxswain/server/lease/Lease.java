@@ -16,8 +16,7 @@ final class Lease {
   /// In bytewise order: the order in which a revocation deletes them on every member. There may be very many leases without keys.
   private volatile NavigableSet<ByteString> keys = NO_KEYS;
 
-  /// Left at the last checkpoint; 0 = never checkpointed. Kept as replicated state; the lessor grants the
-  /// whole TTL at a change of leaders whatever it says, which is never too little.
+  /// Left at the last checkpoint; 0 = there was none since the last renewal.
   private volatile long remainingSeconds;
 
   /// Monotonic. Invariant: never earlier than any client was promised.

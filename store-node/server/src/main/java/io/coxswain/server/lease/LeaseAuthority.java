@@ -1,9 +1,10 @@
 package io.coxswain.server.lease;
 
+import io.coxswain.api.etcd.LeaseCheckpoint;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/// Quorum operations that the lessor needs. Both are asked by the leader's lessor only, and never
+/// Quorum operations that the lessor needs. All are asked by the leader's lessor only, and never
 /// block.
 public interface LeaseAuthority {
 
@@ -18,4 +19,10 @@ public interface LeaseAuthority {
   /// term; never forwarded to another leader, who has renewed them. No answer: what is still there later is
   /// proposed again.
   void proposeRevocations(long term, List<Long> leaseIds);
+
+  /// Proposes checkpoints, as [#proposeRevocations] proposes.
+  void proposeCheckpoints(long term, List<LeaseCheckpoint> checkpoints);
+
+  /// Proposes checkpoints behind all that were proposed before, and completes when they are applied here. Fails with `RequestFailed`.
+  CompletableFuture<Void> applyCheckpoints(List<LeaseCheckpoint> checkpoints);
 }

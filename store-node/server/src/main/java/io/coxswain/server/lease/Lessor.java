@@ -14,13 +14,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Stream;
 
 /// The lane that keeps time for leases: on the leader it renews, answers how much is left, and proposes
 /// to revoke what has expired; on any other member it does nothing.
 ///
 /// What is promised: a client whose keep-alive was answered with TTL t holds the lease for t seconds from
 /// when it asked, whoever leads then. So a renewal is answered only after a read round that began later
-/// has confirmed leadership: a later leader was elected after that, and grants the whole TTL anew, plus an
+/// has confirmed leadership: a later leader was elected after that, and grants the whole TTL anew (or what [Checkpoints] say), plus an
 /// election timeout (which covers the time in which nobody could renew).
 public final class Lessor implements Lane<Lessor.Event> {
 
@@ -49,6 +50,7 @@ public final class Lessor implements Lane<Lessor.Event> {
   private final LeaseAuthority authority;
   private final Clock clock;
   private final Expiry expiry;
+  private final Checkpoints checkpoints;
   private final LongAdder renewals = new LongAdder();
 
   /// 0 while this member does not lead.
@@ -65,12 +67,19 @@ public final class Lessor implements Lane<Lessor.Event> {
 
   private int late;
 
-  public Lessor(Mailbox<Event> own, LeaseStore book, LeaseAuthority authority, Clock clock) {
+  /// @param checkpointing see [Checkpoints]
+  public Lessor(
+      Mailbox<Event> own,
+      LeaseStore book,
+      LeaseAuthority authority,
+      Clock clock,
+      boolean checkpointing) {
     this.own = own;
     this.book = book;
     this.authority = authority;
     this.clock = clock;
     this.expiry = new Expiry(book, clock);
+    this.checkpoints = new Checkpoints(book, authority, clock, checkpointing);
   }
 
   /// Renews a lease; answers its TTL in seconds, or 0 if there is no such lease. Fails with
@@ -115,7 +124,8 @@ public final class Lessor implements Lane<Lessor.Event> {
       case Event.Led(long newTerm, long extensionNanos) -> {
         depose();
         term = newTerm;
-        expiry.begin(extensionNanos);
+        expiry.begin(checkpoints::startSeconds, extensionNanos);
+        checkpoints.begin();
       }
       case Event.Deposed _ -> depose();
       case Event.Look _ -> {}
@@ -130,12 +140,13 @@ public final class Lessor implements Lane<Lessor.Event> {
       List<Question> answered = inRound;
       inRound = List.of();
       Optional<WireError> failure = failureOfRound();
+      failure.ifPresent(_ -> checkpoints.keep(renewed(answered)));
       answered.forEach(question -> failure.ifPresentOrElse(question::fail, () -> answer(question)));
     }
     if (inRound.isEmpty() && !waiting.isEmpty()) {
       inRound = waiting;
       waiting = new ArrayList<>();
-      round = authority.confirmLead();
+      round = checkpoints.clear(renewed(inRound)).thenCompose(_ -> authority.confirmLead());
       // What whenComplete answers is done only after its action: the lane could look before that.
       var _ = round.whenComplete((_, _) -> look());
     }
@@ -143,7 +154,11 @@ public final class Lessor implements Lane<Lessor.Event> {
 
   @Override
   public long nextDeadlineNanos() {
-    return expiry.nextNanos();
+    long expires = expiry.nextNanos();
+    long checkpoint = checkpoints.nextNanos();
+    boolean expiresFirst =
+        checkpoint == Long.MAX_VALUE || (expires != Long.MAX_VALUE && expires - checkpoint < 0);
+    return expiresFirst ? expires : checkpoint;
   }
 
   @Override
@@ -153,6 +168,15 @@ public final class Lessor implements Lane<Lessor.Event> {
     if (!expired.isEmpty()) {
       authority.proposeRevocations(term, expired);
     }
+    checkpoints.proposeDue(term, expiry.kept());
+  }
+
+  private List<Lease> renewed(List<Question> questions) {
+    return questions.stream()
+        .filter(Question.Renew.class::isInstance)
+        .flatMap(renewal -> Stream.ofNullable(book.find(renewal.id())))
+        .distinct()
+        .toList();
   }
 
   private Optional<WireError> failureOfRound() {
@@ -242,6 +266,7 @@ public final class Lessor implements Lane<Lessor.Event> {
   private void depose() {
     term = 0;
     expiry.end();
+    checkpoints.end();
     List<Question> unanswered = new ArrayList<>(inRound);
     unanswered.addAll(waiting);
     revoked.values().forEach(unanswered::addAll);

@@ -80,7 +80,8 @@ final class CoreParts {
         lanes.lessor(),
         found.leases(),
         new LeaseProposer(requests, lanes.consensus(), found.ids()),
-        world.clock());
+        world.clock(),
+        config.features().leaseCheckpoints());
   }
 
   LeaseForwarding leaseDesk(Lessor lessor) {

@@ -97,8 +97,17 @@ public final class CoxswainStore {
     log.atInfo()
         .addKeyValue("version", Version.ours())
         .addKeyValue("etcd-api", ApiVersion.SERVER)
-        .addKeyValue("config", config)
+        .addKeyValue("name", config.name())
+        .addKeyValue("data-dir", config.dataDir())
+        .addKeyValue("peer-urls", config.urls().advertisePeer())
+        .addKeyValue("client-urls", config.urls().advertiseClient())
+        .addKeyValue("initial-cluster", config.bootstrap().cluster().peerUrlsByName())
+        .addKeyValue("heartbeat-interval", config.timing().heartbeatMillis())
+        .addKeyValue("election-timeout", config.timing().electionMillis())
+        .addKeyValue("quota-backend-bytes", config.limits().quotaBytes())
         .log("starting a member of the store");
+    // Linking the toString of its records would be a quarter of the work of a start.
+    log.atDebug().addKeyValue("config", config).log("all settings");
     AtomicBoolean stoppable = new AtomicBoolean();
     StoreNode member =
         StoreNode.start(config, CoxswainStore::fatal, () -> removed(stoppable.get()));

@@ -145,7 +145,7 @@ final class MemberMetrics {
       Supplier<Map<Long, LinkFigures>> links) {
     bindConsensus(core);
     bindState(core);
-    bindFeatures(config.features().checks());
+    bindFeatures(config.features());
     bindWatches(core);
     bindPeers(core, links);
     bindTiming(core, measured);
@@ -214,10 +214,10 @@ final class MemberMetrics {
                         _ -> 1.0)));
   }
 
-  private void bindFeatures(NodeConfig.Checks checks) {
+  private void bindFeatures(NodeConfig.Features features) {
     for (FeatureGate gate : FeatureGate.values()) {
       metrics.compute(
-          FEATURES, () -> one(() -> checks.isOn(gate)), gate.gateName(), gate.stage().name());
+          FEATURES, () -> one(() -> features.isOn(gate)), gate.gateName(), gate.stage().name());
     }
   }
 

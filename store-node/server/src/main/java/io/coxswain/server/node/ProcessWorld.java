@@ -10,7 +10,6 @@ import io.coxswain.server.memory.MemoryPlan;
 import io.coxswain.server.metrics.Metric;
 import io.coxswain.server.metrics.Metrics;
 import io.coxswain.server.monitor.DiskSpaceMonitor;
-import io.coxswain.server.platform.DataDirectoryLock;
 import io.coxswain.server.platform.FileDisk;
 import io.coxswain.server.platform.SystemClock;
 import io.coxswain.server.platform.SystemFiles;
@@ -23,22 +22,22 @@ import io.coxswain.server.tls.PlaintextCallers;
 import io.coxswain.server.tls.SelfSignedFiles;
 import io.coxswain.server.tls.TlsContexts;
 import io.coxswain.server.world.Clock;
+import io.coxswain.server.world.Disk;
 import io.coxswain.server.world.Randomness;
 import io.netty.util.internal.PlatformDependent;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// The real world of one member: the data directory, which is its alone, threads, clock and memory of this process, all of them measured.
 ///
-/// @param whole the disk without what is held back for the log
+/// @param whole the data directory alone, without what is held back for the log
 /// @param stores not timed
 /// @param plaintextClients those that come without TLS where it is to be had
 /// @param bootId drawn at this start
 record ProcessWorld(
     Surroundings surroundings,
+    Directories directories,
     FileDisk whole,
     RocksStateStores stores,
     ThreadLanes lanes,
@@ -47,29 +46,28 @@ record ProcessWorld(
     Meters meters,
     PlaintextCallers plaintextClients,
     long bootId) {
-  private static final Logger LOG = LoggerFactory.getLogger(ProcessWorld.class);
 
   /// @param fatal told what ends the process
-  static ProcessWorld open(Path dataDir, ThreadLanes.UncaughtFailure fatal) throws IOException {
-    DataDirectoryLock lock = DataDirectoryLock.acquire(dataDir);
-    LOG.atDebug().addKeyValue("lock", lock).log("the data directory is this member's");
+  static ProcessWorld open(Path dataDir, String walDir, ThreadLanes.UncaughtFailure fatal)
+      throws IOException {
+    Directories directories = Directories.open(dataDir, walDir);
     Clock clock = new SystemClock();
     SystemRandomness randomness = new SystemRandomness();
     Metrics metrics = new Metrics();
     MemberMetrics memberMetrics = new MemberMetrics(metrics);
-    FileDisk whole = new FileDisk(dataDir);
     Ledger memory = new Ledger(planOfThisProcess());
     RocksStateStores stores =
         new RocksStateStores(dataDir, MemoryBudget.of(memory.plan().rocksBytes()));
     memberMetrics.bindMemory(memory, stores::memoryBytes);
     return new ProcessWorld(
         new Surroundings(
-            reserved(whole, clock, memberMetrics, randomness),
+            reserved(directories.disk(), clock, memberMetrics, randomness),
             new TimedStateStores(stores, clock, memberMetrics.stores()),
             clock,
             randomness,
             memory),
-        whole,
+        directories,
+        new FileDisk(dataDir),
         stores,
         new ThreadLanes(clock, fatal, NettyLoops::afterReads),
         metrics,
@@ -89,8 +87,7 @@ record ProcessWorld(
 
   /// The disk with its writes of the log timed, and a part of it held back for the log.
   private static ReservedDisk reserved(
-      FileDisk whole, Clock clock, MemberMetrics metrics, Randomness randomness)
-      throws IOException {
+      Disk whole, Clock clock, MemberMetrics metrics, Randomness randomness) throws IOException {
     return new ReservedDisk(
         new TimedLogDisk(whole, clock, metrics.logWrites()),
         DiskSpaceMonitor.Margin.of(whole.capacityBytes()).reserveBytes(),

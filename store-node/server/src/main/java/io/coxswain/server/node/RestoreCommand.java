@@ -12,7 +12,6 @@ import io.coxswain.server.disk.DataLayout;
 import io.coxswain.server.fault.FaultCode;
 import io.coxswain.server.fault.StoreFault;
 import io.coxswain.server.memory.MemoryPlan;
-import io.coxswain.server.platform.DataDirectoryLock;
 import io.coxswain.server.platform.FileDisk;
 import io.coxswain.server.rocks.MemoryBudget;
 import io.coxswain.server.rocks.RocksStateStores;
@@ -38,15 +37,15 @@ public final class RestoreCommand {
         config.stage().isEmpty() ? root : root.resolve(DataLayout.STAGED, config.stage());
     MemoryPlan memory = ProcessWorld.planOfThisProcess();
     try (Disk.File source = FileDisk.openReadOnly(Path.of(config.file()));
-        DataDirectoryLock _ = DataDirectoryLock.acquire(root);
+        Directories directories = Directories.open(root, config.member().walDir());
         RocksStateStores stores =
             new RocksStateStores(dataDir, MemoryBudget.of(memory.rocksBytes()))) {
       if (!config.stage().isEmpty()) {
-        StagedRestore.prepare(new FileDisk(root), config.stage());
+        StagedRestore.prepare(directories.disk(), config.stage());
       }
       Restore restore =
           new Restore(
-              new FileDisk(dataDir),
+              config.stage().isEmpty() ? directories.disk() : new FileDisk(dataDir),
               stores,
               memory,
               MemberCore.configuredTiming(config.member().timing()));

@@ -21,7 +21,6 @@ import io.coxswain.server.lane.Mailbox;
 import io.coxswain.server.lane.ThreadLanes;
 import io.coxswain.server.memory.Ledger;
 import io.coxswain.server.memory.Share;
-import io.coxswain.server.metrics.Metrics;
 import io.coxswain.server.monitor.InitialCorruptionCheck;
 import io.coxswain.server.peer.PeerTransport;
 import io.coxswain.server.platform.HostAddresses;
@@ -59,26 +58,23 @@ public final class StoreNode {
 
   private static final UrlComparison URLS = new UrlComparison(HostAddresses::of);
 
-  private final ThreadLanes lanes;
+  private final ProcessWorld world;
   private final NettyLoops loops;
   private final MemberCore.Running core;
   private final ClientSide clients;
   private final PeerSide peers;
-  private final Metrics metrics;
 
   private StoreNode(
-      ThreadLanes lanes,
+      ProcessWorld world,
       NettyLoops loops,
       MemberCore.Running core,
       ClientSide clients,
-      PeerSide peers,
-      Metrics metrics) {
-    this.lanes = lanes;
+      PeerSide peers) {
+    this.world = world;
     this.loops = loops;
     this.core = core;
     this.clients = clients;
     this.peers = peers;
-    this.metrics = metrics;
   }
 
   /// Starts a member; it serves as soon as there is a leader.
@@ -100,7 +96,7 @@ public final class StoreNode {
   private static StoreNode start(
       Path dataDir, NodeConfig config, ThreadLanes.UncaughtFailure fatal, Runnable removed)
       throws IOException, InterruptedException {
-    ProcessWorld world = ProcessWorld.open(dataDir, fatal);
+    ProcessWorld world = ProcessWorld.open(dataDir, config.walDir(), fatal);
     PeerNetwork network =
         new PeerNetwork(config, world, world.peerTls(config.tls().peers()), fatal);
     Surroundings around = world.surroundings();
@@ -145,7 +141,7 @@ public final class StoreNode {
     NettyLoops loops = new NettyLoops(Runtime.getRuntime().availableProcessors(), "client");
     clients.set(clientSide(world, config, core, peers, loops));
     clients.get().open(config.urls(), world.clientTls(config.tls().clients()));
-    return new StoreNode(world.lanes(), loops, core, clients.get(), peers, world.metrics());
+    return new StoreNode(world, loops, core, clients.get(), peers);
   }
 
   private static MemberCore.Outside outside(
@@ -268,7 +264,7 @@ public final class StoreNode {
 
   /// Adds the figures of the process to `/metrics`; takes some tens of milliseconds.
   public void bindProcess() {
-    metrics.bindProcess();
+    world.metrics().bindProcess();
   }
 
   /// Transfers leadership, lets running calls end, stops. Returns within 1.5 s.
@@ -279,10 +275,10 @@ public final class StoreNode {
     handOver();
     core.requests().close();
     clients.close(removed ? DRAIN_REMOVED_MAX : DRAIN_MAX);
-    lanes.close();
+    world.lanes().close();
     peers.close();
     loops.close();
-    metrics.close();
+    world.metrics().close();
     LOG.info("stopped");
   }
 

@@ -16,7 +16,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import org.jspecify.annotations.Nullable;
 
-/// Says that this process owns a data directory. The kernel lets go of the lock when the process ends,
+/// Says that this process owns a data directory, or a `--wal-dir`. The kernel lets go of the lock when the process ends,
 /// however it ends; the file `LOCK` stays.
 public final class DataDirectoryLock implements Closeable {
   private static final String FILE_NAME = "LOCK";
@@ -37,9 +37,9 @@ public final class DataDirectoryLock implements Closeable {
       channel.close();
       throw new StoreFault(
           FaultCode.DATA_DIR_IN_USE,
-          "The data directory " + directory + " can't be used",
+          "The directory " + directory + " can't be used",
           "another running member holds its lock",
-          "Stop that member or give this one a data directory of its own.");
+          "Stop that member or give this one directories of its own.");
     }
     return new DataDirectoryLock(channel);
   }
@@ -51,9 +51,9 @@ public final class DataDirectoryLock implements Closeable {
     } catch (IOException refused) {
       throw new StoreFault(
           FaultCode.DATA_DIR_UNUSABLE,
-          "The data directory " + directory + " can't be used",
+          "The directory " + directory + " can't be used",
           "it can't be made or written (" + refused + ")",
-          "Name a directory by --data-dir that this user may write, and that is no file.",
+          "--data-dir and --wal-dir must name directories that this user may write.",
           refused);
     }
   }

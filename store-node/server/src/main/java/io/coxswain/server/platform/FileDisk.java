@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
+import java.nio.file.FileStore;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -35,6 +36,9 @@ public final class FileDisk implements Disk {
   private static final long BLOCK_BYTES_MAX = 64 << 10;
 
   private final Path root;
+
+  /// Found once, because that reads the table of all mounts; its figures are asked for anew each time.
+  private volatile @Nullable FileStore fileSystem;
 
   /// @param root an existing directory
   public FileDisk(Path root) {
@@ -134,12 +138,21 @@ public final class FileDisk implements Disk {
 
   @Override
   public long freeBytes() throws IOException {
-    return Files.getFileStore(root).getUsableSpace();
+    return fileSystem().getUsableSpace();
   }
 
   @Override
   public long capacityBytes() throws IOException {
-    return Files.getFileStore(root).getTotalSpace();
+    return fileSystem().getTotalSpace();
+  }
+
+  private FileStore fileSystem() throws IOException {
+    FileStore found = fileSystem;
+    if (found == null) {
+      found = Files.getFileStore(root);
+      fileSystem = found;
+    }
+    return found;
   }
 
   private Path resolve(String path) {

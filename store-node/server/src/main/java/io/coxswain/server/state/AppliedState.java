@@ -161,6 +161,11 @@ public final class AppliedState implements StateMachine, KvReads, PastChanges, A
   }
 
   @Override
+  public boolean wasCompacted() {
+    return open.kv.wasCompacted();
+  }
+
+  @Override
   public ChangeCursor from(long revision) {
     return open.kv.history(revision);
   }

@@ -171,11 +171,21 @@ class FlagValuesTest {
   }
 
   @Test
+  void aWalDirIsADirectoryOfItsOwnOrWhereTheLogLiesAnyway() {
+    assertThat(flags("--data-dir=/d", "--wal-dir=/d/wal").walDir()).isEqualTo("/d/wal");
+    assertThat(flags("--data-dir=/d/", "--wal-dir=/d/member/wal/").walDir()).isEmpty();
+    for (String wrong : List.of("/d", "/", "/d/member", "/d/member/state")) {
+      assertThatThrownBy(() -> flags("--data-dir=/d", "--wal-dir=" + wrong))
+          .hasMessageContaining("a directory of its own");
+    }
+  }
+
+  @Test
   void featureGatesOfEtcdAreServedIgnoredOrRefused() {
     NodeConfig config =
-        NodeConfig.read(List.of("--feature-gates=LeaseCheckpoint=true"), Map.of(), _ -> "");
+        NodeConfig.read(List.of("--feature-gates=PriorityRequest=true"), Map.of(), _ -> "");
     assertThat(config.warnings())
-        .contains("the feature gate LeaseCheckpoint is accepted and ignored");
+        .contains("the feature gate PriorityRequest is accepted and ignored");
     assertThat(
             flags("--feature-gates=CompactHashCheck=true", "--feature-gates=InitialCorruptCheck=1")
                 .features()

@@ -44,6 +44,7 @@ class NodeConfigTest {
             new NodeConfig(
                 "default",
                 "default.etcd",
+                "",
                 new NodeConfig.Urls(
                     List.of(peer),
                     List.of(client),
@@ -72,7 +73,8 @@ class NodeConfigTest {
                     true,
                     new NodeConfig.Checks(false, Duration.ZERO, false, Duration.ofMinutes(1)),
                     CompactionMode.OFF,
-                    BrowserAccess.ANY),
+                    BrowserAccess.ANY,
+                    false),
                 new NodeConfig.Tls(NO_TLS, NO_TLS),
                 new NodeConfig.Auth(new TokenSettings.Simple(Duration.ofMinutes(5)), 10, false),
                 new NodeConfig.Logging(
@@ -92,6 +94,7 @@ class NodeConfigTest {
       case SNAPSHOT_CATCHUP_ENTRIES -> "102";
       case HEARTBEAT_INTERVAL -> "50";
       case ELECTION_TIMEOUT -> "300";
+      case WAL_DIR -> "/w/n1";
       case LISTEN_PEER_URLS -> "http://10.0.0.1:12380";
       case LISTEN_CLIENT_URLS -> "http://10.0.0.1:12379,http://127.0.0.1:0";
       case LISTEN_CLIENT_HTTP_URLS -> "http://10.0.0.1:12378";
@@ -116,7 +119,7 @@ class NodeConfigTest {
       case AUTO_COMPACTION_RETENTION -> "1000";
       case CORRUPT_CHECK_TIME -> "1h";
       case COMPACT_HASH_CHECK_TIME -> "5m";
-      case FEATURE_GATES -> "InitialCorruptCheck=true,CompactHashCheck=true";
+      case FEATURE_GATES -> "InitialCorruptCheck=true,CompactHashCheck=true,LeaseCheckpoint=true";
       case ENABLE_GRPC_GATEWAY -> "false";
       case CERT_FILE, PEER_CERT_FILE -> "/t/own.crt";
       case KEY_FILE, PEER_KEY_FILE -> "/t/own.key";
@@ -174,6 +177,7 @@ class NodeConfigTest {
       new NodeConfig(
           "n1",
           "/d/n1",
+          "/w/n1",
           new NodeConfig.Urls(
               List.of(URI.create("http://10.0.0.1:12380")),
               List.of(URI.create("http://10.0.0.1:12379"), URI.create("http://127.0.0.1:0")),
@@ -203,7 +207,8 @@ class NodeConfigTest {
               false,
               new NodeConfig.Checks(true, Duration.ofHours(1), true, Duration.ofMinutes(5)),
               new CompactionMode.Revisions(1000),
-              new BrowserAccess(List.of("https://a.example"), List.of("a", "b"))),
+              new BrowserAccess(List.of("https://a.example"), List.of("a", "b")),
+              true),
           new NodeConfig.Tls(
               otherTls(List.of("a.example", "b.example"), List.of()),
               otherTls(List.of(), List.of("n1", "n2"))),

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.coxswain.api.error.WireError;
+import io.coxswain.api.etcd.LeaseCheckpoint;
 import io.coxswain.server.contract.RequestFailed;
 import io.coxswain.server.lane.Crank;
 import io.coxswain.server.lane.Mailbox;
@@ -28,7 +29,7 @@ class LessorTest {
   private final FakeMember member = new FakeMember();
   private final LeaseStore book =
       new LeaseStore(() -> crank.offer(new Lessor.Event.Look()), MemoryPlan.DEFAULT);
-  private final Lessor lessor = new Lessor(crank, book, member, clock);
+  private final Lessor lessor = new Lessor(crank, book, member, clock, true);
   private final StateStore.Batch batch = new DiscardedBatch();
 
   LessorTest() {
@@ -78,7 +79,7 @@ class LessorTest {
   /// The lane's thread may run while the one that ended the round has not returned yet.
   @Test
   void theEndOfARoundIsNoticedHoweverFastTheLaneIs() {
-    Lessor fast = new Lessor(new RunningMailbox(), book, member, clock);
+    Lessor fast = new Lessor(new RunningMailbox(), book, member, clock, false);
     crank.run(fast);
     crank.offer(new Lessor.Event.Led(5, 0));
     CompletableFuture<Long> renewal = fast.renew(1);
@@ -265,6 +266,84 @@ class LessorTest {
     assertThat(member.revocations).isEmpty();
   }
 
+  @Test
+  void theNextLeaderGoesByTheLastCheckpoint() {
+    lead(5);
+    grant(1, 3600);
+    grant(2, 59);
+    pass(30);
+    assertThat(member.checkpoints).isEmpty();
+    pass(30);
+    assertThat(applyCheckpoints()).containsExactly("1: 3540");
+
+    lead(6);
+    pass(3540);
+    assertThat(member.revoked).doesNotContain(1L);
+    pass(ELECTION_SECONDS);
+    assertThat(member.revoked).contains(1L);
+  }
+
+  @Test
+  void aRenewalIsAnsweredWhenACheckpointOnItsWayIsCleared() {
+    lead(5);
+    grant(1, 3600);
+    pass(60);
+    CompletableFuture<Long> failing = lessor.renew(1);
+    settle();
+    member.applied.completeExceptionally(new RequestFailed(WireError.TIMEOUT));
+    settle();
+    assertThat(failure(failing)).isEqualTo(WireError.TIMEOUT);
+
+    CompletableFuture<Long> renewal = lessor.renew(1);
+    settle();
+    assertThat(member.rounds).isEmpty();
+    assertThat(applyCheckpoints()).containsExactly("1: 3540", "1: 0", "1: 0");
+    member.confirm();
+    settle();
+    assertThat(renewal).isCompletedWithValue(3600L);
+
+    var _ = lessor.renew(1);
+    settle();
+    assertThat(member.checkpoints).isEmpty();
+  }
+
+  @Test
+  void aLeaderWithoutTheGateGivesTheWholeTimeAndStillClears() {
+    grant(1, 3600);
+    book.checkpoint(batch, 1, 5);
+    Lessor without = new Lessor(crank, book, member, clock, false);
+    crank.run(without);
+    lead(5);
+    pass(3000);
+    var _ = without.renew(1);
+    settle();
+    assertThat(member.revoked).isEmpty();
+    assertThat(applyCheckpoints()).containsExactly("1: 0");
+  }
+
+  @Test
+  void aCheckpointThatMeetsALaterLeaseOfItsIdIsTakenBack() {
+    lead(5);
+    grant(1, 100);
+    pass(60);
+    revoke(1);
+    grant(1, 3600);
+    assertThat(applyCheckpoints()).containsExactly("1: 40");
+    pass(30);
+    assertThat(applyCheckpoints()).containsExactly("1: 0");
+  }
+
+  /// Those that were proposed, as text.
+  private List<String> applyCheckpoints() {
+    List<LeaseCheckpoint> proposed = List.copyOf(member.checkpoints);
+    member.checkpoints.clear();
+    proposed.forEach(one -> book.checkpoint(batch, one.getID(), one.getRemainingTTL()));
+    book.announce();
+    member.applied.complete(null);
+    settle();
+    return proposed.stream().map(one -> one.getID() + ": " + one.getRemainingTTL()).toList();
+  }
+
   private void lead(long term) {
     crank.offer(new Lessor.Event.Led(term, ELECTION_SECONDS * 1_000_000_000L));
     settle();
@@ -325,6 +404,8 @@ class LessorTest {
     private final List<CompletableFuture<Void>> rounds = new ArrayList<>();
     private final List<String> revocations = new ArrayList<>();
     private final List<Long> revoked = new ArrayList<>();
+    private final List<LeaseCheckpoint> checkpoints = new ArrayList<>();
+    private CompletableFuture<Void> applied = new CompletableFuture<>();
 
     @Override
     public CompletableFuture<Void> confirmLead() {
@@ -337,6 +418,18 @@ class LessorTest {
     public void proposeRevocations(long term, List<Long> leaseIds) {
       revocations.add("term " + term + ": " + leaseIds);
       revoked.addAll(leaseIds);
+    }
+
+    @Override
+    public void proposeCheckpoints(long term, List<LeaseCheckpoint> proposed) {
+      checkpoints.addAll(proposed);
+    }
+
+    @Override
+    public CompletableFuture<Void> applyCheckpoints(List<LeaseCheckpoint> proposed) {
+      checkpoints.addAll(proposed);
+      applied = new CompletableFuture<>();
+      return applied;
     }
 
     void confirm() {

@@ -23,4 +23,13 @@ class BrokenDataDirectoryTest {
         .hasMessageContaining("add a fresh one")
         .hasMessageContaining("[DATA_DIR_UNUSABLE]");
   }
+
+  /// A lock that nothing refers to is released by the garbage collector.
+  @Test
+  void aDirectoryStaysInUseWhileItsMemberRuns() throws Exception {
+    try (RealMember _ = RealMember.start(directory)) {
+      System.gc();
+      assertThatThrownBy(() -> RealMember.start(directory)).hasMessageContaining("DATA_DIR_IN_USE");
+    }
+  }
 }

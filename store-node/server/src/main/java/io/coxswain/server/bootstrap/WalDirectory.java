@@ -1,0 +1,105 @@
+package io.coxswain.server.bootstrap;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.coxswain.server.disk.AtomicFile;
+import io.coxswain.server.disk.DataLayout;
+import io.coxswain.server.disk.SplitDisk;
+import io.coxswain.server.fault.FaultCode;
+import io.coxswain.server.fault.StoreFault;
+import io.coxswain.server.state.StateDirectory;
+import io.coxswain.server.world.Disk;
+import io.coxswain.server.world.Randomness;
+import java.io.IOException;
+import java.util.List;
+
+/// Keeps a data directory and its `--wal-dir` together. With two directories a start may find one of them unmounted, emptied or exchanged, and must
+/// then neither begin a new log beside the old state, nor apply a log to the state of another member.
+///
+/// Both hold a file `pairing` with the same text: a drawn id, and the path that the log was at. That of the data directory is written first.
+public final class WalDirectory {
+  private static final String PAIRING = "pairing";
+
+  private WalDirectory() {}
+
+  /// Checks a member that has no `--wal-dir`.
+  ///
+  /// @throws StoreFault `WAL_DIR_MISMATCH` if its log lies elsewhere
+  public static void requireNone(Disk data) throws IOException {
+    if (!data.exists(DataLayout.WAL)) {
+      refuseLogElsewhere(data);
+    }
+  }
+
+  /// The two directories as one disk. A log that was moved to `log` by hand is taken up.
+  ///
+  /// @param path of `log`, for messages
+  /// @throws StoreFault `WAL_DIR_MISMATCH` if they don't belong together; nothing is changed then
+  public static Disk pair(Disk data, Disk log, String path, Randomness randomness)
+      throws IOException {
+    if (data.exists(DataLayout.WAL)) {
+      throw mismatch(
+          "the data directory holds a log of its own",
+          "To go on with it in %s, move %s into that directory; else leave --wal-dir out."
+              .formatted(path, DataLayout.WAL));
+    }
+    if (log.list("").stream().anyMatch(name -> name.endsWith(".wal"))) {
+      throw mismatch(
+          path + " holds segments of a log, as etcd keeps them",
+          "Name an empty directory. A log of Coxswain belongs into the directory wal below it.");
+    }
+    Disk both = new SplitDisk(data, log);
+    if (both.exists(DataLayout.WAL) || both.exists(DataLayout.WAL_RECOVERED)) {
+      refuseForeignLog(data, log, path);
+    } else {
+      refuseLogElsewhere(data);
+    }
+    if (!pairing(data).endsWith(" " + path) || !pairing(data).equals(pairing(log))) {
+      byte[] text = "%016x %s".formatted(randomness.nextLong(), path).getBytes(UTF_8);
+      file(log).delete();
+      for (Disk each : List.of(data, log)) {
+        file(each).replace(text);
+      }
+    }
+    return both;
+  }
+
+  private static void refuseForeignLog(Disk data, Disk log, String path) throws IOException {
+    boolean ofAnother = !pairing(log).isEmpty() && !pairing(log).equals(pairing(data));
+    if (ofAnother || !data.exists(DataLayout.MEMBER)) {
+      throw mismatch(
+          "the log in %s was written beside another data directory".formatted(path),
+          "Check --data-dir, --wal-dir and their mounts. If that data directory is gone for good,"
+              + " empty --wal-dir too.");
+    }
+  }
+
+  private static void refuseLogElsewhere(Disk data) throws IOException {
+    if (new StateDirectory(data).exists()
+        && !data.exists(DataLayout.RESTORING)
+        && !data.exists(DataLayout.WAL_RECOVERED)
+        && !pairing(data).isEmpty()) {
+      throw mismatch(
+          "there is no log; it last lay in " + pairing(data).replaceFirst("\\S+ ", ""),
+          "Name that directory by --wal-dir, and check that it is mounted. If the log is lost,"
+              + " remove this member from the cluster and add a fresh one with empty directories.");
+    }
+  }
+
+  /// Empty if there is none.
+  private static String pairing(Disk disk) throws IOException {
+    return file(disk).exists() ? new String(file(disk).read(), UTF_8) : "";
+  }
+
+  private static AtomicFile file(Disk disk) {
+    return new AtomicFile(disk, "", PAIRING);
+  }
+
+  private static StoreFault mismatch(String because, String remedy) {
+    return new StoreFault(
+        FaultCode.WAL_DIR_MISMATCH,
+        "The data directory and the directory of the log don't belong together",
+        because,
+        "Nothing was changed. " + remedy);
+  }
+}

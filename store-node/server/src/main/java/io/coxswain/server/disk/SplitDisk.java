@@ -1,0 +1,112 @@
+package io.coxswain.server.disk;
+
+import io.coxswain.server.world.Disk;
+import java.io.IOException;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// A data directory whose log lies on another disk (`--wal-dir`), seen as one: `member/wal`, the logs that replace it, and the room that is held
+/// back for it are `wal`, `wal.*` and `reserve` there. They are below that directory, which may be a mount point, because logs are renamed as a whole.
+///
+/// Invariant: `member` is durable before a log appears, and outlasts it. So a log without it is of a data directory that was lost.
+public final class SplitDisk implements Disk {
+  private static final String BELOW_MEMBER = DataLayout.MEMBER + "/";
+
+  private final Disk data;
+  private final Disk log;
+
+  public SplitDisk(Disk data, Disk log) {
+    this.data = data;
+    this.log = log;
+  }
+
+  @Override
+  public File open(String path) throws IOException {
+    return diskOf(path).open(nameOf(path));
+  }
+
+  @Override
+  public File create(String path) throws IOException {
+    return diskOf(path).create(nameOf(path));
+  }
+
+  @Override
+  public List<String> list(String directory) throws IOException {
+    List<String> names = diskOf(directory).list(nameOf(directory));
+    return directory.equals(DataLayout.MEMBER)
+        ? Stream.concat(names.stream(), namesApart().stream()).sorted().toList()
+        : names;
+  }
+
+  @Override
+  public boolean exists(String path) throws IOException {
+    return diskOf(path).exists(nameOf(path));
+  }
+
+  @Override
+  public void createDirectories(String directory) throws IOException {
+    if (isApart(directory)) {
+      data.createDirectories(DataLayout.MEMBER);
+      data.syncDirectory("");
+    }
+    diskOf(directory).createDirectories(nameOf(directory));
+  }
+
+  @Override
+  public void rename(String from, String to) throws IOException {
+    if (isApart(from) != isApart(to) || from.equals(DataLayout.MEMBER)) {
+      throw new IOException("%s can't be renamed to %s across two disks".formatted(from, to));
+    }
+    diskOf(from).rename(nameOf(from), nameOf(to));
+  }
+
+  @Override
+  public void delete(String path) throws IOException {
+    if (path.equals(DataLayout.MEMBER)) {
+      for (String name : namesApart()) {
+        log.delete(name);
+      }
+      log.syncDirectory("");
+    }
+    diskOf(path).delete(nameOf(path));
+  }
+
+  @Override
+  public void syncDirectory(String directory) throws IOException {
+    diskOf(directory).syncDirectory(nameOf(directory));
+    if (directory.equals(DataLayout.MEMBER)) {
+      log.syncDirectory("");
+    }
+  }
+
+  /// Of the disk that has less.
+  @Override
+  public long freeBytes() throws IOException {
+    return Math.min(data.freeBytes(), log.freeBytes());
+  }
+
+  /// Of the disk that has less free.
+  @Override
+  public long capacityBytes() throws IOException {
+    return (data.freeBytes() <= log.freeBytes() ? data : log).capacityBytes();
+  }
+
+  private List<String> namesApart() throws IOException {
+    return log.list("").stream().filter(name -> isApart(BELOW_MEMBER + name)).toList();
+  }
+
+  private Disk diskOf(String path) {
+    return isApart(path) ? log : data;
+  }
+
+  private static String nameOf(String path) {
+    return isApart(path) ? path.substring(BELOW_MEMBER.length()) : path;
+  }
+
+  private static boolean isApart(String path) {
+    return path.equals(DataLayout.WAL)
+        || path.startsWith(DataLayout.WAL + "/")
+        || path.startsWith(DataLayout.WAL + ".")
+        || path.equals(DataLayout.RESERVE);
+  }
+}

@@ -1,0 +1,47 @@
+package io.coxswain.server.node;
+
+import io.coxswain.server.bootstrap.WalDirectory;
+import io.coxswain.server.platform.DataDirectoryLock;
+import io.coxswain.server.platform.FileDisk;
+import io.coxswain.server.platform.SystemRandomness;
+import io.coxswain.server.world.Disk;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/// The data directory of a member and its `--wal-dir`, locked for this process. The locks last as long as this is reachable.
+///
+/// @param disk both as one
+record Directories(Disk disk, List<DataDirectoryLock> locks) implements Closeable {
+
+  /// Creates those that are absent.
+  ///
+  /// @param walDir empty: the log lies in the data directory
+  static Directories open(Path dataDir, String walDir) throws IOException {
+    List<DataDirectoryLock> locks = new ArrayList<>(List.of(DataDirectoryLock.acquire(dataDir)));
+    Directories data = new Directories(new FileDisk(dataDir), locks);
+    try {
+      if (walDir.isEmpty()) {
+        WalDirectory.requireNone(data.disk);
+        return data;
+      }
+      Path log = Path.of(walDir).toAbsolutePath().normalize();
+      locks.add(DataDirectoryLock.acquire(log));
+      return new Directories(
+          WalDirectory.pair(data.disk, new FileDisk(log), log.toString(), new SystemRandomness()),
+          locks);
+    } catch (IOException | RuntimeException refused) {
+      data.close();
+      throw refused;
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    for (DataDirectoryLock lock : locks) {
+      lock.close();
+    }
+  }
+}
