@@ -1,6 +1,7 @@
 """Servers under test: etcd and coxswain-store, started the same way on loopback, one member or three."""
 
 import base64
+import functools
 import http.client
 import itertools
 import json
@@ -21,6 +22,7 @@ PORTS = itertools.count(20_000 + os.getpid() % 100 * 100)
 CLOCK_TICKS = os.sysconf("SC_CLK_TCK")
 
 
+@functools.cache
 def tool(family):
     """Directory of a family of test tools, built from Go modules when it is not in the cache yet."""
     built = subprocess.run([ROOT / "e2e-tests/tools/build", family], stdout=subprocess.PIPE, text=True, check=True)
@@ -62,6 +64,12 @@ def certificate(folder):
     return cert, key
 
 
+def workload(name, size, endpoints):
+    """The figures of a workload of e2e-tests/tools/workloads."""
+    command = [tool("workloads") / "workloads", name, str(size), *endpoints.split(",")]
+    return json.loads(subprocess.run(command, stdout=subprocess.PIPE, check=True).stdout)
+
+
 class Member:
     """One process. `start` can be called again after `kill`: the data directory stays.
 
@@ -71,7 +79,7 @@ class Member:
         self.system, self.name, self.folder, self.tls, self.peer_tls = system, name, folder, tls, peer_tls
         self.client_port, self.peer_port = free_port(), free_port()
         self.process = None
-        self.relay_port, self.environment = None, {}
+        self.relay_port, self.environment, self.arguments = None, {}, []
         self.host, self.prefix = "127.0.0.1", []
 
     def peer_url(self, port=None):
@@ -100,7 +108,7 @@ class Member:
         if self.peer_tls:
             flags |= {"peer-cert-file": self.tls[0], "peer-key-file": self.tls[1], "peer-trusted-ca-file": self.tls[0]}
         log = open(self.folder / f"{self.name}.log", "ab")
-        command = [*self.prefix, binary(self.system)] + [f"--{flag}={value}" for flag, value in flags.items()]
+        command = [*self.prefix, binary(self.system)] + [f"--{flag}={value}" for flag, value in flags.items()] + self.arguments
         self.process = subprocess.Popen(command, stdout=log, stderr=log, env=os.environ | self.environment)
 
     def call(self, path, body=None, seconds=5.0):
