@@ -45,7 +45,9 @@ public final class ClusterMonitor implements Lane<ClusterMonitor.Event> {
   private final Clock clock;
   private final CompletableFuture<Void> published = new CompletableFuture<>();
   private final CompletableFuture<Void> caughtUp = new CompletableFuture<>();
-  private boolean publishing;
+  private int announcements;
+  private long announcedAtNanos;
+  private long patienceNanos = ROUND_NANOS;
   private boolean catchingUp;
   private long actingTerm;
   private long roundAtNanos = Long.MAX_VALUE;
@@ -113,7 +115,7 @@ public final class ClusterMonitor implements Lane<ClusterMonitor.Event> {
       }
       case Event.Deposed() -> actingTerm = 0;
       case Event.Announced(boolean applied) -> {
-        publishing = false;
+        announcements--;
         if (applied) {
           published.complete(null);
         }
@@ -135,7 +137,10 @@ public final class ClusterMonitor implements Lane<ClusterMonitor.Event> {
   @Override
   public void onDeadline() {
     roundAtNanos = clock.nanoTime() + ROUND_NANOS;
-    if (!published.isDone() && !publishing) {
+    if (!published.isDone() && announcements == 0) {
+      publish();
+    } else if (!published.isDone() && isAnnouncementOverdue()) {
+      patienceNanos *= 2;
       publish();
     }
     if (!caughtUp.isDone() && !catchingUp) {
@@ -156,8 +161,19 @@ public final class ClusterMonitor implements Lane<ClusterMonitor.Event> {
             .whenComplete((_, failure) -> own.offerUrgent(new Event.Read(failure == null)));
   }
 
+  /// A member that starts may hear of the leader before its own link there is up, and what it forwards then is dropped. Saying it twice does no
+  /// harm, and is sooner than a request's time-out.
+  private boolean isAnnouncementOverdue() {
+    ConsensusView view = member.view().get();
+    long now = clock.nanoTime();
+    return view.leader() != 0
+        && view.leader() != member.id()
+        && Math.min(now - announcedAtNanos, now - view.leaderSinceNanos()) >= patienceNanos;
+  }
+
   private void publish() {
-    publishing = true;
+    announcements++;
+    announcedAtNanos = clock.nanoTime();
     ClusterMemberAttrSetRequest announcement =
         ClusterMemberAttrSetRequest.newBuilder()
             .setMemberID(member.id())
@@ -171,7 +187,7 @@ public final class ClusterMonitor implements Lane<ClusterMonitor.Event> {
             .requests()
             .propose(RequestKind.CLUSTER_MEMBER_ATTR_SET, announcement)
             .whenComplete((_, failure) -> {
-              if (failure != null) {
+              if (failure != null && !published.isDone()) {
                 LOG.atWarn()
                     .addKeyValue("reason", failure.getMessage())
                     .log("this member could not announce itself yet; trying again");

@@ -54,6 +54,25 @@ class CutOffMemberTest {
     assertThat(consensus.leaderChanges()).isEqualTo(changes);
   }
 
+  @Test
+  void anAnnouncementThatWasLostDoesNotDelayAStartByATimeOut() {
+    SimulatedHost follower = follower();
+    follower.kill();
+    cluster.network().swallow(follower.name(), cluster.leader().orElseThrow().name());
+    follower.start();
+    cluster.await(
+        "word of the leader",
+        () ->
+            follower.core().filter(member -> member.consensus().view().leader() != 0).isPresent());
+    CompletableFuture<Void> published = follower.core().orElseThrow().monitor().published();
+    cluster.run(Duration.ofMillis(200));
+    assertThat(published).isNotDone();
+
+    cluster.network().heal();
+
+    assertThat(cluster.runUntil(Duration.ofSeconds(3), published::isDone)).isTrue();
+  }
+
   @ParameterizedTest
   @CsvSource({"true, true", "true, false", "false, true"})
   void aReadWithoutTheLeaderTimesOutAndSucceedsAgainWhenTheNetworkHeals(
