@@ -16,7 +16,9 @@ kubeconfig=$bed/kubeconfig
 
 node_count=${COXSWAIN_TESTBED_NODES:-1}
 dns_ttl_seconds=${COXSWAIN_TESTBED_DNS_TTL:-1}    # production clusters cache 30 s
-store=${COXSWAIN_TESTBED_STORE:-$bin/etcd}        # what the API server stores in: anything that is started like etcd
+own_store=$bed/control/package/bin/coxswain-store # a copy: a build would replace the jars under it
+store=${COXSWAIN_TESTBED_STORE:-$own_store}       # what the API server stores in: anything that is started like etcd
+[ "$store" != etcd ] || store=$bin/etcd
 
 # One private network. Its first address is the control machine (API server, DNS, router), its last the host.
 family=${COXSWAIN_TESTBED_FAMILY:-4} # 6: machines, pods and services have IPv6 addresses only

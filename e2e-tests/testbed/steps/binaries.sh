@@ -11,3 +11,18 @@ link_binaries() {
     done
   done
 }
+
+# Takes the store node as it was last built, with the Java that built it. It stays until the machines are started anew.
+copy_own_store() {
+  local built=$repo/store-node/server/target/coxswain-store copy=${own_store%/bin/*}
+  [ "$store" = "$own_store" ] || return 0
+  if [ ! -d "$built/lib/native" ]; then
+    step "building the store node, in which the API server keeps its objects"
+    (cd "$repo" && ./mvnw --quiet --batch-mode -DskipTests package --projects store-node/server --also-make) >&2 ||
+      die "the build failed" "Its messages are above. COXSWAIN_TESTBED_STORE=etcd does without it."
+  fi
+  rm -rf "$copy"
+  mkdir -p "$(dirname "$copy")"
+  cp -a "$built" "$copy"
+  (cd "$repo" && source .mvn/find-jdk.sh && ln -s "$JAVA_HOME" "$copy/jre")
+}
