@@ -132,7 +132,7 @@ class Rust(Suite):
     def play(self, system, folder):
         for request_bytes, selection in ((1572864, []), (10240, ["--ignored", "test_get_stream"])):
             with on_usual_port(system, 1, folder, ETCD_AUTH_TOKEN_TTL="2", ETCD_MAX_REQUEST_BYTES=str(request_bytes)) as cluster:
-                cluster.members[0].call("/v3/auth/user/add", {"name": "root", "password": "rootpwd"})
+                cluster.members[0].call("/v3/auth/user/add", {"name": "root", "password": "rootpwd"}, seconds=60)
                 cluster.members[0].call("/v3/auth/user/grant", {"user": "root", "role": "root"})
                 self.cargo("--offline", "--", "--test-threads=1", *selection)
 

@@ -71,7 +71,9 @@ func kubernetes(client *clientv3.Client, seconds int) figures {
 	lease, events, mark := must(client.Grant(ctx, 120)).ID, 0, int64(1)
 	stops := []func(){
 		every(10*time.Millisecond, func() { must(client.Get(ctx, anyPod())) }),
-		every(500*time.Millisecond, func() { must(client.Get(ctx, anyPod(), clientv3.WithRange("/registry/pods0"), clientv3.WithLimit(500))) }),
+		every(500*time.Millisecond, func() {
+			must(client.Get(ctx, anyPod(), clientv3.WithRange("/registry/pods0"), clientv3.WithLimit(500)))
+		}),
 		every(20*time.Millisecond, func() {
 			if events++; events%1000 == 0 {
 				lease = must(client.Grant(ctx, 120)).ID
