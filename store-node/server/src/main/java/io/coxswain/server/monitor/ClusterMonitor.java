@@ -49,6 +49,7 @@ public final class ClusterMonitor implements Lane<ClusterMonitor.Event> {
   private long announcedAtNanos;
   private long patienceNanos = ROUND_NANOS;
   private boolean catchingUp;
+  private boolean readConfirmed;
   private long actingTerm;
   private long roundAtNanos = Long.MAX_VALUE;
 
@@ -122,6 +123,7 @@ public final class ClusterMonitor implements Lane<ClusterMonitor.Event> {
       }
       case Event.Read(boolean confirmed) -> {
         catchingUp = false;
+        readConfirmed |= confirmed;
         if (confirmed || member.state().standing().index() >= member.view().get().commit()) {
           caughtUp.complete(null);
         }
@@ -161,14 +163,12 @@ public final class ClusterMonitor implements Lane<ClusterMonitor.Event> {
             .whenComplete((_, failure) -> own.offerUrgent(new Event.Read(failure == null)));
   }
 
-  /// A member that starts may hear of the leader before its own link there is up, and what it forwards then is dropped. Saying it twice does no
-  /// harm, and is sooner than a request's time-out.
+  /// A member that starts may hear of the leader before its own link there is up, and what it forwards then is dropped. Once a read has come
+  /// back, it is neither cut off nor behind: saying it twice then does no harm, and is sooner than a request's time-out.
   private boolean isAnnouncementOverdue() {
-    ConsensusView view = member.view().get();
-    long now = clock.nanoTime();
-    return view.leader() != 0
-        && view.leader() != member.id()
-        && Math.min(now - announcedAtNanos, now - view.leaderSinceNanos()) >= patienceNanos;
+    return readConfirmed
+        && member.view().get().leader() != member.id()
+        && clock.nanoTime() - announcedAtNanos >= patienceNanos;
   }
 
   private void publish() {
