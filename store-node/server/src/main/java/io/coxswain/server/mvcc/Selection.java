@@ -195,7 +195,6 @@ final class Selection {
 
   private KeyValue keyValue(Chosen chosen) {
     if (chosen.value != null) {
-      // Sorted by their values, keys keep the lease in etcd 3.7.
       return query.keysOnly() ? chosen.value.toBuilder().clearValue().build() : chosen.value;
     }
     return read(chosen.row, query.keysOnly(), values);
@@ -206,13 +205,14 @@ final class Selection {
     return keyOnly ? keyOnly(row) : values.apply(row.meta().modified());
   }
 
-  /// Without values nothing needs to be fetched; etcd 3.7 leaves out the lease here, so do we.
+  /// Without values nothing needs to be fetched. The lease is told as up to etcd 3.6: Vitess knows its locks by it, and hangs on 3.7, which leaves it out.
   private static KeyValue keyOnly(Row row) {
     return KeyValue.newBuilder()
         .setKey(UnsafeByteOperations.unsafeWrap(row.key()))
         .setCreateRevision(row.meta().created())
         .setModRevision(row.meta().modified().main())
         .setVersion(row.meta().version())
+        .setLease(row.meta().lease())
         .build();
   }
 

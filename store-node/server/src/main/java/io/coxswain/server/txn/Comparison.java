@@ -63,7 +63,7 @@ public final class Comparison {
   }
 
   private static RangeQuery query(Compare compare, long revision) {
-    // Revisions and versions are in the index; lease and value have to be fetched.
+    // Revisions and versions are taken from the index.
     boolean keysOnly =
         switch (compare.getTarget()) {
           case VERSION, CREATE, MOD -> true;

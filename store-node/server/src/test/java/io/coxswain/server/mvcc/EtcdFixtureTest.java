@@ -111,12 +111,16 @@ class EtcdFixtureTest {
     Filters filters = new Filters(number(words), number(words), number(words), number(words));
     RangeQuery query =
         new RangeQuery(key, end, revision, limit, order, target, keysOnly, countOnly, filters);
-    return refusedOr(() -> shown(member.kv().range(query)));
+    return refusedOr(() -> shown(member.kv().range(query), !keysOnly || target == Target.VALUE));
   }
 
-  private static String shown(RangeAnswer answer) {
+  /// @param leases false where etcd 3.7 leaves them out
+  private static String shown(RangeAnswer answer, boolean leases) {
     String found =
-        answer.keyValues().stream().map(EtcdFixtureTest::shown).collect(Collectors.joining(","));
+        answer.keyValues().stream()
+            .map(each -> leases ? each : each.toBuilder().clearLease().build())
+            .map(EtcdFixtureTest::shown)
+            .collect(Collectors.joining(","));
     return "%d %d %s %s"
         .formatted(
             answer.revision(),

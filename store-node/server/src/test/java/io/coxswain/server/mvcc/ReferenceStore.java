@@ -105,13 +105,7 @@ final class ReferenceStore {
       found = found.subList(0, (int) query.limit());
     }
     if (query.keysOnly()) {
-      // etcd 3.7 answers from its index, which knows no leases, unless it needs the values to sort
-      // by.
-      boolean withLease = query.target() == RangeQuery.Target.VALUE;
-      found.replaceAll(keyValue -> {
-        KeyValue.Builder bare = keyValue.toBuilder().clearValue();
-        return withLease ? bare.build() : bare.clearLease().build();
-      });
+      found.replaceAll(keyValue -> keyValue.toBuilder().clearValue().build());
     }
     return new RangeAnswer(revision, found, more, all.size());
   }

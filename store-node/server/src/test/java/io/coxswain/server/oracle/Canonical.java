@@ -11,6 +11,7 @@ import io.coxswain.api.etcd.LeaseLeasesResponse;
 import io.coxswain.api.etcd.LeaseStatus;
 import io.coxswain.api.etcd.LeaseTimeToLiveResponse;
 import io.coxswain.api.etcd.Member;
+import io.coxswain.api.etcd.RangeResponse;
 import io.coxswain.api.etcd.ResponseHeader;
 import io.coxswain.api.etcd.StatusResponse;
 import java.util.ArrayList;
@@ -54,6 +55,7 @@ final class Canonical {
       case Member member when !member.getName().isEmpty() ->
           member.toBuilder().clearID().clearClientURLs().clearPeerURLs().build();
       case Member member -> member.toBuilder().clearID().build();
+      case RangeResponse range -> withoutLeasesOfBareKeys(range);
       case AuthenticateResponse login -> login.toBuilder().clearToken().build();
       case AlarmMember alarm -> alarm.toBuilder().clearMemberID().build();
       case LeaseGrantResponse lease when lease.getID() >= LEAST_CHOSEN_LEASE ->
@@ -74,6 +76,15 @@ final class Canonical {
               .build();
       case Message other -> other;
     };
+  }
+
+  /// etcd 3.7 leaves them out for `keys_only`, and we don't.
+  private static RangeResponse withoutLeasesOfBareKeys(RangeResponse range) {
+    RangeResponse.Builder bare = range.toBuilder();
+    bare.getKvsBuilderList().stream()
+        .filter(key -> key.getValue().isEmpty())
+        .forEach(key -> key.clearLease());
+    return bare.build();
   }
 
   private static LeaseTimeToLiveResponse fullAndSorted(LeaseTimeToLiveResponse lease) {

@@ -129,6 +129,7 @@ final class Player implements AutoCloseable {
             .matcher(answer.body())
             .results()
             .map(MatchResult::group)
+            .filter(name -> !name.equals("\"lease\":")) // see Canonical
             .distinct()
             .sorted()
             .toList();
@@ -161,6 +162,9 @@ final class Player implements AutoCloseable {
       input.write(command.input().getBytes(UTF_8));
     }
     String text = new String(process.getInputStream().readAllBytes(), UTF_8);
+    if (words.contains("--keys-only")) {
+      text = text.replaceAll(",\"lease\":-?\\d+|\"Lease\" : \\S+", "");
+    }
     return process.waitFor()
         + " "
         + PRINTED_ID.matcher(text).replaceAll("$1").replaceAll("\\{\"level\":.*\n", "");
