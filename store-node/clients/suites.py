@@ -101,13 +101,13 @@ class CoreDns(GoPackage):
 
 
 class Vitess(GoPackage):
-    """Starts the `etcd` on the PATH by itself, with and without TLS."""
+    """Starts the `etcd` on the PATH by itself, with and without TLS. One test needs all of vtctldclient built, and is left out."""
 
     module, package = "vitess.io/vitess@v0.24.4", "./go/vt/topo/etcd2topo"
 
     def play(self, system, folder):
         (folder / "etcd").symlink_to(binary(system))
-        run(self.home / "tests", "-test.v", cwd=folder, PATH=f"{folder}:{os.environ['PATH']}")
+        run(self.home / "tests", "-test.v", "-test.skip=GetTabletsPartialResults", cwd=folder, PATH=f"{folder}:{os.environ['PATH']}")
 
 
 class Rust(Suite):
