@@ -8,6 +8,7 @@ source "$testbed/lib.sh"
 state=${XDG_STATE_HOME:-$HOME/.local/state}/coxswain/local$number # what `up` chose, for `env` and `down`
 version=$(sed -n 's/^appVersion: *//p' "$repo/helm/coxswain/Chart.yaml" | tr -d '"')
 
+plugin_bin=$repo/cli/target/coxswain/bin
 release=coxswain
 operator_namespace=coxswain-system
 example=$repo/deploy/examples/storecluster.yaml

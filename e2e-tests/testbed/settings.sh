@@ -14,6 +14,9 @@ bed=${COXSWAIN_TESTBED_HOME:-${XDG_STATE_HOME:-$HOME/.local/state}/coxswain/$bed
 bin=$bed/bin                      # links to the binaries that this bed runs
 kubeconfig=$bed/kubeconfig
 
+tools=$repo/e2e-tests/tools/build
+bed_tools=(kubernetes coredns helm etcd pause relay) # the families that a bed needs
+
 node_count=${COXSWAIN_TESTBED_NODES:-1}
 dns_ttl_seconds=${COXSWAIN_TESTBED_DNS_TTL:-1}    # production clusters cache 30 s
 own_store=$bed/control/package/bin/coxswain-store # a copy: a build would replace the jars under it

@@ -3,27 +3,35 @@
 
 images=$repo/deploy/image/target
 
-# Every file that an image depends on. Not asked of git: an unpacked archive has none.
+# Every file that an image or the plugin depends on. Not asked of git: an unpacked archive has none.
 sources_fingerprint() {
   (
     cd "$repo" || exit
-    find pom.xml mvnw .mvn crds store-node operator deploy/image helm/coxswain/Chart.yaml \
-      -type f -not -path '*/target/*' -not -path 'store-node/bench/*' -print0 | sort -z | xargs -0 sha256sum
+    find pom.xml mvnw .mvn certificates cli crds store-node operator deploy/image helm/coxswain/Chart.yaml \
+      -type f -not -path '*/target/*' -not -path '*/src/test/*' -not -path 'store-node/bench/*' -print0 | sort -z | xargs -0 sha256sum
   ) | sha256sum | cut -d' ' -f1
+}
+
+artifacts_are_current() { [ "$(cat "$images/built-from" 2>/dev/null)" = "$(sources_fingerprint)" ]; }
+
+# Neither tests nor the format: they are for ./mvnw verify. A compiler that runs once is not worth the JVM's optimizing compiler.
+package() {
+  cd "$repo" && MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC ${MAVEN_OPTS:-}" ./mvnw --quiet --batch-mode \
+    -Dmaven.test.skip=true -Dspotless.check.skip=true package --projects store-node/server,operator,cli --also-make
 }
 
 build_artifacts() {
   local fingerprint
   fingerprint=$(sources_fingerprint)
-  if [ "$(cat "$images/built-from" 2>/dev/null)" = "$fingerprint" ]; then
+  if artifacts_are_current; then
     step "images are of these sources already"
     return
   fi
   rm -f "$images/built-from"
-  step "building the store node and the operator"
-  (cd "$repo" && ./mvnw --quiet --batch-mode -DskipTests package --projects store-node/server,operator --also-make) >&2 ||
-    die "the build failed" "Its messages are above; ./mvnw verify says more."
+  step "building the store node, the operator and the plugin for kubectl"
+  (package) >&2 || die "the build failed" "Its messages are above; ./mvnw verify says more."
   step "making their images"
   "$repo/deploy/image/build" >/dev/null || die "the images could not be made" "The messages are above."
   echo "$fingerprint" >"$images/built-from"
+  step "the images are made"
 }

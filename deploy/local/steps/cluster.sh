@@ -32,18 +32,16 @@ start_k3s() {
 k3s_runs() { [ -s "$kubeconfig.container" ] && [ "$(docker inspect --format '{{.State.Running}}' "$(cat "$kubeconfig.container")" 2>/dev/null)" = true ]; }
 
 link_tools() {
-  local tools
-  tools=$repo/e2e-tests/tools/build
   mkdir -p "$bin"
   ln -sfn "$(type -P kubectl)" "$bin/kubectl"
-  ln -sfn "$("$tools" etcd)/etcdctl" "$bin/etcdctl"
-  ln -sfn "$("$tools" helm)/helm" "$bin/helm"
+  ln -sfn "$("$tools" --quick etcd)/etcdctl" "$bin/etcdctl"
+  ln -sfn "$("$tools" --quick helm)/helm" "$bin/helm"
 }
 
 use_foreign_cluster() {
   local name
   link_tools
-  ln -sfn "$("$repo/e2e-tests/tools/build" crane)/crane" "$bin/crane"
+  ln -sfn "$("$tools" --quick crane)/crane" "$bin/crane"
   kubectl get --raw /readyz >/dev/null || die "the cluster of $kubeconfig does not answer" "kubectl's message is above."
   for name in store-node operator; do
     step "pushing $registry/$name:$version"

@@ -12,12 +12,12 @@ first_light() {
   [ "$(etcdctl get greeting --print-value-only)" = ahoy ] || die "etcdctl did not read what it wrote"
   say "$ etcdctl put greeting ahoy; etcdctl get greeting"
   etcdctl get greeting >&2
-  show
+  say "$ kubectl get stc"
+  kubectl --namespace default get stc >&2
   delete_leader_while_writing "$leader"
-  show
+  say "$ kubectl coxswain status $cluster"
+  KUBECONFIG=$kubeconfig PATH=$plugin_bin:$PATH "$bin/kubectl" coxswain status "$cluster" --namespace default >&2
 }
-
-show() { say "$ kubectl get stc" && kubectl --namespace default get stc >&2; }
 
 etcdctl() { env -u ETCDCTL_ENDPOINTS "$bin/etcdctl" --endpoints "$endpoint" --command-timeout=5s "$@"; }
 

@@ -4,8 +4,9 @@
 link_binaries() {
   local family directory binary
   mkdir -p "$bin"
-  for family in etcd kubernetes coredns pause helm relay; do
-    directory=$("$repo/e2e-tests/tools/build" "$family")
+  [ "$store" != "$bin/etcd" ] || "$tools" etcd >/dev/null # a quick build has no server
+  for family in "${bed_tools[@]}"; do
+    directory=$("$tools" --quick "$family")
     for binary in "$directory"/*; do
       ln -sfn "$binary" "$bin/$(basename "$binary")"
     done
