@@ -13,7 +13,7 @@
 /// | `state` | the applied state on disk: apply lane, flushes, snapshots in and out | apply lease auth membership peer contract watch wal mvcc disk lane memory fault wire world |
 /// | `gateway` | one port for gRPC, HTTP/1.1 and JSON | concurrency api auth contract mvcc tls platform config memory metrics world |
 /// | `concurrency` | etcd's Lock and Election services | api |
-/// | `api` | etcd's gRPC services | txn lease auth contract watch mvcc tls memory metrics world |
+/// | `api` | etcd's gRPC services | txn lease auth contract usage watch mvcc tls memory metrics world |
 /// | `admin` | our services beside etcd's | apply auth contract timing config world |
 /// | `apply` | from a committed entry to state and an answer | txn lease auth membership contract watch mvcc metrics fault world |
 /// | `txn` | all operations on keys, inside and outside of a transaction | lease contract mvcc |
@@ -22,6 +22,7 @@
 /// | `membership` | who belongs to the cluster | contract |
 /// | `peer` | the connections to the other members | timing tls lane platform metrics fault wire world |
 /// | `contract` | what the rooms above may ask of a member | watch mvcc |
+/// | `usage` | who uses a member for what, and where the data lie |  |
 /// | `watch` | every change, once, in order | mvcc lane memory world |
 /// | `timing` | how well this member keeps time | lane world |
 /// | `wal` | the write-ahead log | lane fault wire world |

@@ -31,6 +31,7 @@ public final class ClientApi {
   private final Access access;
   private final AuthInterceptor callers;
   private final CaughtUpFirst start;
+  private final UsageService usage;
 
   /// What is measured of the clients' calls.
   ///
@@ -81,16 +82,23 @@ public final class ClientApi {
             measuring.everyCall() ? Optional.of(measuring.clock()) : Optional.empty());
     start = new CaughtUpFirst(rooms.facts().caughtUp(), loops);
     callers = new AuthInterceptor(access, rooms, loops);
+    usage = new UsageService(rooms, access, replies, measuring.clock());
     // The last one named runs first: refused calls are counted, too.
     services =
         plain.stream()
-            .map(service -> ServerInterceptors.intercept(service, callers, gate, counts, start))
+            .map(service ->
+                ServerInterceptors.intercept(service, usage, callers, gate, counts, start))
             .map(service -> withLargeAnswers(service, loops, sentBytes::add))
             .toList();
   }
 
   public List<ServerServiceDefinition> services() {
     return services;
+  }
+
+  /// `coxswain.admin.v1.Usage`, which tells of the calls to [#services()]; to be guarded.
+  public ServerServiceDefinition usage() {
+    return usage.bindService();
   }
 
   /// Guards another service as etcd's are: what needs no more than a name is answered at once, everything else when this member has caught up, and
@@ -134,6 +142,7 @@ public final class ClientApi {
   public void tick() {
     answers.tick();
     access.tick();
+    usage.tick();
   }
 
   private static ServerServiceDefinition withLargeAnswers(

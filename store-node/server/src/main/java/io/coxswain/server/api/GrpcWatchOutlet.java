@@ -36,6 +36,11 @@ final class GrpcWatchOutlet implements WatchOutlet {
   }
 
   @Override
+  public String client() {
+    return call == null ? "" : SampledCall.addressOf(call);
+  }
+
+  @Override
   public boolean isReady() {
     return unread.areFew();
   }

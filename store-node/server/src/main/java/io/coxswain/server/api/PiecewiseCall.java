@@ -95,6 +95,11 @@ final class PiecewiseCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
     pieces = instead;
   }
 
+  /// Of the message that is sent in pieces; 0: none is.
+  long bytesInPieces() {
+    return pieces == null ? 0 : pieces.messageBytes();
+  }
+
   /// Ends the stream at once: its client doesn't read.
   void reset() {
     if (outlet != null) {

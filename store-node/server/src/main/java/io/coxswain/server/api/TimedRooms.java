@@ -1,5 +1,6 @@
 package io.coxswain.server.api;
 
+import com.google.protobuf.ByteString;
 import io.coxswain.api.mvcc.KeyValue;
 import io.coxswain.server.metrics.Metric;
 import io.coxswain.server.metrics.Metrics;
@@ -12,8 +13,10 @@ import io.coxswain.server.watch.WatchHub;
 import io.coxswain.server.watch.WatchOutlet;
 import io.coxswain.server.watch.WatchStream;
 import io.coxswain.server.world.Clock;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.DoubleConsumer;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /// The rooms of a member, with clocks in the doors through which ranges are read and watches answered.
 final class TimedRooms {
@@ -92,6 +95,11 @@ final class TimedRooms {
     }
 
     @Override
+    public boolean visitSizes(@Nullable ByteString behind, SizeVisitor visitor) {
+      return kv.visitSizes(behind, visitor);
+    }
+
+    @Override
     public long currentRevision() {
       return kv.currentRevision();
     }
@@ -123,9 +131,19 @@ final class TimedRooms {
     }
 
     @Override
+    public CompletableFuture<Void> visit(Visitor visitor) {
+      return hub.visit(visitor);
+    }
+
+    @Override
     public WatchStream open(WatchOutlet outlet) {
       return hub.open(
           new WatchOutlet() {
+            @Override
+            public String client() {
+              return outlet.client();
+            }
+
             @Override
             public boolean isReady() {
               return outlet.isReady();

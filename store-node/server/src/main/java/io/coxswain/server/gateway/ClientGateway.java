@@ -67,6 +67,7 @@ public final class ClientGateway {
     this.api = api;
     this.services = new ArrayList<>(api.services());
     this.services.addAll(more.stream().map(api::guard).toList());
+    this.services.add(api.guard(api.usage()));
     this.limits = limits;
     String name = InProcessServerBuilder.generateName();
     toServices = channelTo(name);

@@ -1,7 +1,9 @@
 package io.coxswain.server.mvcc;
 
+import com.google.protobuf.ByteString;
 import io.coxswain.api.mvcc.KeyValue;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /// The read side of the store: thread-safe, consistent, never blocks behind writes.
 public interface KvReads {
@@ -33,6 +35,19 @@ public interface KvReads {
   ///
   /// @return some number beyond `nanosMax` if it is longer
   long visitNanos(RangeQuery query, long nanosMax);
+
+  /// Shows the living keys with their sizes, in their order, as long as the visitor wants more; no value is read.
+  ///
+  /// @param behind null: from the first key on
+  /// @return whether it has seen all of them
+  boolean visitSizes(@Nullable ByteString behind, SizeVisitor visitor);
+
+  /// Is shown one key after the other.
+  interface SizeVisitor {
+    /// @param bytes of key, value and metadata
+    /// @return whether the next one is wanted, too
+    boolean sees(ByteString key, int bytes);
+  }
 
   /// Answers a range of any size.
   default RangeAnswer range(RangeQuery query) {

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /// Every revision of every key, on a state store.
 ///
@@ -93,6 +94,13 @@ public final class MvccStore implements KvReads, KvWrites {
       }
     }
     return builder;
+  }
+
+  @Override
+  public boolean visitSizes(@Nullable ByteString behind, SizeVisitor visitor) {
+    KeySpan span = behind == null ? KeySpan.ALL : KeySpan.ALL.behind(behind.toByteArray());
+    return new KeysAt.OfTree(published.keys())
+        .visit(span, row -> visitor.sees(ByteString.copyFrom(row.key()), row.meta().storedBytes()));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.coxswain.server.state;
 
+import com.google.protobuf.ByteString;
 import io.coxswain.api.etcd.AlarmMember;
 import io.coxswain.api.mvcc.KeyValue;
 import io.coxswain.raft.Entry;
@@ -33,6 +34,7 @@ import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /// The state of this member, whichever directory it lies in: an installed snapshot replaces what is behind
 /// this object, and nobody who reads or applies has to know. Reads by any thread; applying, replacing and
@@ -148,6 +150,11 @@ public final class AppliedState implements StateMachine, KvReads, PastChanges, A
   @Override
   public long visitNanos(RangeQuery query, long nanosMax) {
     return open.kv.visitNanos(query, nanosMax);
+  }
+
+  @Override
+  public boolean visitSizes(@Nullable ByteString behind, SizeVisitor visitor) {
+    return open.kv.visitSizes(behind, visitor);
   }
 
   @Override

@@ -115,6 +115,13 @@ final class OpenStream implements WatchStream {
     outlet.send(notice);
   }
 
+  void showWatchers(WatchHub.Visitor visitor) {
+    String client = outlet.client();
+    for (Watcher watcher : watchers.values()) {
+      visitor.sees(client, watcher.spec().key(), !(watcher.place() instanceof WatcherState.Synced));
+    }
+  }
+
   long unreadNanos() {
     return outlet.unreadNanos();
   }

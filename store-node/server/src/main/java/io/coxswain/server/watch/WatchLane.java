@@ -11,6 +11,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -72,6 +73,7 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
   private final Set<OpenStream> streams = new LinkedHashSet<>();
   private final AtomicBoolean woken = new AtomicBoolean();
   private final ConcurrentLinkedQueue<OpenStream> calling = new ConcurrentLinkedQueue<>();
+  private final ConcurrentLinkedQueue<Runnable> visits = new ConcurrentLinkedQueue<>();
   private final AtomicLong numbers = new AtomicLong();
   private volatile Counts counts = new Counts(0, 0, 0);
 
@@ -101,6 +103,16 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
   @Override
   public WatchStream open(WatchOutlet outlet) {
     return new OpenStream(numbers.incrementAndGet(), outlet, this::call, memory);
+  }
+
+  @Override
+  public CompletableFuture<Void> visit(Visitor visitor) {
+    return CompletableFuture.runAsync(
+        () -> streams.forEach(stream -> stream.showWatchers(visitor)),
+        visit -> {
+          visits.add(visit);
+          wake();
+        });
   }
 
   @Override
@@ -140,6 +152,9 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
     more |= catchUp.step(current);
     progress.answerAsked(current);
     budget.admit().forEach(OpenStream::onReady);
+    for (Runnable visit = visits.poll(); visit != null; visit = visits.poll()) {
+      visit.run();
+    }
     counts = new Counts(streams.size(), roster.watchers(), roster.synced().size());
     if (more || current < ring.last()) {
       wake();

@@ -20,6 +20,11 @@ public interface WatchOutlet {
   /// Ends the stream and forgets what waits for the client.
   void cutOff();
 
+  /// The client's address, for people; empty if it has none.
+  default String client() {
+    return "";
+  }
+
   /// What a stream hears. `revision` is for the header: for events and progress, everything up to it has
   /// been sent; else the store's current revision.
   sealed interface Notice {

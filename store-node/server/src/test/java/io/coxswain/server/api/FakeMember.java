@@ -58,6 +58,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /// A member that a test plays by hand: a real little map of keys, everything else as the test sets it. Proposals are applied at once
 /// unless [#applying] says otherwise. Fields are public to the tests, on purpose.
@@ -274,6 +275,16 @@ public final class FakeMember
             ? keys.tailMap(query.key(), true)
             : keys.subMap(query.key(), true, query.rangeEnd(), false))
         .values();
+  }
+
+  @Override
+  public boolean visitSizes(@Nullable ByteString behind, SizeVisitor visitor) {
+    throw new UnsupportedOperationException("sizes are tried on real members");
+  }
+
+  @Override
+  public CompletableFuture<Void> visit(Visitor visitor) {
+    throw new UnsupportedOperationException("watchers are counted on real members");
   }
 
   @Override

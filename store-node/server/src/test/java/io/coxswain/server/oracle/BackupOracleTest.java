@@ -77,7 +77,7 @@ class BackupOracleTest {
   }
 
   private static void requireMetricsOfTheAlerts(String page) throws IOException {
-    String rules = Files.readString(Path.of("../../helm/coxswain/templates/prometheusrule.yaml"));
+    String rules = Files.readString(Path.of("../../helm/coxswain/monitoring/alerts.yaml"));
     Pattern name = Pattern.compile("coxswain_backup_(\\w+)");
     assertThat(page)
         .contains(name.matcher(rules).results().map(found -> found.group() + " ").toList());

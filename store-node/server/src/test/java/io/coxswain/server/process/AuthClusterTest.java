@@ -8,7 +8,10 @@ import io.coxswain.api.admin.AdminGrpc;
 import io.coxswain.api.admin.DescribeAuthRequest;
 import io.coxswain.api.admin.DescribeAuthResponse;
 import io.coxswain.api.admin.DescribeRequest;
+import io.coxswain.api.admin.MeasureKeysRequest;
+import io.coxswain.api.admin.SampleTrafficRequest;
 import io.coxswain.api.admin.TransferLeadershipRequest;
+import io.coxswain.api.admin.UsageGrpc;
 import io.coxswain.api.auth.Permission;
 import io.coxswain.api.etcd.AuthEnableRequest;
 import io.coxswain.api.etcd.AuthGrpc;
@@ -142,6 +145,26 @@ class AuthClusterTest {
         .isTrue();
     assertThatThrownBy(() -> as(ann, admin).transferLeadership(transfer))
         .hasMessageContaining("permission denied");
+  }
+
+  /// They tell of keys that others may not read.
+  @Test
+  void trafficAndSizesAreToldToRootAlone() {
+    UsageGrpc.UsageBlockingStub usage = UsageGrpc.newBlockingStub(channels.get(0));
+    MeasureKeysRequest keys = MeasureKeysRequest.newBuilder().setDepth(1).setLimit(1).build();
+    SampleTrafficRequest traffic =
+        SampleTrafficRequest.newBuilder().setDepth(1).setMillis(1).build();
+    Metadata ann = logIn(0, "ann");
+    assertThatThrownBy(() -> as(ann, usage).measureKeys(keys))
+        .hasMessageContaining("permission denied");
+    assertThatThrownBy(() -> as(ann, usage).sampleTraffic(traffic))
+        .hasMessageContaining("permission denied");
+    Metadata root = logIn(0, "root");
+    assertThat(as(root, usage).sampleTraffic(traffic).getMillis()).isPositive();
+    for (int refused = 0; refused < 10; refused++) { // more than may run at once
+      assertThatThrownBy(() -> as(root, usage).measureKeys(keys.toBuilder().setDepth(-1).build()))
+          .hasMessageContaining("depth is -1");
+    }
   }
 
   /// The operator compares them with what its users have asked for.

@@ -28,6 +28,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -235,6 +236,11 @@ class ReadOnlyTxnTest {
       } catch (IOException failed) {
         throw new AssertionError(failed);
       }
+    }
+
+    @Override
+    public boolean visitSizes(@Nullable ByteString behind, SizeVisitor visitor) {
+      return kv.visitSizes(behind, visitor);
     }
 
     @Override

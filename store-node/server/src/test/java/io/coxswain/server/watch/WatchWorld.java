@@ -15,6 +15,7 @@ import io.coxswain.server.watch.WatchStream.WatchSpec;
 import io.coxswain.server.world.FakeClock;
 import java.util.List;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /// A watch lane on a toy store, run by hand.
 final class WatchWorld {
@@ -128,6 +129,11 @@ final class WatchWorld {
 
     @Override
     public long visitNanos(RangeQuery query, long nanosMax) {
+      throw new UnsupportedOperationException("watchers read changes, not ranges");
+    }
+
+    @Override
+    public boolean visitSizes(@Nullable ByteString behind, SizeVisitor visitor) {
       throw new UnsupportedOperationException("watchers read changes, not ranges");
     }
 

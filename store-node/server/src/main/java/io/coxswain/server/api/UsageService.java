@@ -1,0 +1,172 @@
+package io.coxswain.server.api;
+
+import com.google.protobuf.ByteString;
+import io.coxswain.api.admin.MeasureKeysRequest;
+import io.coxswain.api.admin.MeasureKeysResponse;
+import io.coxswain.api.admin.SampleTrafficRequest;
+import io.coxswain.api.admin.SampleTrafficResponse;
+import io.coxswain.api.admin.UsageGrpc;
+import io.coxswain.api.error.WireError;
+import io.coxswain.server.contract.RequestFailed;
+import io.coxswain.server.mvcc.KvReads;
+import io.coxswain.server.usage.KeySizes;
+import io.coxswain.server.usage.Prefixes;
+import io.coxswain.server.usage.TrafficSample;
+import io.coxswain.server.watch.WatchHub;
+import io.coxswain.server.world.Clock;
+import io.grpc.Metadata;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerInterceptor;
+import io.grpc.Status;
+import io.grpc.stub.StreamObserver;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// `coxswain.admin.v1.Usage`. As an interceptor it sees the calls of etcd's services, and passes them on untouched while no sample runs.
+final class UsageService extends UsageGrpc.UsageImplBase implements ServerInterceptor {
+  private static final int AT_ONCE = 4;
+  private static final int MILLIS_MAX = 60_000;
+  private static final int KEYS_PER_STEP = 1000;
+
+  private final KvReads kv;
+  private final WatchHub watches;
+  private final Access access;
+  private final Replies replies;
+  private final Clock clock;
+  private final List<Running> running = new CopyOnWriteArrayList<>();
+  private final Semaphore samples = new Semaphore(AT_ONCE);
+  private final Semaphore measurements = new Semaphore(AT_ONCE);
+
+  private record Running(TrafficSample sample, long endNanos, CompletableFuture<Void> over) {}
+
+  UsageService(MemberRooms rooms, Access access, Replies replies, Clock clock) {
+    this.kv = rooms.kv();
+    this.watches = rooms.watches();
+    this.access = access;
+    this.replies = replies;
+    this.clock = clock;
+  }
+
+  @Override
+  public <Q, R> ServerCall.Listener<Q> interceptCall(
+      ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
+    if (running.isEmpty() || !call.getMethodDescriptor().getType().clientSendsOneMessage()) {
+      return next.startCall(call, headers);
+    }
+    SampledCall<Q, R> sampled =
+        new SampledCall<>(call, user(), running.stream().map(Running::sample).toList());
+    return sampled.listening(next.startCall(sampled, headers));
+  }
+
+  private String user() {
+    try {
+      return access.callerOf(CallerIdentity.current()).user();
+    } catch (RequestFailed invalidToken) {
+      return "";
+    }
+  }
+
+  @Override
+  public void sampleTraffic(
+      SampleTrafficRequest request, StreamObserver<SampleTrafficResponse> client) {
+    answer(client, samples, () -> sample(request));
+  }
+
+  private CompletableFuture<SampleTrafficResponse> sample(SampleTrafficRequest request) {
+    if (request.getMillis() < 1 || request.getMillis() > MILLIS_MAX) {
+      throw new IllegalArgumentException(
+          "millis is %d, and must be from 1 to %d".formatted(request.getMillis(), MILLIS_MAX));
+    }
+    long began = clock.nanoTime();
+    TrafficSample sample = new TrafficSample(new Prefixes(request.getDepth()));
+    CompletableFuture<Void> over = new CompletableFuture<>();
+    running.add(
+        new Running(sample, began + TimeUnit.MILLISECONDS.toNanos(request.getMillis()), over));
+    return over.thenCompose(_ -> watches.visit(sample::watcher))
+        .thenApplyAsync(
+            _ ->
+                SampleTrafficResponse.newBuilder()
+                    .setMillis(TimeUnit.NANOSECONDS.toMillis(clock.nanoTime() - began))
+                    .addAllRows(sample.rows())
+                    .build(),
+            replies.loops().current());
+  }
+
+  /// Ends the samples whose time is over. To be called several times a second.
+  void tick() {
+    for (Running sample : List.copyOf(running)) {
+      if (clock.nanoTime() - sample.endNanos() >= 0 && running.remove(sample)) {
+        sample.over().complete(null);
+      }
+    }
+  }
+
+  @Override
+  public void measureKeys(MeasureKeysRequest request, StreamObserver<MeasureKeysResponse> client) {
+    answer(
+        client,
+        measurements,
+        () -> {
+          Measurement measurement =
+              new Measurement(new KeySizes(new Prefixes(request.getDepth()), request.getLimit()));
+          measurement.step();
+          return measurement.done;
+        });
+  }
+
+  /// Goes through the keys on the client's loop, which serves others between the steps.
+  private final class Measurement {
+    private final CompletableFuture<MeasureKeysResponse> done = new CompletableFuture<>();
+    private final Executor loop = replies.loops().current();
+    private final KeySizes sizes;
+    private @Nullable ByteString last;
+    private long seen;
+
+    Measurement(KeySizes sizes) {
+      this.sizes = sizes;
+    }
+
+    void step() {
+      try {
+        if (kv.visitSizes(last, this::sees)) {
+          done.complete(sizes.finish());
+        } else {
+          loop.execute(this::step);
+        }
+      } catch (RuntimeException failed) {
+        done.completeExceptionally(failed);
+      }
+    }
+
+    private boolean sees(ByteString key, int bytes) {
+      sizes.add(key, bytes);
+      last = key;
+      return ++seen % KEYS_PER_STEP != 0;
+    }
+  }
+
+  /// @param work throws [IllegalArgumentException] for a request that is out of bounds
+  private <R> void answer(
+      StreamObserver<R> client, Semaphore turns, Supplier<CompletableFuture<R>> work) {
+    if (!turns.tryAcquire()) {
+      client.onError(WireError.TOO_MANY_REQUESTS.status().asRuntimeException());
+      return;
+    }
+    try {
+      replies.reply(
+          client, work.get().whenComplete((_, _) -> turns.release()), Function.identity());
+    } catch (IllegalArgumentException unsound) {
+      turns.release();
+      client.onError(
+          Status.INVALID_ARGUMENT.withDescription(unsound.getMessage()).asRuntimeException());
+    }
+  }
+}

@@ -1,0 +1,71 @@
+package io.coxswain.server.usage;
+
+import com.google.protobuf.ByteString;
+import io.coxswain.api.admin.Traffic;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// Calls and watchers by client, method and prefix. When there are too many rows, further prefixes are merged, and later further clients.
+/// Thread-safe.
+public final class TrafficSample {
+  static final int ROWS_WITH_PREFIX_MAX = 1500;
+
+  /// Leaves room for one row of others for each method.
+  static final int ROWS_WITH_CLIENT_MAX = 1900;
+
+  private final Prefixes prefixes;
+  private final Map<Row, Traffic.Builder> rows = new HashMap<>();
+
+  /// Who calls; see `Traffic` in `usage.proto`.
+  public record Client(String address, String user) {}
+
+  /// @param client null: the others
+  private record Row(@Nullable Client client, String method, @Nullable ByteString prefix) {}
+
+  public TrafficSample(Prefixes prefixes) {
+    this.prefixes = prefixes;
+  }
+
+  /// @param key null: the request has none
+  public synchronized void call(
+      Client client, String method, @Nullable ByteString key, long requestBytes, long answerBytes) {
+    Traffic.Builder row = row(client, method, key);
+    row.setCalls(row.getCalls() + 1)
+        .setRequestBytes(row.getRequestBytes() + requestBytes)
+        .setAnswerBytes(row.getAnswerBytes() + answerBytes);
+  }
+
+  public synchronized void watcher(String address, ByteString key, boolean behind) {
+    Traffic.Builder row = row(new Client(address, ""), "Watch", key);
+    row.setWatchers(row.getWatchers() + 1)
+        .setWatchersBehind(row.getWatchersBehind() + (behind ? 1 : 0));
+  }
+
+  /// In no order.
+  public synchronized List<Traffic> rows() {
+    return rows.values().stream().map(Traffic.Builder::build).toList();
+  }
+
+  private Traffic.Builder row(Client client, String method, @Nullable ByteString key) {
+    Row row = new Row(client, method, key == null ? null : prefixes.of(key));
+    if (rows.size() >= ROWS_WITH_PREFIX_MAX && !rows.containsKey(row)) {
+      row = new Row(client, method, null);
+    }
+    if (rows.size() >= ROWS_WITH_CLIENT_MAX && !rows.containsKey(row)) {
+      row = new Row(null, method, null);
+    }
+    return rows.computeIfAbsent(row, TrafficSample::empty);
+  }
+
+  private static Traffic.Builder empty(Row row) {
+    Traffic.Builder traffic = Traffic.newBuilder().setMethod(row.method());
+    if (row.prefix() != null) {
+      traffic.setPrefix(row.prefix());
+    }
+    return row.client() == null
+        ? traffic.setOthers(true)
+        : traffic.setAddress(row.client().address()).setUser(row.client().user());
+  }
+}
