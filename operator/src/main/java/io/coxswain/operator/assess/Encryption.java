@@ -14,13 +14,15 @@ import java.util.stream.Stream;
 public final class Encryption {
   private Encryption() {}
 
-  private static Transport asked(ClusterView view) {
+  /// What the ports are to take in the end.
+  public static Transport asked(ClusterView view) {
     return Optional.ofNullable(view.spec().tls())
         .map(tls -> tls.plaintextAllowed() ? Transport.BOTH : Transport.TLS)
         .orElse(Transport.PLAINTEXT);
   }
 
-  private static Optional<Transport> template(ClusterView view) {
+  /// What the ports of the pods take that the StatefulSet makes now; empty: there is none.
+  public static Optional<Transport> template(ClusterView view) {
     return view.statefulSet().map(StatefulSetView::template).map(TemplateMark::transport);
   }
 

@@ -83,6 +83,36 @@ public record ClusterView(
     specProblems = List.copyOf(specProblems);
   }
 
+  /// The same world after some time in which nothing has changed.
+  public ClusterView later(Duration passed, Recollection remembered) {
+    return new ClusterView(
+        now,
+        upMillis + passed.toMillis(),
+        names,
+        uid,
+        generation,
+        resourceVersion,
+        spec,
+        specProblems,
+        status,
+        annotations,
+        tasks,
+        statefulSet,
+        genesis,
+        pods,
+        hindrances,
+        volumes,
+        nodes,
+        objects,
+        secrets,
+        sources,
+        unreadable,
+        answers,
+        leader,
+        remembered,
+        helpers);
+  }
+
   /// How its members are reached.
   public StoreAccess access() {
     return StoreAccess.of(names, secrets);

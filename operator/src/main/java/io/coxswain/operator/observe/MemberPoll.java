@@ -19,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// Asks every member at once, each with its own deadline.
@@ -28,9 +29,22 @@ public final class MemberPoll {
 
   private final StoreAdmin store;
   private final Executor executor;
+  private final UnaryOperator<Endpoint> route;
+  private final Duration afterTheLeader;
 
   /// @param executor runs as many calls at once as a cluster has members
   public MemberPoll(StoreAdmin store, Executor executor) {
+    this(store, executor, UnaryOperator.identity(), AFTER_THE_LEADER);
+  }
+
+  /// For members that are reached from outside of their network.
+  ///
+  /// @param route from a pod's endpoint to the one that is called
+  /// @param afterTheLeader how much longer than the leader a member may take to answer
+  public MemberPoll(
+      StoreAdmin store, Executor executor, UnaryOperator<Endpoint> route, Duration afterTheLeader) {
+    this.route = route;
+    this.afterTheLeader = afterTheLeader;
     this.store = store;
     this.executor = executor;
   }
@@ -50,7 +64,7 @@ public final class MemberPoll {
     CompletableFuture<@Nullable Void> leaderAnswered = new CompletableFuture<>();
     List<CompletableFuture<?>> calls = new ArrayList<>();
     for (PodView pod : pods) {
-      Optional<Endpoint> endpoint = access.endpoint(pod);
+      Optional<Endpoint> endpoint = access.endpoint(pod).map(route);
       if (endpoint.isEmpty()) {
         answers.put(pod.name(), new Answer.NotAsked<>("its pod does not run"));
       } else {
@@ -70,7 +84,7 @@ public final class MemberPoll {
         leaderAnswered.thenRunAsync(
             () -> {},
             CompletableFuture.delayedExecutor(
-                AFTER_THE_LEADER.toMillis(), TimeUnit.MILLISECONDS, executor));
+                afterTheLeader.toMillis(), TimeUnit.MILLISECONDS, executor));
     CompletableFuture.anyOf(
             CompletableFuture.allOf(calls.toArray(CompletableFuture[]::new)), enough)
         .join();
@@ -100,7 +114,7 @@ public final class MemberPoll {
         .map(entry -> {
           MemberReport report = entry.getValue();
           Optional<Endpoint> endpoint =
-              Optional.ofNullable(pods.get(entry.getKey())).flatMap(access::endpoint);
+              Optional.ofNullable(pods.get(entry.getKey())).flatMap(access::endpoint).map(route);
           boolean proven = proven(report, endpoint);
           return new LeaderView(
               entry.getKey(),

@@ -71,19 +71,24 @@ public final class Observer {
 
   private Optional<RecentReads.Found> read(ClusterNames names) {
     long turn = recent.begin(names, upMillis.getAsLong());
-    Optional<RecentReads.Found> found =
-        staying(names)
-            .map(untyped -> {
-              StoreClusterView cluster = cluster(names, untyped);
-              KubernetesReader.Belongings read =
-                  kubernetes.belongings(names, cluster, wantsTls(untyped));
-              return new RecentReads.Found(
-                  cluster,
-                  belongings(
-                      names, read, helpers.read(names, cluster, read.tasks(), clock.instant())));
-            });
+    Optional<RecentReads.Found> found = staying(names).map(untyped -> read(names, untyped));
     found.ifPresent(read -> recent.end(names, turn, read));
     return found;
+  }
+
+  private RecentReads.Found read(ClusterNames names, UntypedStoreCluster untyped) {
+    StoreClusterView cluster = cluster(names, untyped);
+    KubernetesReader.Belongings read = kubernetes.belongings(names, cluster, wantsTls(untyped));
+    return new RecentReads.Found(
+        cluster,
+        belongings(names, read, helpers.read(names, cluster, read.tasks(), clock.instant())));
+  }
+
+  /// The world as it is now, if this were its StoreCluster; nothing is remembered.
+  public ClusterView suppose(UntypedStoreCluster cluster) {
+    ClusterNames names =
+        new ClusterNames(cluster.getMetadata().getNamespace(), cluster.getMetadata().getName());
+    return view(names, read(names, cluster), Recollection.EMPTY);
   }
 
   /// Also if the spec can't be understood: the members run on, and are to be reached.

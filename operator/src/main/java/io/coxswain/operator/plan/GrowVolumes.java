@@ -9,8 +9,10 @@ import io.coxswain.operator.decision.Step;
 import io.coxswain.operator.decision.VolumeMigration;
 import io.coxswain.operator.event.Reason;
 import io.coxswain.operator.observe.ClusterView;
+import io.coxswain.operator.observe.VolumeView;
 import java.util.Comparator;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Asks for larger volumes, one at a time. One that the API server refused to grow keeps no other one
 /// waiting; `VolumesReady` names it.
@@ -19,17 +21,23 @@ final class GrowVolumes implements Rule {
   public Optional<Decision> consider(Situation situation) {
     ClusterView view = situation.view();
     String size = view.spec().storage().size();
-    long wanted = ByteSize.parse(size);
-    return view.volumes().values().stream()
-        .filter(view::owns)
-        .filter(volume -> volume.bound() && !volume.deleting())
-        .filter(volume -> volume.requestedBytes() < wanted)
-        .filter(volume -> situation.wanted(volume.pod()))
-        .filter(volume -> !VolumeMigration.pods(view).contains(volume.pod()))
+    return tooSmall(situation)
         .map(volume -> new Step.GrowVolume(volume, size))
         .min(Comparator.comparing(step -> Refusals.rests(view, step)))
         .map(step ->
             new Decision.Act(
                 step, Reason.RESIZING, "growing %s to %s".formatted(step.volume().name(), size)));
+  }
+
+  /// The volumes that are to grow.
+  static Stream<VolumeView> tooSmall(Situation situation) {
+    ClusterView view = situation.view();
+    long wanted = ByteSize.parse(view.spec().storage().size());
+    return view.volumes().values().stream()
+        .filter(view::owns)
+        .filter(volume -> volume.bound() && !volume.deleting())
+        .filter(volume -> volume.requestedBytes() < wanted)
+        .filter(volume -> situation.wanted(volume.pod()))
+        .filter(volume -> !VolumeMigration.pods(view).contains(volume.pod()));
   }
 }

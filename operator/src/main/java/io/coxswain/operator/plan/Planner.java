@@ -15,7 +15,7 @@ import java.util.Optional;
 /// The policy: which concern comes before which. Safety before progress, and never two changes in
 /// flight.
 public final class Planner {
-  private static final List<Rule> RULES =
+  static final List<Rule> RULES =
       List.of(
           new StopWhilePaused(),
           new RefuseInvalidSpec(),

@@ -1,0 +1,49 @@
+package io.coxswain.operator.controller;
+
+import io.coxswain.operator.assess.PlanSettings;
+import io.coxswain.operator.observe.MemberPoll;
+import io.coxswain.operator.observe.NodeWatch;
+import io.coxswain.operator.observe.Observer;
+import io.coxswain.operator.observe.UntypedStoreCluster;
+import io.coxswain.operator.plan.Forecast;
+import io.coxswain.operator.resource.ConfigMaps;
+import io.coxswain.operator.resource.Ownership;
+import io.coxswain.operator.storeclient.Endpoint;
+import io.coxswain.operator.storeclient.GrpcStoreAdmin;
+import io.coxswain.operator.storeclient.StoreAdmin;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/// Observes and plans as a pass does, and changes nothing: for `kubectl coxswain plan`, which runs outside of the operator.
+public final class DryRun {
+  private static final Duration ASK_DEADLINE = Duration.ofSeconds(10);
+
+  private DryRun() {}
+
+  /// @param cluster as it is, or as the API server says that it would be
+  /// @param route from a pod's endpoint to one that can be reached from here
+  public static List<Forecast.Stage> of(
+      UntypedStoreCluster cluster,
+      KubernetesClient client,
+      UnaryOperator<Endpoint> route,
+      PlanSettings settings) {
+    try (NodeWatch nodes = new NodeWatch(client, () -> 0);
+        StoreAdmin store = new GrpcStoreAdmin(ASK_DEADLINE, ASK_DEADLINE)) {
+      if (Rights.mayWatch(client, new Rights.Kind("", "nodes"))) {
+        nodes.start().toCompletableFuture().join();
+      }
+      Observer observer =
+          new Observer(
+              client,
+              nodes,
+              new MemberPoll(store, Thread::startVirtualThread, route, ASK_DEADLINE),
+              new Observer.Words(Ownership.APPLIED_HASH_ANNOTATION, ConfigMaps::genesisOf),
+              Clock.systemUTC(),
+              () -> 0);
+      return Forecast.of(observer.suppose(cluster), settings);
+    }
+  }
+}

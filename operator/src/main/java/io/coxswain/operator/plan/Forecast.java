@@ -1,0 +1,235 @@
+package io.coxswain.operator.plan;
+
+import io.coxswain.crd.v1alpha1.UpdateSpec;
+import io.coxswain.crd.v1alpha1.VersionStatus;
+import io.coxswain.operator.assess.Encryption;
+import io.coxswain.operator.assess.PlanSettings;
+import io.coxswain.operator.assess.Remembering;
+import io.coxswain.operator.assess.Rollout;
+import io.coxswain.operator.assess.WantedVersion;
+import io.coxswain.operator.decision.Decision;
+import io.coxswain.operator.decision.RefusedObjects;
+import io.coxswain.operator.decision.Rule;
+import io.coxswain.operator.decision.Situation;
+import io.coxswain.operator.decision.VolumeMigration;
+import io.coxswain.operator.event.Reason;
+import io.coxswain.operator.observe.ClusterView;
+import io.coxswain.operator.observe.LeaderView;
+import io.coxswain.operator.observe.PodView;
+import io.coxswain.operator.observe.Transport;
+import io.coxswain.operator.observe.VolumeView;
+import io.coxswain.operator.operation.Restarts;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// The acts that lead from a view to its spec, if nothing else happens meanwhile: what `kubectl coxswain plan` shows. Each rule is asked as
+/// the [Planner] would; those that take one member after the other are spelled out to their end. `ForecastTest` holds it against what is then done.
+public final class Forecast {
+  private final Situation situation;
+  private final ClusterView view;
+  private final List<Stage> stages = new ArrayList<>();
+
+  /// What kind of stage it is.
+  public enum Kind {
+    RESTART,
+    ADD,
+    REMOVE,
+    EXCHANGE_VOLUME,
+    GROW_VOLUME,
+    /// Any other act, or a wait that ends by itself.
+    OTHER,
+    /// Nothing comes of it until a person acts.
+    BLOCKED
+  }
+
+  /// Acts that belong together.
+  ///
+  /// @param members in the order in which they have their turns; empty: the text says whom it is about
+  /// @param gate what each act waits for; empty: nothing
+  public record Stage(Kind kind, String text, List<String> members, String gate) {}
+
+  private Forecast(Situation situation) {
+    this.situation = situation;
+    this.view = situation.view();
+  }
+
+  /// In the order of the rules; stages of different kinds may overlap. Empty: no member is touched.
+  public static List<Stage> of(ClusterView view, PlanSettings settings) {
+    Forecast forecast = new Forecast(Situation.of(settled(view), settings, RefusedObjects.NONE));
+    for (Rule rule : Planner.RULES) {
+      Optional<Decision> said = rule.consider(forecast.situation);
+      forecast.add(rule, said);
+      if (said.isPresent() && rule.lastWord()) {
+        break;
+      }
+    }
+    return List.copyOf(forecast.stages);
+  }
+
+  /// As if members that are healthy now had been so for long.
+  private static ClusterView settled(ClusterView view) {
+    return view.later(Duration.ofDays(1), Remembering.of(view, Map.of()));
+  }
+
+  private void add(Rule rule, Optional<Decision> said) {
+    boolean spelledOut =
+        view.membership().isPresent() && said.filter(Forecast::isRefusal).isEmpty();
+    switch (rule) {
+      case RollByOne _ when spelledOut -> restarts();
+      case ChangePeerUrls _ when spelledOut -> {}
+      case GrowVolumes _ when spelledOut -> growth();
+      case MigrateVolumes _ when spelledOut -> migration();
+      case ScaleByOne _ when spelledOut -> scaling();
+      case ManageUsers _ when spelledOut && said.isPresent() ->
+          other("make, change or remove users and their Secrets, as spec.auth says", "");
+      case ConfigureSpace _ when said.isPresent() ->
+          other("tell all members their quota and compaction, without a restart", "");
+      default ->
+          said.ifPresent(decision ->
+              stages.add(
+                  new Stage(
+                      decision instanceof Decision.Blocked ? Kind.BLOCKED : Kind.OTHER,
+                      decision.text(),
+                      List.of(),
+                      "")));
+    }
+  }
+
+  /// Restarts by hand are no refusal.
+  private static boolean isRefusal(Decision decision) {
+    return decision instanceof Decision.Blocked && decision.why() != Reason.ROLLING_OUT;
+  }
+
+  private void restarts() {
+    Transport asked = Encryption.asked(view);
+    Transport present = Encryption.template(view).orElse(asked);
+    List<String> all = inTurn(situation.members().keySet());
+    if (present != asked && present != Transport.BOTH) {
+      restart("restart, to take connections with and without TLS", all);
+    } else if (present == asked) {
+      restart("restart with the changed spec", outdated());
+    }
+    if (situation.members().values().stream()
+        .flatMap(member -> member.peerUrls().stream())
+        .anyMatch(url -> Encryption.isTls(url) != asked.takesTls())) {
+      other(
+          "have members call each other %s TLS".formatted(asked.takesTls() ? "over" : "without"),
+          "every member takes both");
+    }
+    if (present != asked && asked != Transport.BOTH) {
+      restart(
+          "restart, to take only connections %s TLS: other clients are cut off"
+              .formatted(asked.takesTls() ? "with" : "without"),
+          all);
+    }
+  }
+
+  private List<String> outdated() {
+    VersionStatus present = view.status().version();
+    boolean otherImage =
+        present != null && !WantedVersion.of(view.spec(), present).image().equals(present.image());
+    Collection<PodView> pods = otherImage ? view.pods().values() : Rollout.of(view).outdated();
+    return inTurn(
+        pods.stream()
+            .map(PodView::name)
+            .filter(situation.members()::containsKey)
+            .filter(pod -> !VolumeMigration.isLeftBehind(view, pod))
+            .toList());
+  }
+
+  private void restart(String text, List<String> members) {
+    String gate =
+        view.spec().wantedUpdate().byHand()
+            ? "you delete its pod (update.type is OnDelete)"
+            : calm();
+    String outage = situation.members().size() == 1 ? "; nothing is read or written meanwhile" : "";
+    stage(Kind.RESTART, text + outage, members, gate);
+  }
+
+  /// The gate of everything that takes a healthy member away, and whether it is shut now.
+  private String calm() {
+    UpdateSpec update = view.spec().wantedUpdate();
+    return "all voters have been healthy for %d s%s%s"
+        .formatted(
+            update.stable().toSeconds(),
+            update.wantedWindows().isEmpty()
+                ? ""
+                : ", within " + String.join(", ", update.wantedWindows()),
+            Restarts.obstacle(situation).map(" (not so now: %s)"::formatted).orElse(""));
+  }
+
+  private void growth() {
+    stage(
+        Kind.GROW_VOLUME,
+        "grow the volume to %s; if its storage class can't, it is exchanged"
+            .formatted(view.spec().storage().size()),
+        GrowVolumes.tooSmall(situation).map(VolumeView::pod).toList(),
+        "");
+  }
+
+  private void migration() {
+    if (!VolumeMigration.isDue(view)) {
+      return;
+    }
+    List<String> spare = List.of(view.names().pod(view.spec().wantedReplicas()));
+    stage(Kind.ADD, "add one member more, for as long as volumes are exchanged", absent(spare), "");
+    stage(
+        Kind.EXCHANGE_VOLUME,
+        "remove, delete the volume, and join again from a new one",
+        inTurn(VolumeMigration.pods(view)),
+        calm());
+    stage(Kind.REMOVE, "remove the one member more, and delete its volume", spare, "");
+  }
+
+  private void scaling() {
+    int replicas = view.spec().wantedReplicas();
+    stage(
+        Kind.ADD,
+        "add as a learner, and let it vote when it has caught up",
+        absent(view.names().pods(replicas)),
+        "the one before it votes, and the healthy voters make a quorum");
+    int kept = VolumeMigration.isDue(view) ? replicas + 1 : replicas;
+    stage(
+        Kind.REMOVE,
+        view.spec().storage().keepsRemoved()
+            ? "remove, and keep its volume"
+            : "remove, and delete its volume",
+        List.copyOf(situation.members().keySet()).reversed().stream()
+            .filter(pod -> ordinal(pod) >= kept)
+            .toList(),
+        "the others make a quorum without it");
+  }
+
+  private List<String> absent(List<String> pods) {
+    return pods.stream().filter(pod -> !situation.members().containsKey(pod)).toList();
+  }
+
+  /// The highest ordinal first, the leader last.
+  private List<String> inTurn(Collection<String> pods) {
+    Optional<String> leader = view.confirmedLeader().map(LeaderView::pod);
+    return pods.stream()
+        .sorted(
+            Comparator.comparing((String pod) -> leader.equals(Optional.of(pod)))
+                .thenComparing(this::ordinal, Comparator.reverseOrder()))
+        .toList();
+  }
+
+  private int ordinal(String pod) {
+    return view.names().ordinal(pod).orElseThrow();
+  }
+
+  private void stage(Kind kind, String text, List<String> members, String gate) {
+    if (!members.isEmpty()) {
+      stages.add(new Stage(kind, text, members, gate));
+    }
+  }
+
+  private void other(String text, String gate) {
+    stages.add(new Stage(Kind.OTHER, text, List.of(), gate));
+  }
+}
