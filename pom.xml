@@ -13,6 +13,7 @@
     <module>crds</module>
     <module>store-node</module>
     <module>operator</module>
+    <module>cli</module>
     <module>e2e-tests</module>
     <module>e2e-tests/k3s</module>
   </modules>
@@ -289,6 +290,16 @@
       <dependency>
         <groupId>io.coxswain</groupId>
         <artifactId>coxswain-certificates</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.coxswain</groupId>
+        <artifactId>coxswain-client</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.coxswain</groupId>
+        <artifactId>coxswain-cli</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

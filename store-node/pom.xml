@@ -16,6 +16,7 @@
     <module>tempo</module>
     <module>diagnosis</module>
     <module>history</module>
+    <module>client</module>
     <module>backup</module>
     <module>server</module>
     <module>mutants</module>

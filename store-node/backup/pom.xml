@@ -16,7 +16,7 @@
     </dependency>
     <dependency>
       <groupId>io.coxswain</groupId>
-      <artifactId>coxswain-certificates</artifactId>
+      <artifactId>coxswain-client</artifactId>
     </dependency>
     <dependency>
       <groupId>io.grpc</groupId>

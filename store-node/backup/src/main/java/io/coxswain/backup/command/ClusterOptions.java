@@ -1,8 +1,8 @@
 package io.coxswain.backup.command;
 
 import io.coxswain.backup.archive.Archive;
-import io.coxswain.backup.client.Endpoints;
 import io.coxswain.backup.process.StatusServer;
+import io.coxswain.client.Endpoints;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

@@ -2,7 +2,7 @@ package io.coxswain.backup.command;
 
 import io.coxswain.backup.agent.Schedule;
 import io.coxswain.backup.archive.Replica;
-import io.coxswain.backup.process.Failures;
+import io.coxswain.client.Failures;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;

@@ -6,7 +6,7 @@ import io.coxswain.api.admin.DescribeResponse;
 import io.coxswain.api.admin.Timing;
 import io.coxswain.api.telemetry.Assessment;
 import io.coxswain.api.telemetry.Finding;
-import io.coxswain.backup.client.Connection;
+import io.coxswain.client.Connection;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

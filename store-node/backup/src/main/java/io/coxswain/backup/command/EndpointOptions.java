@@ -1,7 +1,7 @@
 package io.coxswain.backup.command;
 
-import io.coxswain.backup.client.CredentialFiles;
-import io.coxswain.backup.client.Endpoints;
+import io.coxswain.client.ClientCredentials;
+import io.coxswain.client.Endpoints;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -31,6 +31,6 @@ final class EndpointOptions {
   @Nullable String serverName;
 
   Endpoints endpoints() {
-    return new Endpoints(urls, new CredentialFiles(credentials), serverName);
+    return new Endpoints(urls, ClientCredentials.in(credentials), serverName);
   }
 }

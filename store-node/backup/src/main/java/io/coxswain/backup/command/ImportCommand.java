@@ -1,8 +1,5 @@
 package io.coxswain.backup.command;
 
-import io.coxswain.backup.client.Connection;
-import io.coxswain.backup.client.CredentialFiles;
-import io.coxswain.backup.client.Endpoints;
 import io.coxswain.backup.learner.LearnerFeed;
 import io.coxswain.backup.migration.CopyFeed;
 import io.coxswain.backup.migration.Feed;
@@ -12,6 +9,9 @@ import io.coxswain.backup.migration.Journal;
 import io.coxswain.backup.migration.Remote;
 import io.coxswain.backup.migration.Target;
 import io.coxswain.backup.process.StatusServer;
+import io.coxswain.client.ClientCredentials;
+import io.coxswain.client.Connection;
+import io.coxswain.client.Endpoints;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -90,7 +90,7 @@ final class ImportCommand implements Callable<Integer> {
                 new LearnerFeed.Address(
                     learnerUrl,
                     Objects.requireNonNullElse(learnerPort, learnerUrl.getPort()),
-                    new CredentialFiles(learnerCredentials)));
+                    ClientCredentials.in(learnerCredentials)));
     Importer importer =
         new Importer(
             etcd,
@@ -109,6 +109,6 @@ final class ImportCommand implements Callable<Integer> {
 
   private Remote etcd() {
     return new Remote(
-        new Connection("etcd", new Endpoints(urls, new CredentialFiles(credentials), null)));
+        new Connection("etcd", new Endpoints(urls, ClientCredentials.in(credentials), null)));
   }
 }

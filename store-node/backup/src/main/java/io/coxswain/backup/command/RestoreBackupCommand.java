@@ -2,8 +2,8 @@ package io.coxswain.backup.command;
 
 import io.coxswain.api.backup.AgentReport;
 import io.coxswain.backup.archive.Scratch;
-import io.coxswain.backup.process.Failures;
 import io.coxswain.backup.process.StatusServer;
+import io.coxswain.client.Failures;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -13,12 +13,12 @@ import io.coxswain.api.migration.ImportResponse;
 import io.coxswain.api.migration.LearnerIdentity;
 import io.coxswain.api.migration.LearnerState;
 import io.coxswain.api.raftpb.Entry;
-import io.coxswain.backup.client.CredentialFiles;
 import io.coxswain.backup.migration.Feed;
 import io.coxswain.backup.migration.FirstSnapshot;
 import io.coxswain.backup.migration.Journal;
 import io.coxswain.backup.migration.Remote;
 import io.coxswain.backup.migration.Target;
+import io.coxswain.client.ClientCredentials;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -51,7 +51,7 @@ public final class LearnerFeed implements Feed {
   ///
   /// @param port that it listens on
   /// @param certificates for an https URL
-  public record Address(URI url, int port, CredentialFiles certificates) {}
+  public record Address(URI url, int port, ClientCredentials certificates) {}
 
   /// @param etcd for the thread that receives
   public LearnerFeed(Remote etcd, Journal journal, FirstSnapshot snapshot, Address address)

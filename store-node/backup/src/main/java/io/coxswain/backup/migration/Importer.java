@@ -2,8 +2,8 @@ package io.coxswain.backup.migration;
 
 import io.coxswain.api.migration.ImportReport;
 import io.coxswain.api.migration.Switch;
-import io.coxswain.backup.client.Connection;
 import io.coxswain.backup.process.Worker;
+import io.coxswain.client.Connection;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

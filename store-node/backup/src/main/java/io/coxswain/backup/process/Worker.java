@@ -2,6 +2,7 @@ package io.coxswain.backup.process;
 
 import io.coxswain.api.backup.Problem;
 import io.coxswain.backup.storage.StorageFailure;
+import io.coxswain.client.Failures;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.coxswain.server.process;
 
-import io.coxswain.backup.client.Connection;
+import io.coxswain.client.Connection;
 import io.grpc.Channel;
 import java.io.IOException;
 import java.io.OutputStream;

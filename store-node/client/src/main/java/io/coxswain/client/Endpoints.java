@@ -1,4 +1,4 @@
-package io.coxswain.backup.client;
+package io.coxswain.client;
 
 import io.grpc.ChannelCredentials;
 import io.grpc.InsecureChannelCredentials;
@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param urls a host name may stand for several members
 /// @param serverName the name that their certificates must have; null: the URL's host
-public record Endpoints(List<URI> urls, CredentialFiles credentials, @Nullable String serverName) {
+public record Endpoints(
+    List<URI> urls, ClientCredentials credentials, @Nullable String serverName) {
   private static final int CLIENT_PORT = 2379;
 
   /// Members take a ping every 5 s.

@@ -1,9 +1,8 @@
-package io.coxswain.backup.client;
+package io.coxswain.client;
 
 import io.coxswain.api.etcd.MaintenanceGrpc;
 import io.coxswain.api.etcd.SnapshotRequest;
 import io.coxswain.api.etcd.SnapshotResponse;
-import io.coxswain.backup.process.Failures;
 import io.grpc.Channel;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;

@@ -1,4 +1,4 @@
-package io.coxswain.backup.process;
+package io.coxswain.client;
 
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;

@@ -1,4 +1,4 @@
-package io.coxswain.backup.client;
+package io.coxswain.client;
 
 import io.coxswain.api.error.WireError;
 import io.coxswain.api.etcd.AuthGrpc;
@@ -30,10 +30,10 @@ final class Login implements ClientInterceptor {
   }
 
   /// None without a username.
-  static List<ClientInterceptor> of(CredentialFiles credentials) throws IOException {
-    String password = credentials.read("password").orElse("");
+  static List<ClientInterceptor> of(ClientCredentials credentials) throws IOException {
+    String password = credentials.read(ClientCredentials.PASSWORD).orElse("");
     return credentials
-        .read("username")
+        .read(ClientCredentials.USERNAME)
         .<ClientInterceptor>map(name ->
             new Login(AuthenticateRequest.newBuilder().setName(name).setPassword(password).build()))
         .stream()

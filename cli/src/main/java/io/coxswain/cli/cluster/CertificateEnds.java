@@ -1,0 +1,27 @@
+package io.coxswain.cli.cluster;
+
+import io.coxswain.certificates.Pem;
+import io.coxswain.client.ClientCredentials;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.Optional;
+
+/// Reads when a certificate ends.
+final class CertificateEnds {
+  private CertificateEnds() {}
+
+  /// Empty: there is none, or it can't be read.
+  static Optional<Instant> of(ClientCredentials credentials) {
+    try {
+      String text = credentials.read(ClientCredentials.CERTIFICATE).orElse("");
+      return Optional.of(
+          new Pem(ClientCredentials.CERTIFICATE, text)
+              .certificates()
+              .getFirst()
+              .getNotAfter()
+              .toInstant());
+    } catch (IOException none) {
+      return Optional.empty();
+    }
+  }
+}

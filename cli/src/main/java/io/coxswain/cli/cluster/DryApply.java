@@ -1,0 +1,76 @@
+package io.coxswain.cli.cluster;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.coxswain.operator.observe.UntypedStoreCluster;
+import io.fabric8.kubernetes.client.dsl.FieldValidateable;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Asks the API server what `kubectl apply` would make of a StoreCluster, with its defaults, rules and webhooks; nothing is stored.
+public final class DryApply {
+  private static final String LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
+
+  private DryApply() {}
+
+  /// The StoreClusters among the documents of a file.
+  ///
+  /// @param source as errors call it
+  public static List<ObjectNode> parse(String source, String yaml) {
+    KubernetesSerialization serialization = new KubernetesSerialization();
+    try {
+      return Stream.of(yaml.split("(?m)^---.*$", -1))
+          .filter(document -> !document.replaceAll("(?m)^\\s*#.*$", "").isBlank())
+          .map(document -> serialization.unmarshal(document, JsonNode.class))
+          .filter(object -> object.path("kind").asText().equals("StoreCluster"))
+          .map(ObjectNode.class::cast)
+          .toList();
+    } catch (RuntimeException malformed) {
+      throw new UserError("%s is no YAML: %s", source, Explanations.of(malformed));
+    }
+  }
+
+  /// @param present empty: it would be created
+  public static UntypedStoreCluster of(
+      KubernetesCluster cluster, Optional<UntypedStoreCluster> present, ObjectNode file) {
+    KubernetesSerialization serialization = cluster.client().getKubernetesSerialization();
+    if (present.isEmpty()) {
+      return cluster
+          .objects(UntypedStoreCluster.class)
+          .resource(serialization.convertValue(file, UntypedStoreCluster.class))
+          .dryRun()
+          .fieldValidation(FieldValidateable.Validation.STRICT)
+          .create();
+    }
+    String applied = present.get().getMetadata().getAnnotations().getOrDefault(LAST_APPLIED, "{}");
+    PatchContext dry =
+        new PatchContext.Builder()
+            .withPatchType(PatchType.JSON_MERGE)
+            .withDryRun(List.of("All"))
+            .withFieldValidation("Strict")
+            .build();
+    return cluster
+        .objects(UntypedStoreCluster.class)
+        .withName(cluster.names().name())
+        .patch(dry, patch(serialization.unmarshal(applied, JsonNode.class), file).toString());
+  }
+
+  /// kubectl's three-way merge: what was applied last and is no longer in the file is removed; what was set in other ways stays.
+  static ObjectNode patch(JsonNode applied, ObjectNode file) {
+    ObjectNode patch = file.deepCopy();
+    applied.forEachEntry((name, before) -> {
+      if (file.get(name) instanceof ObjectNode inner) {
+        patch.set(name, patch(before, inner));
+      } else if (name.equals("annotations") || name.equals("labels")) {
+        patch.set(name, patch(before, file.objectNode()));
+      } else if (!file.has(name) && !name.equals("namespace")) {
+        patch.putNull(name);
+      }
+    });
+    return patch;
+  }
+}

@@ -1,0 +1,117 @@
+package io.coxswain.cli.cluster;
+
+import io.coxswain.api.admin.DescribeResponse;
+import io.coxswain.api.etcd.Member;
+import io.coxswain.cli.cluster.Members.Address;
+import io.coxswain.client.ClientCredentials;
+import java.net.URI;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/// A cluster that is known by the URLs of some members. The others are called where the member list says.
+public final class EndpointCluster implements Cluster {
+  private final List<Address> given;
+  private final Members members;
+
+  /// @param endpoints as etcdctl takes them: without a scheme they are https if there are certificates
+  public EndpointCluster(List<String> endpoints, Map<String, String> credentials) {
+    boolean tls =
+        credentials.containsKey(ClientCredentials.AUTHORITY)
+            || credentials.containsKey(ClientCredentials.CERTIFICATE);
+    given = endpoints.stream().map(one -> given(one.strip(), tls)).toList();
+    members = new Members(ClientCredentials.of("--cacert and --cert", credentials), null);
+  }
+
+  private static Address given(String endpoint, boolean tls) {
+    String url = endpoint.contains("://") ? endpoint : (tls ? "https://" : "http://") + endpoint;
+    return Address.of(
+        endpoint,
+        parse(url)
+            .orElseThrow(() ->
+                new UserError(
+                    "'%s' is no endpoint. Write them as 10.0.0.1:2379 or https://host:2379, with"
+                        + " commas between.",
+                    endpoint)));
+  }
+
+  private static Optional<URI> parse(String url) {
+    try {
+      return Optional.of(URI.create(url))
+          .filter(uri -> uri.getHost() != null && url.matches("https?://.*"));
+    } catch (IllegalArgumentException malformed) {
+      return Optional.empty();
+    }
+  }
+
+  @Override
+  public String title() {
+    return "the cluster at " + given.getFirst().member();
+  }
+
+  @Override
+  public List<Address> addresses() {
+    List<Reply<DescribeResponse>> replies = members.describe(given);
+    List<DescribeResponse> answers =
+        replies.stream().flatMap(reply -> reply.answer().stream()).toList();
+    if (answers.isEmpty()) {
+      throw new UserError(
+          "no member answers.%s\n"
+              + "Is the port the one for clients, and the scheme (http, https) right?",
+          replies.stream()
+              .map(reply -> "\n  %s: %s".formatted(reply.member(), reply.silence()))
+              .collect(Collectors.joining()));
+    }
+    if (answers.stream().map(one -> one.getIdentity().getClusterId()).distinct().count() > 1) {
+      throw new UserError("the endpoints belong to different clusters. Name those of one.");
+    }
+    Map<Long, Optional<URI>> reached = new HashMap<>();
+    for (int i = 0; i < given.size(); i++) {
+      Optional<URI> url = given.get(i).url();
+      replies.get(i).answer().ifPresent(one -> reached.put(one.getIdentity().getMemberId(), url));
+    }
+    return answers.stream()
+        .map(DescribeResponse::getMembership)
+        .max(Comparator.comparingLong(list -> list.getMembershipIndex()))
+        .orElseThrow()
+        .getMembersList()
+        .stream()
+        .map(member ->
+            new Address(
+                nameOf(member),
+                reached.getOrDefault(member.getID(), advertised(member)),
+                "it has not told where clients reach it: was it ever started?"))
+        .sorted(Comparator.comparing(Address::member))
+        .toList();
+  }
+
+  private static Optional<URI> advertised(Member member) {
+    return member.getClientURLsList().stream().flatMap(url -> parse(url).stream()).findFirst();
+  }
+
+  /// One that was never started has only its id.
+  public static String nameOf(Member member) {
+    return member.getName().isEmpty() ? Long.toHexString(member.getID()) : member.getName();
+  }
+
+  @Override
+  public Members members() {
+    return members;
+  }
+
+  @Override
+  public Map<String, Instant> certificateEnds() {
+    return CertificateEnds.of(members.credentials())
+        .map(end -> Map.of("yours", end))
+        .orElse(Map.of());
+  }
+
+  @Override
+  public void close() {
+    members.close();
+  }
+}

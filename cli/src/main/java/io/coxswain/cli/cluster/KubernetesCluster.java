@@ -1,0 +1,231 @@
+package io.coxswain.cli.cluster;
+
+import io.coxswain.cli.cluster.Members.Address;
+import io.coxswain.client.ClientCredentials;
+import io.coxswain.crd.v1alpha1.StoreCluster;
+import io.coxswain.crd.v1alpha1.StoreClusterStatus;
+import io.coxswain.crd.v1alpha1.StoreTask;
+import io.coxswain.operator.observe.ClusterNames;
+import io.coxswain.operator.observe.SecretView;
+import io.coxswain.operator.observe.Transport;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.KubernetesResourceList;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.LocalPortForward;
+import io.fabric8.kubernetes.client.dsl.NonNamespaceOperation;
+import io.fabric8.kubernetes.client.dsl.Resource;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.URI;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// A StoreCluster. Its members are reached through ports that the API server forwards, so neither a Service nor a NetworkPolicy matters.
+public final class KubernetesCluster implements Cluster {
+  private final Namespace namespace;
+  private final ClusterNames names;
+  private final Map<String, String> given;
+  private final Map<String, LocalPortForward> forwards = new ConcurrentHashMap<>();
+  private @Nullable Members members;
+
+  /// @param namespace closed with this
+  /// @param given credentials that go before those of Secrets; a username without a password names a user's Secret
+  public KubernetesCluster(Namespace namespace, String name, Map<String, String> given) {
+    this.namespace = namespace;
+    this.names = new ClusterNames(namespace.name(), name);
+    this.given = given;
+  }
+
+  public ClusterNames names() {
+    return names;
+  }
+
+  public KubernetesClient client() {
+    return namespace.client();
+  }
+
+  /// The objects of a kind in its namespace.
+  public <T extends HasMetadata>
+      NonNamespaceOperation<T, KubernetesResourceList<T>, Resource<T>> objects(Class<T> kind) {
+    return client().resources(kind).inNamespace(names.namespace());
+  }
+
+  /// Those of them that carry its label.
+  public <T extends HasMetadata> List<T> owned(Class<T> kind) {
+    return objects(kind).withLabels(names.selector()).list().getItems();
+  }
+
+  @Override
+  public String title() {
+    return names.namespace() + "/" + names.name();
+  }
+
+  /// As it is now.
+  public StoreCluster resource() {
+    return Optional.ofNullable(objects(StoreCluster.class).withName(names.name()).get())
+        .orElseThrow(() -> namespace.missing("no StoreCluster " + names.name()));
+  }
+
+  public static StoreClusterStatus status(StoreCluster resource) {
+    return Objects.requireNonNullElse(resource.getStatus(), StoreClusterStatus.UNWRITTEN);
+  }
+
+  /// All of its StoreTasks, the oldest first.
+  public List<StoreTask> tasks() {
+    return objects(StoreTask.class).list().getItems().stream()
+        .filter(task -> task.getSpec().cluster().equals(names.name()))
+        .sorted(Comparator.comparing(task -> task.getMetadata().getCreationTimestamp()))
+        .toList();
+  }
+
+  /// The members' pods, by their ordinals.
+  public List<Pod> pods() {
+    return owned(Pod.class).stream()
+        .filter(pod -> names.ordinal(pod.getMetadata().getName()).isPresent())
+        .sorted(
+            Comparator.comparing(pod -> names.ordinal(pod.getMetadata().getName()).orElseThrow()))
+        .toList();
+  }
+
+  @Override
+  public List<Address> addresses() {
+    return pods().stream().map(this::address).toList();
+  }
+
+  private Address address(Pod pod) {
+    String name = pod.getMetadata().getName();
+    Optional<String> trouble = Pods.whyNotRunning(pod);
+    if (trouble.isPresent()) {
+      return Address.none(name, trouble.get());
+    }
+    String transport = pod.getMetadata().getAnnotations().get(ClusterNames.TRANSPORT_ANNOTATION);
+    boolean tls = transport != null && !transport.equals(Transport.PLAINTEXT.name());
+    return Address.of(name, URI.create((tls ? "https" : "http") + "://127.0.0.1:" + port(name)));
+  }
+
+  /// The local port that leads to a pod's client port, also after the pod was made anew.
+  public int port(String pod) {
+    return forwards
+        .computeIfAbsent(
+            pod,
+            _ ->
+                client()
+                    .pods()
+                    .inNamespace(names.namespace())
+                    .withName(pod)
+                    .portForward(ClusterNames.CLIENT_PORT, InetAddress.ofLiteral("127.0.0.1"), 0))
+        .getLocalPort();
+  }
+
+  /// By the operator's certificate, if no user is named: a login with a password would need a quorum.
+  @Override
+  public synchronized Members members() {
+    if (members == null) {
+      List<String> secrets =
+          List.of(names.operatorSecret(), names.userSecret("root"), names.clientSecret());
+      members =
+          new Members(
+              ClientCredentials.of("the cluster's Secret", credentials(secrets)),
+              names.clientHost());
+    }
+    return members;
+  }
+
+  /// Those that were given, over those of the named user's Secret, or else of the first of these Secrets that can be read.
+  public Map<String, String> credentials(List<String> secrets) {
+    String user = given.get(ClientCredentials.USERNAME);
+    if (user != null && !given.containsKey(ClientCredentials.PASSWORD)) {
+      return secret(names.userSecret(user))
+          .orElseThrow(() ->
+              new UserError(
+                  "the Secret %s is not there, or you may not read it. Users come from"
+                      + " spec.auth.users; for others write --user NAME:PASSWORD.",
+                  names.userSecret(user)));
+    }
+    Map<String, String> credentials = new HashMap<>();
+    if (resource().getSpec().tls() != null || !hasOnlyPlaintext()) {
+      secrets.stream()
+          .flatMap(name -> secret(name).stream())
+          .findFirst()
+          .ifPresent(credentials::putAll);
+    }
+    credentials.putAll(given);
+    return credentials;
+  }
+
+  private boolean hasOnlyPlaintext() {
+    return addresses().stream()
+        .flatMap(address -> address.url().stream())
+        .allMatch(url -> url.getScheme().equals("http"));
+  }
+
+  private Optional<Map<String, String>> secret(String name) {
+    return ifAllowed(() -> Stream.ofNullable(objects(Secret.class).withName(name).get()).toList())
+        .stream()
+        .map(secret -> SecretView.of(secret).data())
+        .findFirst();
+  }
+
+  @Override
+  public Map<String, Instant> certificateEnds() {
+    Map<String, Instant> ends = new TreeMap<>();
+    for (Secret secret : ifAllowed(() -> owned(Secret.class))) {
+      String name = "Secret " + secret.getMetadata().getName();
+      CertificateEnds.of(ClientCredentials.of(name, SecretView.of(secret).data()))
+          .ifPresent(end -> ends.put(name, end));
+    }
+    return ends;
+  }
+
+  /// For what can be done without: nothing, if the API server refuses.
+  public static <T> List<T> ifAllowed(Supplier<List<T>> read) {
+    try {
+      return read.get();
+    } catch (KubernetesClientException refused) {
+      return List.of();
+    }
+  }
+
+  /// `namespace/name` of the pod with this address; empty: none or several have it, or that may not be asked.
+  public Optional<String> podAt(String address) {
+    List<Pod> found =
+        ifAllowed(() ->
+            client()
+                .pods()
+                .inAnyNamespace()
+                .withField("status.podIP", address)
+                .withField("status.phase", "Running")
+                .list()
+                .getItems());
+    return found.size() != 1
+        ? Optional.empty()
+        : Optional.of(found.getFirst().getMetadata())
+            .map(pod -> pod.getNamespace() + "/" + pod.getName());
+  }
+
+  @Override
+  public synchronized void close() {
+    Optional.ofNullable(members).ifPresent(Members::close);
+    for (LocalPortForward forward : forwards.values()) {
+      try {
+        forward.close();
+      } catch (IOException ignored) {
+        // The process ends, and its ports with it.
+      }
+    }
+    namespace.close();
+  }
+}

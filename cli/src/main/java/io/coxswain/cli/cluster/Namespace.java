@@ -1,0 +1,108 @@
+package io.coxswain.cli.cluster;
+
+import io.coxswain.operator.observe.UntypedStoreCluster;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.net.HttpURLConnection;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/// A namespace of the Kubernetes that kubectl would use.
+public record Namespace(KubernetesClient client, String name) implements AutoCloseable {
+  /// Each may be null: then it is as the kubeconfig, or the environment, says.
+  public static Namespace open(
+      @Nullable Path kubeconfig, @Nullable String context, @Nullable String namespace) {
+    if (kubeconfig != null) {
+      if (!Files.isReadable(kubeconfig)) {
+        throw new UserError("--kubeconfig: %s can't be read.", kubeconfig);
+      }
+      System.setProperty(Config.KUBERNETES_KUBECONFIG_FILE, kubeconfig.toString());
+    }
+    Config config = Config.autoConfigure(context);
+    if (context != null
+        && config.getContexts().stream().noneMatch(known -> known.getName().equals(context))) {
+      throw new UserError(
+          "there is no context %s. kubectl config get-contexts lists them.", context);
+    }
+    if (config.getCurrentContext() == null && System.getenv("KUBERNETES_SERVICE_HOST") == null) {
+      throw new UserError(
+          "no Kubernetes is configured. Set KUBECONFIG as for kubectl; or, without Kubernetes, name"
+              + " a member: --endpoints 127.0.0.1:2379");
+    }
+    config.setRequestRetryBackoffLimit(1);
+    return new Namespace(
+        new KubernetesClientBuilder().withConfig(config).build(),
+        namespace != null
+            ? namespace
+            : Objects.requireNonNullElse(config.getNamespace(), "default"));
+  }
+
+  /// The name of its only StoreCluster.
+  public String onlyCluster() {
+    List<UntypedStoreCluster> all = clusters();
+    if (all.size() != 1) {
+      throw all.isEmpty()
+          ? missing("no StoreCluster")
+          : new UserError("name one of the StoreClusters of namespace %s: %s", name, names(all));
+    }
+    return all.getFirst().getMetadata().getName();
+  }
+
+  private List<UntypedStoreCluster> clusters() {
+    try {
+      return client.resources(UntypedStoreCluster.class).inNamespace(name).list().getItems();
+    } catch (KubernetesClientException refused) {
+      if (refused.getCode() == HttpURLConnection.HTTP_NOT_FOUND) {
+        throw new UserError(
+            "the Kubernetes at %s does not know StoreClusters. Install the operator (helm install"
+                + " coxswain helm/coxswain), or choose another --context.",
+            client.getMasterUrl());
+      }
+      throw refused;
+    }
+  }
+
+  /// Tells what there is instead, here or elsewhere.
+  ///
+  /// @param what such as `no StoreCluster config`
+  UserError missing(String what) {
+    List<UntypedStoreCluster> here = clusters();
+    return new UserError(
+        "there is %s in namespace %s. %s",
+        what, name, here.isEmpty() ? elsewhere() : "There are: " + names(here));
+  }
+
+  private String elsewhere() {
+    try {
+      String found =
+          client.resources(UntypedStoreCluster.class).inAnyNamespace().list().getItems().stream()
+              .map(HasMetadata::getMetadata)
+              .map(one -> "%s -n %s".formatted(one.getName(), one.getNamespace()))
+              .limit(10)
+              .collect(Collectors.joining(", "));
+      return found.isEmpty()
+          ? "Nor in any other: kubectl apply -f deploy/examples/storecluster.yaml makes one."
+          : "Elsewhere there are: " + found;
+    } catch (KubernetesClientException forbidden) {
+      return "-n chooses another namespace.";
+    }
+  }
+
+  private static String names(List<UntypedStoreCluster> clusters) {
+    return clusters.stream()
+        .map(cluster -> cluster.getMetadata().getName())
+        .collect(Collectors.joining(", "));
+  }
+
+  @Override
+  public void close() {
+    client.close();
+  }
+}

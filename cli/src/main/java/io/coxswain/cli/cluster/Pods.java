@@ -1,0 +1,27 @@
+package io.coxswain.cli.cluster;
+
+import io.fabric8.kubernetes.api.model.ContainerState;
+import io.fabric8.kubernetes.api.model.ContainerStatus;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.util.Optional;
+
+/// Reads the status of a member's pod.
+final class Pods {
+  private Pods() {}
+
+  /// Empty: its container runs.
+  static Optional<String> whyNotRunning(Pod pod) {
+    Optional<ContainerState> state =
+        pod.getStatus().getContainerStatuses().stream().findFirst().map(ContainerStatus::getState);
+    if (state.map(ContainerState::getRunning).isPresent()) {
+      return Optional.empty();
+    }
+    String why =
+        state
+            .map(ContainerState::getWaiting)
+            .map(waiting -> waiting.getReason())
+            .or(() -> state.map(ContainerState::getTerminated).map(ended -> ended.getReason()))
+            .orElse(pod.getSpec().getNodeName() == null ? "it has no node" : "it starts");
+    return Optional.of("its pod does not run (%s)".formatted(why));
+  }
+}

@@ -1,0 +1,118 @@
+package io.coxswain.cli.command;
+
+import com.google.common.hash.Hashing;
+import com.google.common.io.ByteSource;
+import com.google.common.io.MoreFiles;
+import io.coxswain.cli.cluster.Cluster;
+import io.coxswain.cli.cluster.KubernetesCluster;
+import io.coxswain.cli.cluster.UserError;
+import io.coxswain.cli.screen.Units;
+import io.coxswain.client.Connection;
+import io.coxswain.crd.v1alpha1.StoreBackup;
+import io.coxswain.crd.v1alpha1.StoreBackupSpec;
+import io.coxswain.crd.v1alpha1.StoreBackupStatus;
+import io.grpc.Channel;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+    name = "backup",
+    description = "Takes a snapshot now: into the storage of spec.backup, or into a file here.")
+final class BackupCommand extends Subcommand {
+  private static final int SHA256_BYTES = 32;
+  private static final String TO_A_FILE = "--to FILE saves a snapshot here.";
+
+  @Parameters(arity = "0..1", paramLabel = "NAME", description = OPTIONAL_NAME)
+  @Nullable String name;
+
+  @Option(
+      names = "--to",
+      paramLabel = "FILE",
+      description = "As etcdctl snapshot save writes it: all keys and values, not encrypted.")
+  @Nullable Path file;
+
+  @Mixin Requests requests = new Requests();
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    try (Cluster cluster = target().open(name)) {
+      if (file != null) {
+        save(cluster, file);
+      } else if (cluster instanceof KubernetesCluster kubernetes) {
+        request(kubernetes);
+      } else {
+        throw new UserError("without Kubernetes there is no storage for backups. %s", TO_A_FILE);
+      }
+    }
+    return 0;
+  }
+
+  private void request(KubernetesCluster cluster) throws InterruptedException {
+    if (cluster.resource().getSpec().backup() == null) {
+      throw new UserError(
+          "%s has no storage for backups. Set spec.backup (docs/backup.md); or %s",
+          cluster.title(), TO_A_FILE);
+    }
+    StoreBackup backup = new StoreBackup();
+    backup.setSpec(new StoreBackupSpec(cluster.names().name()));
+    requests.ask(cluster, terminal(), "backup", backup, BackupCommand::progress);
+  }
+
+  private static Optional<Requests.Progress> progress(StoreBackup backup) {
+    StoreBackupStatus status = backup.getStatus();
+    if (status == null || status.phase() == null) {
+      return Optional.empty();
+    }
+    StoreBackupStatus.Snapshot snapshot = status.snapshot();
+    if (status.phase() == StoreBackupStatus.Phase.VERIFIED && snapshot != null) {
+      return Optional.of(
+          new Requests.Progress(
+              "the StoreBackup %s has revision %d, was read back, and lies in %s"
+                  .formatted(
+                      backup.getMetadata().getName(), snapshot.revision(), snapshot.location()),
+              Optional.of(true)));
+    }
+    return Optional.of(
+        new Requests.Progress(
+            Objects.requireNonNullElse(status.message(), ""),
+            status.phase() == StoreBackupStatus.Phase.PENDING
+                ? Optional.empty()
+                : Optional.of(false)));
+  }
+
+  private void save(Cluster cluster, Path to) throws IOException {
+    try (NewFile snapshot = new NewFile(to)) {
+      long bytes = Questions.first(cluster, cluster.addresses(), member -> save(member, snapshot));
+      snapshot.keep();
+      terminal()
+          .out()
+          .printf(
+              "Done: %s has %s, and its checksum is right. Whoever reads it reads all values.%n",
+              to, Units.bytes((double) bytes));
+    }
+  }
+
+  /// The file ends with the SHA-256 of what comes before.
+  private static long save(Channel member, NewFile snapshot) throws IOException {
+    try (OutputStream out = snapshot.stream()) {
+      Connection.saveSnapshot(member, out);
+    }
+    ByteSource whole = MoreFiles.asByteSource(snapshot.part());
+    long content = Math.max(0, whole.size() - SHA256_BYTES);
+    if (!Arrays.equals(
+        whole.slice(0, content).hash(Hashing.sha256()).asBytes(),
+        whole.slice(content, SHA256_BYTES).read())) {
+      throw new IOException("its snapshot has arrived damaged");
+    }
+    return whole.size();
+  }
+}

@@ -1,0 +1,35 @@
+package io.coxswain.cli.command;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import picocli.AutoComplete;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/// Answers kubectl's shell completion: one candidate a line.
+@Command(name = "__complete", hidden = true)
+final class CompleteCommand extends Subcommand {
+  /// The last one is being typed.
+  @Parameters List<String> words = new ArrayList<>();
+
+  @Spec @Nullable CommandSpec own;
+
+  @Override
+  public Integer call() {
+    String[] typed = words.isEmpty() ? new String[] {""} : words.toArray(String[]::new);
+    String begun = typed[typed.length - 1];
+    List<CharSequence> endings = new ArrayList<>();
+    AutoComplete.complete(
+        Objects.requireNonNull(own).root(), typed, typed.length - 1, begun.length(), 0, endings);
+    endings.stream()
+        .map(ending -> begun + ending.toString().strip())
+        .filter(word -> word.startsWith("-") == begun.startsWith("-"))
+        .distinct()
+        .forEach(terminal().out()::println);
+    return 0;
+  }
+}

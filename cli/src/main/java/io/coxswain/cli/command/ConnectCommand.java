@@ -1,0 +1,109 @@
+package io.coxswain.cli.command;
+
+import io.coxswain.cli.cluster.KubernetesCluster;
+import io.coxswain.cli.cluster.UserError;
+import io.coxswain.client.ClientCredentials;
+import io.coxswain.crd.v1alpha1.UserSpec;
+import io.coxswain.operator.observe.ClusterNames;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+@Command(
+    name = "connect",
+    description =
+        "Opens a shell, or runs a command, with endpoints, certificates and user set for etcdctl.")
+final class ConnectCommand extends Subcommand {
+  private static final Map<String, String> FILES =
+      Map.of(
+          ClientCredentials.AUTHORITY, "ETCDCTL_CACERT",
+          ClientCredentials.CERTIFICATE, "ETCDCTL_CERT",
+          ClientCredentials.KEY, "ETCDCTL_KEY");
+
+  @Parameters(index = "0", paramLabel = "NAME", description = NAME)
+  String name = "";
+
+  @Parameters(
+      index = "1..*",
+      paramLabel = "COMMAND",
+      description = "Behind --, such as: -- etcdctl get --prefix app/")
+  List<String> command = new ArrayList<>();
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    try (KubernetesCluster cluster =
+        target().kubernetes(name, "Give etcdctl the same flags as this program.")) {
+      ClusterNames names = cluster.names();
+      Map<String, String> credentials =
+          cluster.credentials(List.of(names.userSecret(UserSpec.ROOT), names.clientSecret()));
+      ProcessBuilder process = new ProcessBuilder(command.isEmpty() ? shell() : command);
+      process.environment().keySet().removeIf(variable -> variable.startsWith("ETCDCTL_"));
+      process.environment().putAll(variables(cluster, credentials));
+      if (command.isEmpty()) {
+        terminal()
+            .say(
+                "etcdctl and coxswain now speak to %s, until you type exit. Try: etcdctl endpoint status -w table"
+                    .formatted(cluster.title()));
+      }
+      return start(process).waitFor();
+    }
+  }
+
+  private static List<String> shell() {
+    return List.of(Objects.requireNonNullElse(System.getenv("SHELL"), "sh"));
+  }
+
+  private static Process start(ProcessBuilder process) {
+    try {
+      return process.inheritIO().start();
+    } catch (IOException missing) {
+      throw new UserError(
+          "%s can't be run. Is it installed here, and on the PATH?", process.command().getFirst());
+    }
+  }
+
+  /// Certificates lie in a directory of the user's alone, until this process ends.
+  private static Map<String, String> variables(
+      KubernetesCluster cluster, Map<String, String> credentials) throws IOException {
+    List<URI> urls = cluster.addresses().stream().flatMap(one -> one.url().stream()).toList();
+    if (urls.isEmpty()) {
+      throw new UserError("no member of %s runs. The command status says why.", cluster.title());
+    }
+    if (urls.getFirst().getScheme().equals("https")
+        && !credentials.containsKey(ClientCredentials.AUTHORITY)) {
+      throw new UserError(
+          "you may read neither the Secret %s nor %s. Name your own user with --user.",
+          cluster.names().userSecret(UserSpec.ROOT), cluster.names().clientSecret());
+    }
+    Map<String, String> variables = new HashMap<>();
+    variables.put(
+        "ETCDCTL_ENDPOINTS", urls.stream().map(URI::toString).collect(Collectors.joining(",")));
+    Path directory = Files.createTempDirectory("coxswain-");
+    directory.toFile().deleteOnExit();
+    for (Map.Entry<String, String> entry : FILES.entrySet()) {
+      String content = credentials.get(entry.getKey());
+      if (content != null) {
+        Path file = directory.resolve(entry.getKey());
+        file.toFile().deleteOnExit();
+        Files.writeString(file, content, StandardCharsets.ISO_8859_1);
+        variables.put(entry.getValue(), file.toString());
+      }
+    }
+    Optional.ofNullable(credentials.get(ClientCredentials.USERNAME))
+        .ifPresent(user -> variables.put("ETCDCTL_USER", user));
+    Optional.ofNullable(credentials.get(ClientCredentials.PASSWORD))
+        .ifPresent(password -> variables.put("ETCDCTL_PASSWORD", password));
+    return variables;
+  }
+}

@@ -1,0 +1,101 @@
+package io.coxswain.cli.command;
+
+import io.coxswain.cli.cluster.Explanations;
+import io.coxswain.cli.screen.Terminal;
+import java.util.Map;
+import java.util.Objects;
+import java.util.logging.LogManager;
+import picocli.AutoComplete;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ScopeType;
+import picocli.CommandLine.UnmatchedArgumentException;
+
+/// The program. Exit codes: 0; 1 if a command has failed; 2 if `diagnose` has found harm.
+@Command(
+    description = "Looks at a Coxswain cluster, and asks its operator for acts.",
+    scope = ScopeType.INHERIT,
+    mixinStandardHelpOptions = true,
+    abbreviateSynopsis = true,
+    sortOptions = false,
+    usageHelpWidth = 110,
+    subcommands = {
+      StatusCommand.class,
+      DiagnoseCommand.class,
+      TopCommand.class,
+      PlanCommand.class,
+      ConnectCommand.class,
+      MoveLeaderCommand.class,
+      RestartCommand.class,
+      ReplaceCommand.class,
+      BackupCommand.class,
+      RestoreCommand.class,
+      CompleteCommand.class
+    })
+public final class Coxswain {
+  static final String PLUGIN = "kubectl coxswain";
+
+  final String program;
+  final Terminal terminal;
+  @Mixin final TargetOptions target;
+
+  private Coxswain(String program, Terminal terminal, Map<String, String> environment) {
+    this.program = program;
+    this.terminal = terminal;
+    // As a plugin it is about Kubernetes, whatever etcdctl was told.
+    this.target = new TargetOptions(program.equals(PLUGIN) ? Map.of() : environment);
+  }
+
+  public static void main(String[] arguments) {
+    // Libraries keep quiet: what matters of a failure is in its message.
+    System.setProperty("slf4j.provider", "org.slf4j.helpers.NOP_FallbackServiceProvider");
+    System.setProperty("slf4j.internal.verbosity", "WARN");
+    LogManager.getLogManager().reset();
+    String program = System.getProperty("coxswain.program", "coxswain");
+    System.exit(commandLine(program, Terminal.ofProcess(), System.getenv()).execute(arguments));
+  }
+
+  /// @param program as the user calls it
+  public static CommandLine commandLine(
+      String program, Terminal terminal, Map<String, String> environment) {
+    CommandLine line = new CommandLine(new Coxswain(program, terminal, environment));
+    CommandLine completion = new CommandLine(new AutoComplete.GenerateCompletion());
+    line.addSubcommand("completion", completion);
+    completion
+        .getCommandSpec()
+        .name("completion")
+        .usageMessage()
+        .description("Prints shell completion for bash and zsh: source <(coxswain completion)");
+    line.getCommandSpec().name(program).version("coxswain " + version());
+    return line.setOut(terminal.out())
+        .setErr(terminal.err())
+        .setExpandAtFiles(false)
+        .setCaseInsensitiveEnumValuesAllowed(true)
+        .setColorScheme(CommandLine.Help.defaultColorScheme(CommandLine.Help.Ansi.OFF))
+        .setParameterExceptionHandler((wrong, _) -> misuse(wrong, terminal))
+        .setExecutionExceptionHandler((failed, _, _) -> {
+          terminal.err().println("error: " + Explanations.of(failed));
+          return 1;
+        });
+  }
+
+  /// Of this build.
+  static String version() {
+    return Objects.requireNonNullElse(
+        Coxswain.class.getPackage().getImplementationVersion(), "0.0.0");
+  }
+
+  private static int misuse(ParameterException wrong, Terminal terminal) {
+    CommandLine command = wrong.getCommandLine();
+    if (String.valueOf(wrong.getMessage()).equals("Missing required subcommand")) {
+      command.usage(terminal.err());
+      return 1;
+    }
+    terminal.err().println("error: " + String.valueOf(wrong.getMessage()).replace("Error: ", ""));
+    UnmatchedArgumentException.printSuggestions(wrong, terminal.err());
+    terminal.err().printf("See: %s --help%n", command.getCommandSpec().qualifiedName());
+    return 1;
+  }
+}

@@ -1,0 +1,77 @@
+package io.coxswain.cli.command;
+
+import io.coxswain.cli.cluster.Cluster;
+import io.coxswain.cli.report.Bundle;
+import io.coxswain.cli.report.ClusterReport;
+import io.coxswain.cli.report.ClusterReports;
+import io.coxswain.cli.report.Facts;
+import io.coxswain.cli.screen.StatusScreen;
+import io.coxswain.cli.screen.Style;
+import io.coxswain.cli.screen.Terminal;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+    name = "diagnose",
+    description =
+        "Names what ails the cluster, the culprit and the remedy. Exits with 2 if something does"
+            + " harm.")
+final class DiagnoseCommand extends Subcommand {
+  @Parameters(arity = "0..1", paramLabel = "NAME", description = OPTIONAL_NAME)
+  @Nullable String name;
+
+  @Option(
+      names = "--bundle",
+      description =
+          "Also writes a support archive: reports, objects, events, logs and metrics, without keys,"
+              + " values or secrets.")
+  boolean bundle;
+
+  @Option(
+      names = "--to",
+      paramLabel = "FILE",
+      description = "Where that goes. Default: coxswain-TIME.zip")
+  @Nullable Path file;
+
+  @Mixin OutputOptions output = new OutputOptions();
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    try (Cluster cluster = target().open(name)) {
+      Facts facts = Facts.of(cluster);
+      ClusterReport report = ClusterReports.of(facts);
+      terminal().show(output.format, report, StatusScreen.diagnosis(report, terminal().style()));
+      if (bundle || file != null) {
+        writeBundle(cluster, facts, report);
+      }
+      return report.healthy() ? 0 : 2;
+    }
+  }
+
+  private void writeBundle(Cluster cluster, Facts facts, ClusterReport report)
+      throws IOException, InterruptedException {
+    Path to =
+        file != null ? file : Path.of("coxswain-" + report.at().replaceAll("[-:]", "") + ".zip");
+    Map<String, String> reports =
+        Map.of(
+            "status.txt", StatusScreen.status(report, Style.PLAIN),
+            "diagnosis.txt", StatusScreen.diagnosis(report, Style.PLAIN),
+            "status.json", Terminal.data(Terminal.Format.JSON, report));
+    try (NewFile archive = new NewFile(to)) {
+      List<String> missing = Bundle.write(cluster, facts, reports, archive.stream());
+      archive.keep();
+      missing.forEach(part -> terminal().say("Left out: " + part));
+    }
+    terminal()
+        .say(
+            "Wrote %s. It has no keys, values or secrets, but the names of users, nodes and buckets, and addresses."
+                .formatted(to));
+  }
+}

@@ -1,0 +1,99 @@
+package io.coxswain.cli.command;
+
+import io.coxswain.api.admin.AdminGrpc;
+import io.coxswain.api.admin.DescribeResponse;
+import io.coxswain.api.admin.RaftRole;
+import io.coxswain.api.admin.TransferLeadershipRequest;
+import io.coxswain.api.etcd.Member;
+import io.coxswain.cli.cluster.Cluster;
+import io.coxswain.cli.cluster.EndpointCluster;
+import io.coxswain.cli.cluster.KubernetesCluster;
+import io.coxswain.cli.cluster.Members;
+import io.coxswain.cli.cluster.Reply;
+import io.coxswain.cli.cluster.UserError;
+import io.coxswain.crd.v1alpha1.StoreTaskSpec;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(name = "move-leader", description = "Hands leadership to another member.")
+final class MoveLeaderCommand extends Subcommand {
+  private static final Duration TRANSFER_MAX = Duration.ofSeconds(30);
+
+  @Parameters(arity = "0..1", paramLabel = "NAME", description = OPTIONAL_NAME)
+  @Nullable String name;
+
+  @Option(
+      names = "--to",
+      paramLabel = "MEMBER",
+      description = "Default: the voter that has most of the log.")
+  @Nullable String to;
+
+  @Mixin Requests requests = new Requests();
+
+  @Override
+  public Integer call() throws InterruptedException {
+    try (Cluster cluster = target().open(name)) {
+      if (cluster instanceof KubernetesCluster kubernetes) {
+        Requests.requireMembers(kubernetes, to == null ? List.of() : List.of(to));
+        StoreTaskSpec.MoveLeader move = new StoreTaskSpec.MoveLeader(to);
+        requests.task(
+            kubernetes,
+            terminal(),
+            "move",
+            new StoreTaskSpec(kubernetes.names().name(), move, null, null, null, null, null, null));
+      } else {
+        askLeader(cluster);
+      }
+    }
+    return 0;
+  }
+
+  private void askLeader(Cluster cluster) {
+    List<Members.Address> addresses = cluster.addresses();
+    List<Reply<DescribeResponse>> replies = cluster.members().describe(addresses);
+    Reply<DescribeResponse> leader =
+        replies.stream()
+            .filter(reply ->
+                reply
+                    .answer()
+                    .filter(one -> one.getRaft().getRole() == RaftRole.RAFT_ROLE_LEADER)
+                    .isPresent())
+            .max(
+                Comparator.comparingLong(reply -> reply.answer().orElseThrow().getRaft().getTerm()))
+            .orElseThrow(
+                () -> new UserError("no member that answers leads. The command status says why."));
+    List<Member> members = leader.answer().orElseThrow().getMembership().getMembersList();
+    List<String> names = members.stream().map(EndpointCluster::nameOf).toList();
+    TransferLeadershipRequest.Builder request = TransferLeadershipRequest.newBuilder();
+    if (to != null) {
+      Requests.requireMember(cluster.title(), names, to);
+      request.setTargetId(members.get(names.indexOf(to)).getID());
+    }
+    Reply<Long> moved =
+        cluster
+            .members()
+            .ask(
+                addresses.get(replies.indexOf(leader)),
+                member ->
+                    AdminGrpc.newBlockingStub(member)
+                        .withDeadlineAfter(TRANSFER_MAX)
+                        .transferLeadership(request.build())
+                        .getLeaderId());
+    long heir =
+        moved
+            .answer()
+            .orElseThrow(() ->
+                new UserError(
+                    "%s has not handed over: %s. Its heir must be a voter that runs and keeps up.",
+                    leader.member(), moved.silence()));
+    members.stream()
+        .filter(member -> member.getID() == heir)
+        .forEach(member -> terminal().out().println("Done: " + member.getName() + " leads"));
+  }
+}

@@ -1,0 +1,52 @@
+package io.coxswain.cli.command;
+
+import io.coxswain.cli.cluster.UserError;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Objects;
+
+/// A file that appears whole or not at all, replaces none, and is its owner's alone.
+final class NewFile implements AutoCloseable {
+  private final Path wanted;
+  private final Path part;
+
+  NewFile(Path wanted) throws IOException {
+    Path directory = Objects.requireNonNullElse(wanted.toAbsolutePath().getParent(), wanted);
+    if (Files.exists(wanted)) {
+      throw new UserError("%s is there already. Remove it, or choose another name.", wanted);
+    }
+    if (!Files.isDirectory(directory) || !Files.isWritable(directory)) {
+      throw new UserError("%s is no directory that you may write to.", directory);
+    }
+    this.wanted = wanted;
+    this.part = Files.createTempFile(directory, wanted.getFileName() + ".", ".part");
+    part.toFile().deleteOnExit();
+  }
+
+  /// For the caller to close.
+  OutputStream stream() throws IOException {
+    return new BufferedOutputStream(Files.newOutputStream(part));
+  }
+
+  /// Where it lies until it is kept.
+  Path part() {
+    return part;
+  }
+
+  void keep() throws IOException {
+    try (FileChannel written = FileChannel.open(part, StandardOpenOption.WRITE)) {
+      written.force(true);
+    }
+    Files.move(part, wanted);
+  }
+
+  @Override
+  public void close() throws IOException {
+    Files.deleteIfExists(part);
+  }
+}

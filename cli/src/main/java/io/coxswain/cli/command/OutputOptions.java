@@ -1,0 +1,13 @@
+package io.coxswain.cli.command;
+
+import io.coxswain.cli.screen.Terminal;
+import picocli.CommandLine.Option;
+
+/// The flag of commands that report.
+final class OutputOptions {
+  @Option(
+      names = {"-o", "--output"},
+      paramLabel = "FORMAT",
+      description = "text, json or yaml.")
+  Terminal.Format format = Terminal.Format.TEXT;
+}

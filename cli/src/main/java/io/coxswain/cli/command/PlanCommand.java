@@ -1,0 +1,125 @@
+package io.coxswain.cli.command;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.coxswain.cli.cluster.DryApply;
+import io.coxswain.cli.cluster.KubernetesCluster;
+import io.coxswain.cli.cluster.UserError;
+import io.coxswain.cli.report.PlanReport;
+import io.coxswain.cli.screen.PlanScreen;
+import io.coxswain.operator.assess.PlanSettings;
+import io.coxswain.operator.controller.DryRun;
+import io.coxswain.operator.observe.UntypedStoreCluster;
+import io.coxswain.operator.plan.Forecast;
+import io.coxswain.operator.storeclient.Endpoint;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+    name = "plan",
+    description =
+        "Shows the operator's next acts and what each waits for, also for a file that is not"
+            + " applied yet.")
+final class PlanCommand extends Subcommand {
+  private static final String INSTEAD = "Without it members change only when you change them.";
+
+  @Parameters(arity = "0..1", paramLabel = "NAME", description = OPTIONAL_NAME)
+  @Nullable String name;
+
+  @Option(
+      names = {"-f", "--file"},
+      paramLabel = "FILE",
+      description = "As you would give it to kubectl apply; - is the standard input.")
+  @Nullable String file;
+
+  @Mixin OutputOptions output = new OutputOptions();
+
+  @Override
+  public Integer call() throws IOException {
+    Optional<ObjectNode> wanted = file == null ? Optional.empty() : Optional.of(read(file));
+    try (KubernetesCluster cluster =
+        wanted.map(this::open).orElseGet(() -> target().kubernetes(name, INSTEAD))) {
+      if (wanted.isEmpty()) {
+        cluster.resource(); // says what there is instead, if it is missing
+      }
+      Optional<UntypedStoreCluster> present =
+          Optional.ofNullable(
+              cluster.objects(UntypedStoreCluster.class).withName(cluster.names().name()).get());
+      UntypedStoreCluster then =
+          wanted.map(one -> DryApply.of(cluster, present, one)).orElseGet(present::orElseThrow);
+      JsonNode before =
+          present.map(UntypedStoreCluster::getSpec).orElse(JsonNodeFactory.instance.objectNode());
+      PlanReport report =
+          new PlanReport(
+              cluster.title(),
+              PlanReport.changes("spec", before, then.getSpec()).toList(),
+              forecast(cluster, then));
+      if (wanted.isPresent() && report.changes().isEmpty()) {
+        terminal().say("The file changes nothing in the spec of " + cluster.title() + ".");
+      }
+      terminal().show(output.format, report, PlanScreen.of(report, terminal().style()));
+    }
+    return 0;
+  }
+
+  private ObjectNode read(String source) throws IOException {
+    byte[] text =
+        source.equals("-") ? System.in.readAllBytes() : Files.readAllBytes(Path.of(source));
+    List<ObjectNode> found =
+        DryApply.parse(source, new String(text, StandardCharsets.UTF_8)).stream()
+            .filter(one -> name == null || one.at("/metadata/name").asText().equals(name))
+            .toList();
+    if (found.isEmpty()) {
+      throw new UserError("%s has no StoreCluster%s.", source, name == null ? "" : " " + name);
+    }
+    if (found.size() > 1) {
+      throw new UserError("%s has several StoreClusters. Name one: plan NAME --file FILE", source);
+    }
+    return found.getFirst();
+  }
+
+  private KubernetesCluster open(ObjectNode wanted) {
+    String namespace = wanted.at("/metadata/namespace").asText(target().namespace);
+    if (target().namespace != null && !target().namespace.equals(namespace)) {
+      throw new UserError(
+          "the file is for namespace %s, and -n says %s.", namespace, target().namespace);
+    }
+    return target().kubernetes(wanted.at("/metadata/name").asText(), namespace, INSTEAD);
+  }
+
+  private static List<Forecast.Stage> forecast(
+      KubernetesCluster cluster, UntypedStoreCluster then) {
+    List<Pod> pods = cluster.pods();
+    // Image and version count only for a cluster that is not born yet.
+    PlanSettings settings =
+        new PlanSettings(
+            "(the operator's image)",
+            Coxswain.version(),
+            List.of(),
+            PlanSettings.JOIN_DEADLINE,
+            PlanSettings.REPLACEMENT_PAUSE,
+            Optional.empty());
+    return DryRun.of(
+        then,
+        cluster.client(),
+        endpoint ->
+            pods.stream()
+                .filter(pod -> endpoint.host().equals(pod.getStatus().getPodIP()))
+                .map(pod -> cluster.port(pod.getMetadata().getName()))
+                .map(port -> new Endpoint("127.0.0.1", port, endpoint.identity()))
+                .findFirst()
+                .orElse(endpoint),
+        settings);
+  }
+}

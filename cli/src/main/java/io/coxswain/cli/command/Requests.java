@@ -1,0 +1,143 @@
+package io.coxswain.cli.command;
+
+import io.coxswain.cli.cluster.KubernetesCluster;
+import io.coxswain.cli.cluster.UserError;
+import io.coxswain.cli.screen.Terminal;
+import io.coxswain.crd.v1alpha1.MemberStatus;
+import io.coxswain.crd.v1alpha1.StoreTask;
+import io.coxswain.crd.v1alpha1.StoreTaskSpec;
+import io.coxswain.crd.v1alpha1.StoreTaskStatus;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.Resource;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import picocli.CommandLine.Option;
+
+/// Asks the operator for something by a StoreTask or a StoreBackup, and tells how it goes. Ctrl-C ends the telling alone.
+final class Requests {
+  private static final Duration POLL = Duration.ofMillis(500);
+  private static final int UNANSWERED_POLLS = 40;
+  private static final int FAILED_POLLS_MAX = 60;
+
+  @Option(names = "--no-wait", description = "Asks the operator, and does not wait for the end.")
+  boolean noWait;
+
+  /// How far a request is.
+  ///
+  /// @param succeeded empty: it is not over
+  record Progress(String message, Optional<Boolean> succeeded) {}
+
+  /// Refuses names that are no members, before anything is asked.
+  ///
+  /// @return all members
+  static List<String> requireMembers(KubernetesCluster cluster, List<String> named) {
+    List<String> members =
+        Optional.ofNullable(KubernetesCluster.status(cluster.resource()).members()).stream()
+            .flatMap(List::stream)
+            .map(MemberStatus::name)
+            .toList();
+    named.forEach(member -> requireMember(cluster.title(), members, member));
+    return members;
+  }
+
+  static void requireMember(String cluster, List<String> members, String member) {
+    if (!members.contains(member)) {
+      throw new UserError(
+          "%s is no member of %s. %s",
+          member,
+          cluster,
+          members.isEmpty() ? "It has none yet." : "They are: " + String.join(", ", members));
+    }
+  }
+
+  /// @param verb part of the task's name
+  void task(KubernetesCluster cluster, Terminal terminal, String verb, StoreTaskSpec spec)
+      throws InterruptedException {
+    StoreTask task = new StoreTask();
+    task.setSpec(spec);
+    ask(cluster, terminal, verb, task, Requests::progress);
+  }
+
+  private static Optional<Progress> progress(StoreTask task) {
+    return Optional.ofNullable(task.getStatus())
+        .map(status ->
+            new Progress(
+                Objects.requireNonNullElse(status.message(), ""),
+                Optional.ofNullable(status.phase())
+                    .filter(StoreTaskStatus.Phase::isLast)
+                    .map(phase -> phase == StoreTaskStatus.Phase.SUCCEEDED)));
+  }
+
+  /// @param progress empty: the operator has not answered
+  <T extends HasMetadata> void ask(
+      KubernetesCluster cluster,
+      Terminal terminal,
+      String verb,
+      T request,
+      Function<T, Optional<Progress>> progress)
+      throws InterruptedException {
+    request.setMetadata(
+        new ObjectMetaBuilder()
+            .withNamespace(cluster.names().namespace())
+            .withGenerateName(cluster.names().name() + "-" + verb + "-")
+            .build());
+    T made = cluster.client().resource(request).create();
+    terminal.say(
+        "Asked the operator. To call it off: kubectl delete %s %s -n %s"
+            .formatted(
+                made.getSingular(), made.getMetadata().getName(), cluster.names().namespace()));
+    if (noWait) {
+      terminal.out().println(made.getSingular() + "/" + made.getMetadata().getName());
+    } else {
+      follow(cluster.client().resource(made), progress, terminal);
+    }
+  }
+
+  private static <T> void follow(
+      Resource<T> request, Function<T, Optional<Progress>> progress, Terminal terminal)
+      throws InterruptedException {
+    String told = "";
+    for (int polls = 1; ; polls++) {
+      Optional<Progress> now = progress.apply(read(request));
+      if (now.isEmpty() && polls == UNANSWERED_POLLS) {
+        terminal.say(
+            "The operator has not answered yet. Does it run, and serve this namespace? Still"
+                + " waiting.");
+      }
+      String message = now.map(Progress::message).orElse("");
+      Optional<Boolean> succeeded = now.flatMap(Progress::succeeded);
+      if (succeeded.isPresent()) {
+        if (!succeeded.get()) {
+          throw new UserError("%s", message);
+        }
+        terminal.out().println("Done: " + message);
+        return;
+      }
+      if (!message.equals(told)) {
+        terminal.say(message);
+        told = message;
+      }
+      Thread.sleep(POLL);
+    }
+  }
+
+  /// An API server that is away for a moment does not end the wait: the act goes on.
+  private static <T> T read(Resource<T> request) throws InterruptedException {
+    for (int failed = 0; ; failed++) {
+      try {
+        return Optional.ofNullable(request.get())
+            .orElseThrow(() -> new UserError("somebody has deleted the request."));
+      } catch (KubernetesClientException unanswered) {
+        if (failed == FAILED_POLLS_MAX || unanswered.getCode() / 100 == 4) {
+          throw unanswered;
+        }
+        Thread.sleep(POLL);
+      }
+    }
+  }
+}

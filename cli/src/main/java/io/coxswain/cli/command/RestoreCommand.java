@@ -1,0 +1,164 @@
+package io.coxswain.cli.command;
+
+import io.coxswain.cli.cluster.KubernetesCluster;
+import io.coxswain.cli.cluster.UserError;
+import io.coxswain.crd.v1alpha1.BackupStatus;
+import io.coxswain.crd.v1alpha1.RestoreSpec;
+import io.coxswain.crd.v1alpha1.StoreBackup;
+import io.coxswain.crd.v1alpha1.StoreBackupStatus;
+import io.coxswain.crd.v1alpha1.StoreCluster;
+import io.coxswain.crd.v1alpha1.StoreTaskSpec;
+import java.io.IOException;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+    name = "restore",
+    description =
+        "Stops all members, and sets the cluster back to a backup or a moment. Without one, lists"
+            + " them.")
+final class RestoreCommand extends Subcommand {
+  private static final int LISTED_MAX = 10;
+
+  @Parameters(paramLabel = "NAME", description = NAME)
+  String name = "";
+
+  @Option(names = "--backup", paramLabel = "NAME", description = "A StoreBackup.")
+  @Nullable String backup;
+
+  @Option(
+      names = "--time",
+      paramLabel = "TIME",
+      description = "Nothing that was written after it, such as 2026-12-25T04:00:00Z.")
+  @Nullable String time;
+
+  @Option(names = "--revision", paramLabel = "N", description = "Exactly this revision.")
+  @Nullable Long revision;
+
+  @Mixin Consent consent = new Consent();
+  @Mixin Requests requests = new Requests();
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    try (KubernetesCluster cluster =
+        target().kubernetes(name, "Use coxswain-store restore: docs/backup.md")) {
+      StoreCluster resource = cluster.resource();
+      if (Stream.of(backup, time, revision).filter(Objects::nonNull).count() != 1) {
+        throw new UserError(
+            "name one of --backup, --time and --revision. %s", choices(cluster, resource));
+      }
+      String moment =
+          backup != null ? ofBackup(backup, cluster, resource) : ofLog(cluster, resource);
+      consent.require(
+          terminal(),
+          "This stops all members of %s at once, and undoes every write after %s. The present data stay on the volumes until you delete them."
+              .formatted(cluster.title(), moment),
+          cluster.names().name());
+      requests.task(
+          cluster,
+          terminal(),
+          "restore",
+          new StoreTaskSpec(cluster.names().name(), null, null, null, null, null, spec(), null));
+      if (!requests.noWait) {
+        terminal()
+            .say(
+                "One member serves alone. Look at the keys; then this tells how to let the others join: %s diagnose %s -n %s"
+                    .formatted(program(), cluster.names().name(), cluster.names().namespace()));
+      }
+    }
+    return 0;
+  }
+
+  private RestoreSpec spec() {
+    return backup != null
+        ? new RestoreSpec(new RestoreSpec.From(backup, null, null, null), null, null)
+        : new RestoreSpec(
+            null, new RestoreSpec.At(time == null ? null : parse(time).toString(), revision), null);
+  }
+
+  private String ofBackup(String backup, KubernetesCluster cluster, StoreCluster resource) {
+    StoreBackup found =
+        Optional.ofNullable(cluster.objects(StoreBackup.class).withName(backup).get())
+            .filter(one -> verified(one).isPresent())
+            .orElseThrow(() ->
+                new UserError(
+                    "there is no verified StoreBackup %s. %s", backup, choices(cluster, resource)));
+    String foreign =
+        found.getSpec().cluster().equals(cluster.names().name())
+            ? ""
+            : ", which is of ANOTHER cluster, " + found.getSpec().cluster();
+    return "%s (%s%s)".formatted(verified(found).orElseThrow().takenAt(), backup, foreign);
+  }
+
+  /// The operator would find out only after it has stopped the members.
+  private String ofLog(KubernetesCluster cluster, StoreCluster resource) {
+    Optional<Instant> oldest = oldest(resource);
+    Optional<Instant> wanted = Optional.ofNullable(time).map(RestoreCommand::parse);
+    if (oldest.isEmpty()
+        || wanted
+            .filter(at -> at.isBefore(oldest.get()) || at.isAfter(Instant.now()))
+            .isPresent()) {
+      throw new UserError("that moment is in no backup. %s", choices(cluster, resource));
+    }
+    return wanted.map(Instant::toString).orElse("revision " + revision);
+  }
+
+  private static Instant parse(String text) {
+    try {
+      return OffsetDateTime.parse(text).toInstant();
+    } catch (DateTimeParseException malformed) {
+      throw new UserError(
+          "--time: write it with its zone, such as 2026-12-25T04:00:00Z or"
+              + " 2026-12-25T05:00:00+01:00.");
+    }
+  }
+
+  private static Optional<Instant> oldest(StoreCluster resource) {
+    return Optional.ofNullable(KubernetesCluster.status(resource).backup())
+        .map(BackupStatus::oldestAt)
+        .map(Instant::parse);
+  }
+
+  private static Optional<StoreBackupStatus.Snapshot> verified(StoreBackup backup) {
+    return Optional.ofNullable(backup.getStatus())
+        .filter(status -> status.phase() == StoreBackupStatus.Phase.VERIFIED)
+        .map(StoreBackupStatus::snapshot);
+  }
+
+  private static String choices(KubernetesCluster cluster, StoreCluster resource) {
+    List<StoreBackup> backups =
+        cluster.objects(StoreBackup.class).list().getItems().stream()
+            .filter(one -> one.getSpec().cluster().equals(cluster.names().name()))
+            .filter(one -> verified(one).isPresent())
+            .sorted(
+                Comparator.comparing(
+                    one -> String.valueOf(verified(one).orElseThrow().takenAt()),
+                    Comparator.reverseOrder()))
+            .limit(LISTED_MAX)
+            .toList();
+    if (backups.isEmpty()) {
+      return cluster.title() + " has no backups: docs/backup.md says how to get some.";
+    }
+    return oldest(resource).map("Backups reach back to %s. "::formatted).orElse("")
+        + backups.stream()
+            .map(one ->
+                "\n  --backup %s   taken %s, revision %d"
+                    .formatted(
+                        one.getMetadata().getName(),
+                        verified(one).orElseThrow().takenAt(),
+                        verified(one).orElseThrow().revision()))
+            .collect(Collectors.joining("", "The newest:", ""));
+  }
+}

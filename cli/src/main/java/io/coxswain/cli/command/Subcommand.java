@@ -1,0 +1,28 @@
+package io.coxswain.cli.command;
+
+import io.coxswain.cli.screen.Terminal;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ParentCommand;
+
+/// What every command has of the program. `call` answers the exit code.
+abstract class Subcommand implements Callable<Integer> {
+  static final String NAME = "A StoreCluster.";
+  static final String OPTIONAL_NAME = "A StoreCluster. Default: the only one of the namespace.";
+
+  @ParentCommand @Nullable Coxswain parent;
+
+  final Terminal terminal() {
+    return Objects.requireNonNull(parent).terminal;
+  }
+
+  final TargetOptions target() {
+    return Objects.requireNonNull(parent).target;
+  }
+
+  /// As the user has called it.
+  final String program() {
+    return Objects.requireNonNull(parent).program;
+  }
+}

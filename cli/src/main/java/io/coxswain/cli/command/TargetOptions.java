@@ -1,0 +1,151 @@
+package io.coxswain.cli.command;
+
+import static picocli.CommandLine.ScopeType.INHERIT;
+
+import io.coxswain.cli.cluster.Cluster;
+import io.coxswain.cli.cluster.EndpointCluster;
+import io.coxswain.cli.cluster.KubernetesCluster;
+import io.coxswain.cli.cluster.Namespace;
+import io.coxswain.cli.cluster.UserError;
+import io.coxswain.client.ClientCredentials;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/// The flags that say which cluster is meant: kubectl's, and etcdctl's with their variables.
+final class TargetOptions {
+  private final Map<String, String> environment;
+
+  @Option(
+      names = {"-n", "--namespace"},
+      scope = INHERIT,
+      paramLabel = "NAME",
+      description = "Default: that of the context.")
+  @Nullable String namespace;
+
+  @Option(
+      names = "--context",
+      scope = INHERIT,
+      paramLabel = "NAME",
+      description = "As for kubectl.")
+  @Nullable String context;
+
+  @Option(
+      names = "--kubeconfig",
+      scope = INHERIT,
+      paramLabel = "FILE",
+      description = "As for kubectl.")
+  @Nullable Path kubeconfig;
+
+  @Option(
+      names = "--endpoints",
+      scope = INHERIT,
+      paramLabel = "URLS",
+      description = "Without Kubernetes: where some members are, with commas between.")
+  @Nullable String endpoints;
+
+  @Option(names = "--cacert", scope = INHERIT, paramLabel = "FILE", description = "As for etcdctl.")
+  @Nullable String authority;
+
+  @Option(names = "--cert", scope = INHERIT, paramLabel = "FILE", description = "As for etcdctl.")
+  @Nullable String certificate;
+
+  @Option(names = "--key", scope = INHERIT, paramLabel = "FILE", description = "As for etcdctl.")
+  @Nullable String key;
+
+  @Option(
+      names = "--user",
+      scope = INHERIT,
+      paramLabel = "NAME[:PASSWORD]",
+      description = "A user of the store. One of spec.auth.users needs no password.")
+  @Nullable String user;
+
+  /// @param environment its `ETCDCTL_` variables count when no StoreCluster is named
+  TargetOptions(Map<String, String> environment) {
+    this.environment = environment;
+  }
+
+  /// @param name of a StoreCluster; null: the endpoints, or else the only one of the namespace
+  Cluster open(@Nullable String name) {
+    if (endpoints != null && name != null) {
+      throw new UserError("name a StoreCluster (%s) or --endpoints, not both.", name);
+    }
+    boolean kubernetes = name != null || namespace != null || context != null || kubeconfig != null;
+    Optional<String> urls = setting(endpoints, "ENDPOINTS", kubernetes ? Map.of() : environment);
+    return urls.isPresent()
+        ? new EndpointCluster(List.of(urls.get().split(",", -1)), credentials(environment))
+        : kubernetes(name, "");
+  }
+
+  /// @param instead what somebody without Kubernetes does
+  KubernetesCluster kubernetes(@Nullable String name, String instead) {
+    return kubernetes(name, namespace, instead);
+  }
+
+  KubernetesCluster kubernetes(
+      @Nullable String name, @Nullable String inNamespace, String instead) {
+    if (endpoints != null) {
+      throw new UserError("this is the operator's work, and --endpoints has none. %s", instead);
+    }
+    Namespace opened = Namespace.open(kubeconfig, context, inNamespace);
+    return new KubernetesCluster(
+        opened, name == null ? opened.onlyCluster() : withoutKind(name), credentials(Map.of()));
+  }
+
+  /// kubectl's `stc/config` is taken, too.
+  private static String withoutKind(String name) {
+    String bare = name.replaceFirst("^(stc|storeclusters?(\\.coxswain\\.dev)?)/", "");
+    if (!bare.matches("[a-z0-9][-a-z0-9.]*")) {
+      throw new UserError(
+          "'%s' is no name of a StoreCluster. The namespace goes behind -n, an address behind"
+              + " --endpoints.",
+          name);
+    }
+    return bare;
+  }
+
+  private Map<String, String> credentials(Map<String, String> variables) {
+    Map<String, String> entries = new HashMap<>();
+    setting(authority, "CACERT", variables)
+        .ifPresent(file -> entries.put(ClientCredentials.AUTHORITY, read("--cacert", file)));
+    setting(certificate, "CERT", variables)
+        .ifPresent(file -> entries.put(ClientCredentials.CERTIFICATE, read("--cert", file)));
+    setting(key, "KEY", variables)
+        .ifPresent(file -> entries.put(ClientCredentials.KEY, read("--key", file)));
+    if (entries.containsKey(ClientCredentials.CERTIFICATE)
+        != entries.containsKey(ClientCredentials.KEY)) {
+      throw new UserError("--cert and --key go together.");
+    }
+    setting(user, "USER", variables)
+        .map(login -> login.split(":", 2))
+        .ifPresent(parts -> {
+          entries.put(ClientCredentials.USERNAME, parts[0]);
+          setting(parts.length > 1 ? parts[1] : null, "PASSWORD", variables)
+              .ifPresent(password -> entries.put(ClientCredentials.PASSWORD, password));
+        });
+    return entries;
+  }
+
+  private static Optional<String> setting(
+      @Nullable String flag, String variable, Map<String, String> variables) {
+    return Optional.ofNullable(flag)
+        .or(() ->
+            Optional.ofNullable(variables.get("ETCDCTL_" + variable))
+                .filter(value -> !value.isEmpty()));
+  }
+
+  private static String read(String flag, String file) {
+    try {
+      return Files.readString(Path.of(file), StandardCharsets.ISO_8859_1);
+    } catch (IOException unreadable) {
+      throw new UserError("%s: %s can't be read.", flag, file);
+    }
+  }
+}

@@ -1,0 +1,205 @@
+package io.coxswain.cli.report;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.google.protobuf.util.JsonFormat;
+import io.coxswain.api.admin.DescribeResponse;
+import io.coxswain.cli.cluster.Cluster;
+import io.coxswain.cli.cluster.Explanations;
+import io.coxswain.cli.cluster.KubernetesCluster;
+import io.coxswain.cli.cluster.Members;
+import io.coxswain.cli.cluster.Reply;
+import io.coxswain.crd.v1alpha1.StoreBackup;
+import io.coxswain.operator.observe.Helper;
+import io.fabric8.kubernetes.api.model.Event;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.PodResource;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+
+/// A support archive: what members, operator and Kubernetes say of a cluster. No key is read for it, and no Secret goes into it.
+public final class Bundle {
+  private static final int LOG_LINES = 5000;
+  private static final Duration METRICS_MAX = Duration.ofSeconds(10);
+
+  private final Cluster cluster;
+  private final Facts facts;
+  private final Map<String, String> files = new LinkedHashMap<>();
+  private final List<String> missing = new ArrayList<>();
+
+  private interface Content {
+    String read() throws IOException, InterruptedException;
+  }
+
+  private Bundle(Cluster cluster, Facts facts) {
+    this.cluster = cluster;
+    this.facts = facts;
+  }
+
+  /// Writes a ZIP file. What can't be had is left out, and named in `missing.txt`.
+  ///
+  /// @param reports by file name
+  /// @return what is missing, and why
+  public static List<String> write(
+      Cluster cluster, Facts facts, Map<String, String> reports, OutputStream file)
+      throws IOException, InterruptedException {
+    Bundle bundle = new Bundle(cluster, facts);
+    bundle.files.putAll(reports);
+    bundle.members();
+    if (cluster instanceof KubernetesCluster kubernetes) {
+      bundle.objects(kubernetes);
+      bundle.logs(kubernetes);
+    }
+    bundle.files.put("missing.txt", String.join("\n", bundle.missing));
+    try (ZipOutputStream zip = new ZipOutputStream(file)) {
+      for (Map.Entry<String, String> entry : bundle.files.entrySet()) {
+        zip.putNextEntry(new ZipEntry(entry.getKey()));
+        zip.write(bundle.withoutUid(entry.getValue()).getBytes(UTF_8));
+      }
+    }
+    return bundle.missing;
+  }
+
+  /// Without TLS the StoreCluster's UID is the token that its backup agent takes orders by.
+  private String withoutUid(String text) {
+    return facts
+        .resource()
+        .map(resource -> text.replace(resource.getMetadata().getUid(), "(uid of the cluster)"))
+        .orElse(text);
+  }
+
+  private void add(String name, Content content) throws InterruptedException {
+    try {
+      files.put(name, content.read());
+    } catch (IOException | KubernetesClientException failed) {
+      missing.add(name + ": " + Explanations.of(failed));
+    }
+  }
+
+  private void members() throws InterruptedException {
+    for (Reply<DescribeResponse> reply : facts.replies()) {
+      add(
+          folder(reply.member()) + "describe.json",
+          () ->
+              JsonFormat.printer()
+                  .print(reply.answer().orElseThrow(() -> new IOException(reply.silence()))));
+    }
+    for (Members.Address address : cluster.addresses()) {
+      add(
+          folder(address.member()) + "metrics.txt",
+          () -> metrics(address.url().orElseThrow(() -> new IOException(address.absence()))));
+    }
+  }
+
+  private static String folder(String member) {
+    return "members/" + member.replaceAll("[^-\\w]", "_") + "/";
+  }
+
+  private String metrics(URI member) throws IOException, InterruptedException {
+    try (HttpClient http =
+        HttpClient.newBuilder()
+            .version(HttpClient.Version.HTTP_1_1)
+            .sslContext(cluster.members().credentials().context())
+            .build()) {
+      return http.send(
+              HttpRequest.newBuilder(member.resolve("/metrics")).timeout(METRICS_MAX).build(),
+              HttpResponse.BodyHandlers.ofString())
+          .body();
+    }
+  }
+
+  private void objects(KubernetesCluster kubernetes) throws InterruptedException {
+    String name = kubernetes.names().name();
+    Pattern ours = Pattern.compile("(data-)?" + name + "(-(\\d+|backup.*|import.*|restore.*))?");
+    add("storecluster.yaml", () -> yaml(facts.resource().orElseThrow()));
+    add("storetasks.yaml", () -> yaml(kubernetes.tasks()));
+    add(
+        "storebackups.yaml",
+        () ->
+            yaml(
+                kubernetes.objects(StoreBackup.class).list().getItems().stream()
+                    .filter(backup -> backup.getSpec().cluster().equals(name))
+                    .toList()));
+    add("statefulsets.yaml", () -> yaml(kubernetes.owned(StatefulSet.class)));
+    add("pods.yaml", () -> yaml(pods(kubernetes)));
+    add("volumes.yaml", () -> yaml(kubernetes.owned(PersistentVolumeClaim.class)));
+    add(
+        "events.yaml",
+        () ->
+            yaml(
+                kubernetes.objects(Event.class).list().getItems().stream()
+                    .filter(event ->
+                        ours.matcher(String.valueOf(event.getInvolvedObject().getName())).matches())
+                    .toList()));
+  }
+
+  /// The members', and those that back up, restore and import.
+  private static List<Pod> pods(KubernetesCluster kubernetes) {
+    return Stream.concat(
+            kubernetes.pods().stream(),
+            kubernetes
+                .objects(Pod.class)
+                .withLabel(Helper.OF_LABEL, kubernetes.names().name())
+                .list()
+                .getItems()
+                .stream())
+        .toList();
+  }
+
+  private static String yaml(Object objects) {
+    KubernetesSerialization serialization = new KubernetesSerialization();
+    return serialization.asYaml(
+        Redaction.apply(serialization.convertValue(objects, JsonNode.class)));
+  }
+
+  private void logs(KubernetesCluster kubernetes) throws InterruptedException {
+    for (Pod pod : KubernetesCluster.ifAllowed(() -> pods(kubernetes))) {
+      PodResource logged = kubernetes.client().pods().resource(pod);
+      String file = "logs/" + pod.getMetadata().getName();
+      add(file + ".log", () -> logged.withReadyWaitTimeout(0).tailingLines(LOG_LINES).getLog());
+      if (pod.getStatus().getContainerStatuses().stream()
+          .anyMatch(container -> container.getRestartCount() > 0)) {
+        add(
+            file + ".previous.log",
+            () -> logged.withReadyWaitTimeout(0).terminated().tailingLines(LOG_LINES).getLog());
+      }
+    }
+    add("logs/operator.log", () -> operatorLog(kubernetes));
+  }
+
+  /// The lines about this cluster alone: the others may be other teams'.
+  private static String operatorLog(KubernetesCluster kubernetes) {
+    String namespace = kubernetes.names().namespace();
+    String name = kubernetes.names().name();
+    return kubernetes
+        .client()
+        .pods()
+        .inAnyNamespace()
+        .withLabel("app.kubernetes.io/name", "coxswain-operator")
+        .resources()
+        .flatMap(pod -> pod.withReadyWaitTimeout(0).tailingLines(10 * LOG_LINES).getLog().lines())
+        .filter(line ->
+            line.contains(" " + kubernetes.title() + ":")
+                || (line.contains('"' + namespace + '"') && line.contains('"' + name + '"')))
+        .collect(Collectors.joining("\n"));
+  }
+}

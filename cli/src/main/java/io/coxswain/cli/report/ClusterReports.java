@@ -1,0 +1,142 @@
+package io.coxswain.cli.report;
+
+import io.coxswain.api.admin.DescribeResponse;
+import io.coxswain.api.admin.PeerProgress;
+import io.coxswain.api.admin.RaftStatus;
+import io.coxswain.api.admin.SpaceStatus;
+import io.coxswain.api.telemetry.Assessment;
+import io.coxswain.crd.v1alpha1.BackupStatus;
+import io.coxswain.crd.v1alpha1.Condition;
+import io.coxswain.crd.v1alpha1.OperationStatus;
+import io.coxswain.crd.v1alpha1.StoreTask;
+import io.coxswain.crd.v1alpha1.StoreTaskStatus;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+
+/// Makes a [ClusterReport]. Pure.
+public final class ClusterReports {
+  private ClusterReports() {}
+
+  public static ClusterReport of(Facts facts) {
+    List<ClusterReport.Member> members = MemberRows.of(facts);
+    Boolean available = available(facts).orElse(null);
+    List<ClusterReport.Problem> problems = Problems.of(facts, members, available);
+    Optional<DescribeResponse> informant = facts.informant();
+    return new ClusterReport(
+        facts.title(),
+        facts.now().truncatedTo(ChronoUnit.SECONDS).toString(),
+        available,
+        Boolean.TRUE.equals(available)
+            && problems.stream().noneMatch(ClusterReport.Problem::harmful),
+        informant
+            .map(member -> Long.toHexString(member.getIdentity().getClusterId()))
+            .orElse(facts.status().clusterId()),
+        informant.map(member -> member.getRaft().getTerm()).orElse(null),
+        members,
+        informant.map(ClusterReports::timing).orElse(null),
+        space(facts).orElse(null),
+        facts.condition("BackupReady").map(ready -> backup(facts, ready)).orElse(null),
+        certificates(facts),
+        facts.condition("Progressing").map(doing -> operator(facts, doing)).orElse(null),
+        problems);
+  }
+
+  /// By the leader; if only this program can't reach it, by its followers; if nobody answers, by the operator.
+  private static Optional<Boolean> available(Facts facts) {
+    return facts
+        .leader()
+        .map(leader -> hasQuorum(leader.getRaft()))
+        .or(() -> facts.informant().map(member -> member.getRaft().getLeaderId() != 0))
+        .or(() ->
+            facts
+                .condition("Available")
+                .filter(one -> !one.status().equals("Unknown"))
+                .map(one -> one.status().equals("True")));
+  }
+
+  private static boolean hasQuorum(RaftStatus leader) {
+    List<PeerProgress> others =
+        leader.getProgressList().stream().filter(peer -> !peer.getLearner()).toList();
+    long heard = 1 + others.stream().filter(PeerProgress::getRecentlyActive).count();
+    return heard * 2 > others.size() + 1;
+  }
+
+  private static ClusterReport.Timing timing(DescribeResponse member) {
+    Assessment assessment = member.getAssessment();
+    return new ClusterReport.Timing(
+        TimeUnit.NANOSECONDS.toMillis(member.getTiming().getCurrent().getHeartbeatNanos()),
+        TimeUnit.NANOSECONDS.toMillis(member.getTiming().getCurrent().getElectionNanos()),
+        assessment.getPolicy().getAutomatic(),
+        assessment.hasTarget() ? assessment.getTarget().getReason() : null);
+  }
+
+  private static Optional<ClusterReport.Space> space(Facts facts) {
+    List<SpaceStatus> all = facts.answers().map(DescribeResponse::getSpace).toList();
+    return all.stream()
+        .min(
+            Comparator.comparingLong(
+                space -> space.getSettings().getQuotaBytes() - space.getUsedBytes()))
+        .map(fullest ->
+            new ClusterReport.Space(
+                fullest.getUsedBytes(),
+                fullest.getSettings().getQuotaBytes(),
+                all.stream().mapToLong(SpaceStatus::getDiskFreeBytes).min().orElseThrow(),
+                facts.informant().orElseThrow().getSpace().getAlarmsList().stream()
+                    .map(alarm -> alarm.getAlarm().name())
+                    .distinct()
+                    .toList()));
+  }
+
+  private static ClusterReport.Backup backup(Facts facts, Condition ready) {
+    Optional<BackupStatus> status = Optional.ofNullable(facts.status().backup());
+    return new ClusterReport.Backup(
+        ready.reason(),
+        status.map(BackupStatus::newestAt).orElse(null),
+        status.map(BackupStatus::snapshots).orElse(0),
+        status.map(BackupStatus::location).orElse(null));
+  }
+
+  private static List<ClusterReport.Certificate> certificates(Facts facts) {
+    Map<String, Instant> ends = new TreeMap<>(facts.certificateEnds());
+    facts
+        .replies()
+        .forEach(reply ->
+            reply.certificateEnd().ifPresent(end -> ends.put("shown by " + reply.member(), end)));
+    return ends.entrySet().stream()
+        .sorted(Map.Entry.comparingByValue())
+        .map(end -> new ClusterReport.Certificate(end.getKey(), end.getValue().toString()))
+        .toList();
+  }
+
+  private static ClusterReport.Operator operator(Facts facts, Condition doing) {
+    OperationStatus operation = facts.status().operation();
+    return new ClusterReport.Operator(
+        doing.reason(),
+        doing.message(),
+        operation == null
+            ? null
+            : "%s: %s, since %s"
+                .formatted(operation.member(), operation.step(), operation.startedAt()),
+        facts.tasks().stream().flatMap(task -> open(task).stream()).toList());
+  }
+
+  private static Optional<String> open(StoreTask task) {
+    StoreTaskStatus status =
+        Objects.requireNonNullElse(task.getStatus(), StoreTaskStatus.UNWRITTEN);
+    return status.phase() != null && status.phase().isLast()
+        ? Optional.empty()
+        : Optional.of(
+            "StoreTask %s (%s): %s"
+                .formatted(
+                    task.getMetadata().getName(),
+                    task.getSpec().act(),
+                    Objects.requireNonNullElse(status.message(), "not answered yet")));
+  }
+}

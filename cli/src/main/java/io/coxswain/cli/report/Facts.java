@@ -1,0 +1,79 @@
+package io.coxswain.cli.report;
+
+import io.coxswain.api.admin.DescribeResponse;
+import io.coxswain.api.admin.RaftRole;
+import io.coxswain.cli.cluster.Cluster;
+import io.coxswain.cli.cluster.KubernetesCluster;
+import io.coxswain.cli.cluster.Reply;
+import io.coxswain.crd.v1alpha1.Condition;
+import io.coxswain.crd.v1alpha1.MemberStatus;
+import io.coxswain.crd.v1alpha1.StoreCluster;
+import io.coxswain.crd.v1alpha1.StoreClusterStatus;
+import io.coxswain.crd.v1alpha1.StoreTask;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+
+/// Everything that a [ClusterReport] is made of, as it was read.
+///
+/// @param resource empty without Kubernetes
+public record Facts(
+    String title,
+    Instant now,
+    List<Reply<DescribeResponse>> replies,
+    Optional<StoreCluster> resource,
+    List<StoreTask> tasks,
+    Map<String, Instant> certificateEnds) {
+
+  /// Asks the members and the API server.
+  public static Facts of(Cluster cluster) {
+    Optional<KubernetesCluster> kubernetes =
+        cluster instanceof KubernetesCluster found ? Optional.of(found) : Optional.empty();
+    Optional<StoreCluster> resource = kubernetes.map(KubernetesCluster::resource);
+    CompletableFuture<List<Reply<DescribeResponse>>> replies =
+        CompletableFuture.supplyAsync(() -> cluster.members().describe(cluster.addresses()));
+    List<StoreTask> tasks =
+        kubernetes.map(found -> KubernetesCluster.ifAllowed(found::tasks)).orElse(List.of());
+    Map<String, Instant> ends = cluster.certificateEnds();
+    List<Reply<DescribeResponse>> replied = replies.join();
+    return new Facts(cluster.title(), Instant.now(), replied, resource, tasks, ends);
+  }
+
+  Stream<DescribeResponse> answers() {
+    return replies.stream().flatMap(reply -> reply.answer().stream());
+  }
+
+  /// The member that leads in the newest term that anybody knows.
+  Optional<DescribeResponse> leader() {
+    return informant().filter(member -> member.getRaft().getRole() == RaftRole.RAFT_ROLE_LEADER);
+  }
+
+  /// The member that knows best: of the newest term the leader, else the one that has applied most.
+  Optional<DescribeResponse> informant() {
+    return answers()
+        .max(
+            Comparator.comparingLong((DescribeResponse member) -> member.getRaft().getTerm())
+                .thenComparing(member -> member.getRaft().getRole() == RaftRole.RAFT_ROLE_LEADER)
+                .thenComparingLong(member -> member.getRaft().getAppliedIndex()));
+  }
+
+  StoreClusterStatus status() {
+    return resource.map(KubernetesCluster::status).orElse(StoreClusterStatus.UNWRITTEN);
+  }
+
+  List<MemberStatus> memberStatuses() {
+    return Objects.requireNonNullElse(status().members(), List.of());
+  }
+
+  Optional<Condition> condition(String type) {
+    return Optional.ofNullable(status().conditions()).stream()
+        .flatMap(List::stream)
+        .filter(condition -> condition.type().equals(type))
+        .findFirst();
+  }
+}

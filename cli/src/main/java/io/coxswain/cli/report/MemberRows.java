@@ -1,0 +1,124 @@
+package io.coxswain.cli.report;
+
+import io.coxswain.api.admin.DescribeResponse;
+import io.coxswain.api.etcd.Member;
+import io.coxswain.api.telemetry.Telemetry;
+import io.coxswain.cli.cluster.EndpointCluster;
+import io.coxswain.cli.cluster.Reply;
+import io.coxswain.crd.v1alpha1.MemberStatus;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/// Joins the member list, the pods, and what each member says, by name.
+final class MemberRows {
+  static final String LEADER = "leader";
+
+  private final Facts facts;
+  private final List<Member> listed;
+
+  private MemberRows(Facts facts) {
+    this.facts = facts;
+    this.listed =
+        facts.informant().map(one -> one.getMembership().getMembersList()).orElse(List.of());
+  }
+
+  static List<ClusterReport.Member> of(Facts facts) {
+    MemberRows rows = new MemberRows(facts);
+    return Stream.of(
+            facts.replies().stream().map(Reply::member),
+            facts.memberStatuses().stream().map(MemberStatus::name),
+            rows.listed.stream().map(rows::nameOf))
+        .flatMap(names -> names)
+        .distinct()
+        .map(rows::row)
+        .sorted(
+            Comparator.comparing((ClusterReport.Member member) -> !member.role().equals(LEADER))
+                .thenComparing(ClusterReport.Member::name))
+        .toList();
+  }
+
+  /// One that has not started yet has no name, but the operator knows its pod.
+  private String nameOf(Member member) {
+    return facts.memberStatuses().stream()
+        .filter(status -> Long.toHexString(member.getID()).equals(status.memberId()))
+        .map(MemberStatus::name)
+        .findFirst()
+        .orElseGet(() -> EndpointCluster.nameOf(member));
+  }
+
+  private ClusterReport.Member row(String name) {
+    Optional<Member> member = listed.stream().filter(one -> nameOf(one).equals(name)).findFirst();
+    Optional<MemberStatus> status =
+        facts.memberStatuses().stream().filter(one -> one.name().equals(name)).findFirst();
+    Reply<DescribeResponse> reply =
+        facts.replies().stream()
+            .filter(one -> one.member().equals(name))
+            .findFirst()
+            .orElseGet(() -> Reply.silent(name, "it has no pod"));
+    Optional<DescribeResponse> answer =
+        reply.answer().filter(one -> one.getIdentity().getName().equals(name));
+    String silence =
+        reply.answer().isPresent() ? "another member answers at its address" : reply.silence();
+    return new ClusterReport.Member(
+        name,
+        member.map(this::role).orElseGet(() -> rememberedRole(status)),
+        status.map(MemberStatus::zone).orElse(null),
+        status.map(MemberStatus::node).orElse(null),
+        answer.isPresent() ? null : silence,
+        member.flatMap(this::lag).orElse(null),
+        answer.map(this::figures).orElse(null));
+  }
+
+  private String role(Member member) {
+    if (facts.informant().orElseThrow().getRaft().getLeaderId() == member.getID()) {
+      return LEADER;
+    }
+    return member.getIsLearner() ? "learner" : "voter";
+  }
+
+  private String rememberedRole(Optional<MemberStatus> status) {
+    return status
+        .filter(_ -> listed.isEmpty())
+        .map(MemberStatus::role)
+        .map(role -> role.name().toLowerCase(Locale.ROOT))
+        .orElse("pod");
+  }
+
+  private Optional<Long> lag(Member member) {
+    return facts
+        .leader()
+        .map(DescribeResponse::getRaft)
+        .flatMap(raft ->
+            raft.getProgressList().stream()
+                .filter(peer -> peer.getMemberId() == member.getID() && peer.getMatchIndex() > 0)
+                .map(peer -> Math.max(0, raft.getPersistedIndex() - peer.getMatchIndex()))
+                .findFirst());
+  }
+
+  private ClusterReport.Figures figures(DescribeResponse member) {
+    Telemetry telemetry = member.getTelemetry();
+    return new ClusterReport.Figures(
+        member.getIdentity().getVersion(),
+        TimeUnit.NANOSECONDS.toSeconds(member.getIdentity().getUptimeNanos()),
+        telemetry.getDisk().getRecentMillis(),
+        telemetry.getPauses().getRecentMillis(),
+        member.getSpace().getUsedBytes(),
+        listed.stream().flatMap(other -> link(telemetry, other).stream()).toList());
+  }
+
+  private Optional<ClusterReport.Link> link(Telemetry from, Member to) {
+    return from.getLinksList().stream()
+        .filter(link -> link.getMemberId() == to.getID())
+        .findFirst()
+        .map(link ->
+            new ClusterReport.Link(
+                nameOf(to),
+                link.getConnected(),
+                link.hasRoundTripMillis() ? link.getRoundTripMillis() : null,
+                link.getLoss()));
+  }
+}

@@ -1,0 +1,33 @@
+package io.coxswain.cli.report;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.coxswain.operator.plan.Forecast;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// What a file would change in a StoreCluster, and what the operator would do then.
+///
+/// @param changes one line for each field
+public record PlanReport(String cluster, List<String> changes, List<Forecast.Stage> stages) {
+  /// The fields that differ, such as `spec.replicas: 3 → 5`.
+  public static Stream<String> changes(String path, JsonNode before, JsonNode after) {
+    if (before.equals(after)) {
+      return Stream.empty();
+    }
+    if (!before.isObject() || !after.isObject()) {
+      return Stream.of("%s: %s → %s".formatted(path, text(before), text(after)));
+    }
+    return Stream.concat(before.propertyStream(), after.propertyStream())
+        .map(field -> field.getKey())
+        .distinct()
+        .sorted()
+        .flatMap(name -> changes(path + "." + name, before.path(name), after.path(name)));
+  }
+
+  private static String text(JsonNode value) {
+    if (value.isMissingNode()) {
+      return "(not set)";
+    }
+    return value.isValueNode() ? value.asText() : value.toString();
+  }
+}

@@ -1,0 +1,237 @@
+package io.coxswain.cli.report;
+
+import io.coxswain.api.admin.DescribeResponse;
+import io.coxswain.api.etcd.AlarmType;
+import io.coxswain.api.telemetry.Finding;
+import io.coxswain.cli.report.ClusterReport.Member;
+import io.coxswain.cli.report.ClusterReport.Problem;
+import io.coxswain.crd.v1alpha1.Condition;
+import io.coxswain.crd.v1alpha1.MemberStatus;
+import io.coxswain.crd.v1alpha1.StoreCluster;
+import io.coxswain.crd.v1alpha1.TimingStatus;
+import io.coxswain.operator.event.Reason;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Everything that is amiss: silent members, the findings of the diagnosis, and conditions that are not good. Causes come before their consequences.
+final class Problems {
+  /// @param good its status when nothing is amiss
+  private record Watched(String type, String good, boolean harmful) {}
+
+  private static final List<Watched> CONDITIONS =
+      List.of(
+          new Watched("Available", "True", true),
+          new Watched("SpecAccepted", "True", true),
+          new Watched("VolumesReady", "True", true),
+          new Watched("Degraded", "False", true),
+          new Watched("DataLossPossible", "False", true),
+          new Watched("CertificatesReady", "True", true),
+          new Watched("BackupReady", "True", true),
+          new Watched("Stalled", "False", true),
+          new Watched("AuthReady", "True", false),
+          new Watched("TopologyHealthy", "True", false));
+
+  /// What the user has chosen is no problem.
+  private static final Set<Reason> CHOSEN =
+      Set.of(Reason.NO_TLS, Reason.NO_AUTH, Reason.NO_BACKUP, Reason.PLACES_UNKNOWN);
+
+  /// These pass by themselves, or were asked for.
+  private static final Set<Reason> MILD =
+      Set.of(
+          Reason.RESIZING,
+          Reason.MIGRATING_VOLUMES,
+          Reason.BACKUP_PENDING,
+          Reason.BACKUP_PAUSED,
+          Reason.PLAINTEXT_ALLOWED,
+          Reason.AUTHORITY_CHANGING,
+          Reason.CHANGES_PAUSED);
+
+  private final Facts facts;
+  private final List<Problem> found = new ArrayList<>();
+
+  private Problems(Facts facts) {
+    this.facts = facts;
+  }
+
+  /// @param available null: unknown
+  static List<Problem> of(Facts facts, List<Member> members, @Nullable Boolean available) {
+    Problems problems = new Problems(facts);
+    problems.silent(members);
+    problems.findings();
+    problems.corruption();
+    if (Boolean.FALSE.equals(available) && problems.isNewsToTheOperator()) {
+      problems.noQuorum(members);
+    }
+    CONDITIONS.forEach(problems::condition);
+    facts.resource().ifPresent(problems::unseen);
+    return problems.found.stream()
+        .sorted(Comparator.comparing(problem -> !problem.harmful()))
+        .toList();
+  }
+
+  private void add(String reason, String culprit, String evidence, String remedy) {
+    found.add(new Problem(reason, culprit, true, null, evidence, "", remedy));
+  }
+
+  private void silent(List<Member> members) {
+    List<Member> silent = members.stream().filter(member -> member.silence() != null).toList();
+    boolean onlyFromHere =
+        silent.size() == members.size()
+            && facts.condition("Available").filter(one -> one.status().equals("True")).isPresent();
+    if (onlyFromHere && !silent.isEmpty()) {
+      add(
+          "NotReachedFromHere",
+          "",
+          "no member answers this program (%s); what is shown is what the operator last wrote"
+              .formatted(silent.getFirst().silence()),
+          "You need the right to create pods/portforward, and with TLS to read the cluster's"
+              + " Secrets.");
+      return;
+    }
+    for (Member member : silent) {
+      String lastWords =
+          facts.memberStatuses().stream()
+              .filter(status -> status.name().equals(member.name()))
+              .map(MemberStatus::lastError)
+              .filter(Objects::nonNull)
+              .map("; its last words: %s"::formatted)
+              .collect(Collectors.joining());
+      add("MemberSilent", member.name(), member.silence() + lastWords, howToLook(member.name()));
+    }
+  }
+
+  private String howToLook(String member) {
+    return facts
+        .resource()
+        .map(StoreCluster::getMetadata)
+        .map(cluster ->
+            "If it does not come back: kubectl describe pod %2$s -n %1$s, and kubectl logs. If its node or disk is gone for good: kubectl coxswain replace %3$s %2$s -n %1$s"
+                .formatted(cluster.getNamespace(), member, cluster.getName()))
+        .orElse("See that its process runs and can be reached; its log says why it ended.");
+  }
+
+  private void findings() {
+    Optional<DescribeResponse> informant = facts.informant();
+    if (informant.isPresent()) {
+      informant.get().getAssessment().getFindingsList().forEach(this::finding);
+      return;
+    }
+    Stream.ofNullable(facts.status().timing())
+        .flatMap(timing -> Stream.ofNullable(timing.findings()))
+        .flatMap(List::stream)
+        .forEach(this::finding);
+  }
+
+  private void finding(Finding finding) {
+    found.add(
+        new Problem(
+            finding.getCause(),
+            finding.getCulprit(),
+            finding.getHarmful(),
+            Instant.ofEpochSecond(finding.getSinceUnixMillis() / 1000).toString(),
+            finding.getEvidence(),
+            finding.getAction(),
+            finding.getRemedy()));
+  }
+
+  private void finding(TimingStatus.Finding finding) {
+    found.add(
+        new Problem(
+            finding.reason(),
+            finding.culprit(),
+            finding.harmful(),
+            finding.since(),
+            finding.message(),
+            "",
+            remedy(Reason.ofFinding(finding.reason()))));
+  }
+
+  private void corruption() {
+    facts.informant().stream()
+        .flatMap(member -> member.getSpace().getAlarmsList().stream())
+        .filter(alarm -> alarm.getAlarm() == AlarmType.CORRUPT)
+        .forEach(alarm ->
+            add(
+                "Corrupt",
+                facts
+                    .answers()
+                    .map(DescribeResponse::getIdentity)
+                    .filter(member -> member.getMemberId() == alarm.getMemberID())
+                    .map(member -> member.getName())
+                    .findFirst()
+                    .orElse(Long.toHexString(alarm.getMemberID())),
+                "the alarm CORRUPT stands: its data differ from those of the others",
+                "Replace that member, then: etcdctl alarm disarm"));
+  }
+
+  private boolean isNewsToTheOperator() {
+    return facts.condition("Available").filter(one -> one.status().equals("False")).isEmpty();
+  }
+
+  private void noQuorum(List<Member> members) {
+    List<Member> voters =
+        members.stream().filter(one -> one.role().matches("leader|voter")).toList();
+    long answering = voters.stream().filter(one -> one.silence() == null).count();
+    Reason reason = answering * 2 > voters.size() ? Reason.NO_LEADER : Reason.QUORUM_LOST;
+    add(
+        reason.pascalCase(),
+        "",
+        "%d of %d voters answer, and no leader is in touch with a quorum"
+            .formatted(answering, voters.size()),
+        remedy(reason));
+  }
+
+  private void condition(Watched watched) {
+    Optional<Condition> bad =
+        facts.condition(watched.type()).filter(one -> !one.status().equals(watched.good()));
+    if (bad.isEmpty() || found.stream().anyMatch(one -> one.reason().equals(bad.get().reason()))) {
+      return;
+    }
+    Condition condition = bad.get();
+    Reason reason = Reason.ofFinding(condition.reason());
+    if (!CHOSEN.contains(reason)) {
+      found.add(
+          new Problem(
+              condition.reason(),
+              "",
+              watched.harmful() && !MILD.contains(reason),
+              condition.lastTransitionTime(),
+              condition.message(),
+              "",
+              remedy(reason)));
+    }
+  }
+
+  private void unseen(StoreCluster resource) {
+    if (!Objects.equals(
+        resource.getMetadata().getGeneration(), facts.status().observedGeneration())) {
+      found.add(
+          new Problem(
+              "OperatorSilent",
+              "",
+              resource.getStatus() == null,
+              null,
+              "the operator has not looked at the present spec",
+              "",
+              "If it lasts, see that it runs (kubectl get pods -A -l app.kubernetes.io/name=coxswain-operator) and that its watchNamespaces has %s."
+                  .formatted(resource.getMetadata().getNamespace())));
+    }
+  }
+
+  /// As `docs/conditions.md` has it, for this cluster and without Markdown.
+  private String remedy(Reason reason) {
+    String text = reason.nextAction().replaceAll("\\[[^]]+]\\(([^)]+)\\)", "docs/$1");
+    return facts
+        .resource()
+        .map(cluster -> text.replaceAll("(?<!delete )NAME", cluster.getMetadata().getName()))
+        .orElse(text);
+  }
+}

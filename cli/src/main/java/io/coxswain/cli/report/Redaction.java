@@ -1,0 +1,41 @@
+package io.coxswain.cli.report;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
+import java.util.Map;
+
+/// Takes out of Kubernetes objects where people put keys and secrets: variables, annotations, and the permissions of users.
+final class Redaction {
+  private static final String MARK = "(left out)";
+
+  private Redaction() {}
+
+  /// In place, at any depth.
+  static JsonNode apply(JsonNode node) {
+    if (node instanceof ObjectNode object) {
+      object.remove("managedFields");
+      if (object.has("permissions")) {
+        object.put("permissions", MARK);
+      }
+      if (object.get("annotations") instanceof ObjectNode annotations) {
+        List.copyOf(annotations.properties()).stream()
+            .map(Map.Entry::getKey)
+            .filter(name -> !name.startsWith("coxswain.dev/"))
+            .forEach(name -> annotations.put(name, MARK));
+      }
+      object.path("env").forEach(Redaction::variable);
+    }
+    node.forEach(Redaction::apply);
+    return node;
+  }
+
+  /// etcd's settings stay: they are what a helper wants to know.
+  private static void variable(JsonNode entry) {
+    String name = entry.path("name").asText();
+    boolean setting = name.startsWith("ETCD_") && !name.matches(".*(PASSWORD|SECRET|TOKEN).*");
+    if (entry instanceof ObjectNode variable && variable.has("value") && !setting) {
+      variable.put("value", MARK);
+    }
+  }
+}

@@ -1,0 +1,166 @@
+package io.coxswain.cli.report;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.TextFormat;
+import io.coxswain.api.admin.KeysSize;
+import io.coxswain.api.admin.MeasureKeysResponse;
+import io.coxswain.api.admin.SampleTrafficResponse;
+import io.coxswain.api.admin.Traffic;
+import io.coxswain.cli.cluster.Reply;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+
+/// Who uses a cluster for what: the samples of all members, summed up. Each list has the largest first.
+///
+/// @param missing members that are not counted, and why
+public record UsageReport(
+    List<Load> prefixes,
+    List<Load> clients,
+    long keys,
+    long bytes,
+    List<Size> largestPrefixes,
+    List<Size> largestKeys,
+    List<String> missing) {
+  private static final Set<String> READS = Set.of("Range", "RangeStream", "ReadonlyTxn");
+  private static final Set<String> WRITES = Set.of("Put", "DeleteRange", "Txn");
+
+  /// Of a prefix or a client. Rates are per second.
+  ///
+  /// @param otherCalls those about leases, members and users
+  public record Load(
+      String name,
+      double reads,
+      double writes,
+      double otherCalls,
+      double bytesIn,
+      double bytesOut,
+      long watchers,
+      long watchersBehind) {
+
+    private static Load of(String name, Traffic row, double seconds) {
+      double calls = row.getCalls() / seconds;
+      double reads = READS.contains(row.getMethod()) ? calls : 0;
+      double writes = WRITES.contains(row.getMethod()) ? calls : 0;
+      return new Load(
+          name,
+          reads,
+          writes,
+          calls - reads - writes,
+          row.getRequestBytes() / seconds,
+          row.getAnswerBytes() / seconds,
+          row.getWatchers(),
+          row.getWatchersBehind());
+    }
+
+    private Load plus(Load more) {
+      return new Load(
+          name,
+          reads + more.reads,
+          writes + more.writes,
+          otherCalls + more.otherCalls,
+          bytesIn + more.bytesIn,
+          bytesOut + more.bytesOut,
+          watchers + more.watchers,
+          watchersBehind + more.watchersBehind);
+    }
+
+    private Load named(String other) {
+      return new Load(
+          other, reads, writes, otherCalls, bytesIn, bytesOut, watchers, watchersBehind);
+    }
+
+    /// A call counts as much as 4 KiB, or a watcher: so a rare huge range is seen beside many small puts.
+    private double weight() {
+      return reads + writes + otherCalls + (bytesIn + bytesOut) / 4096 + watchers;
+    }
+  }
+
+  public record Size(String name, long keys, long bytes) {}
+
+  /// @param limit of each list
+  /// @param describe a client's address, such as by its pod
+  public static UsageReport of(
+      List<Reply<SampleTrafficResponse>> samples,
+      MeasureKeysResponse sizes,
+      int limit,
+      UnaryOperator<String> describe) {
+    Map<String, String> users =
+        samples.stream()
+            .flatMap(reply -> reply.answer().stream())
+            .flatMap(sample -> sample.getRowsList().stream())
+            .filter(row -> !row.getUser().isEmpty())
+            .map(row -> Map.entry(client(row), row.getUser()))
+            .distinct()
+            .collect(
+                Collectors.groupingBy(
+                    Map.Entry::getKey,
+                    Collectors.mapping(Map.Entry::getValue, Collectors.joining(", ", " as ", ""))));
+    return new UsageReport(
+        top(samples, UsageReport::prefix, limit),
+        top(samples, UsageReport::client, limit).stream()
+            .map(load ->
+                load.named(
+                    (load.name().startsWith("(") ? load.name() : describe.apply(load.name()))
+                        + users.getOrDefault(load.name(), "")))
+            .toList(),
+        sizes.getKeys(),
+        sizes.getBytes(),
+        sizes.getPrefixesList().stream().map(UsageReport::size).toList(),
+        sizes.getLargestList().stream().map(UsageReport::size).toList(),
+        samples.stream()
+            .filter(reply -> reply.answer().isEmpty())
+            .map(reply -> reply.member() + ": " + reply.silence())
+            .toList());
+  }
+
+  private static List<Load> top(
+      List<Reply<SampleTrafficResponse>> samples, Function<Traffic, String> name, int limit) {
+    Map<String, Load> sums = new TreeMap<>();
+    for (SampleTrafficResponse sample :
+        samples.stream().flatMap(reply -> reply.answer().stream()).toList()) {
+      for (Traffic row : sample.getRowsList()) {
+        Load load = Load.of(name.apply(row), row, Math.max(1, sample.getMillis()) / 1000.0);
+        sums.merge(load.name(), load, Load::plus);
+      }
+    }
+    return sums.values().stream()
+        .sorted(Comparator.comparingDouble(Load::weight).reversed())
+        .limit(limit)
+        .toList();
+  }
+
+  private static String prefix(Traffic row) {
+    if (row.hasPrefix()) {
+      return text(row.getPrefix());
+    }
+    boolean hasKeys =
+        READS.contains(row.getMethod()) || WRITES.contains(row.getMethod()) || row.getCalls() == 0;
+    return hasKeys ? "(other prefixes)" : "(" + row.getMethod() + ")";
+  }
+
+  private static String client(Traffic row) {
+    if (row.getOthers()) {
+      return "(other clients)";
+    }
+    return row.getAddress().isEmpty() ? "(HTTP, unix socket, locks)" : row.getAddress();
+  }
+
+  private static Size size(KeysSize size) {
+    return new Size(text(size.getName()), size.getKeys(), size.getBytes());
+  }
+
+  private static String text(ByteString key) {
+    if (key.isEmpty()) {
+      return "(no slash)";
+    }
+    boolean printable =
+        key.isValidUtf8() && key.toStringUtf8().chars().noneMatch(Character::isISOControl);
+    return printable ? key.toStringUtf8() : TextFormat.escapeBytes(key);
+  }
+}

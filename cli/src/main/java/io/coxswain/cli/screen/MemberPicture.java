@@ -1,0 +1,114 @@
+package io.coxswain.cli.screen;
+
+import io.coxswain.cli.report.ClusterReport;
+import io.coxswain.cli.report.ClusterReport.Figures;
+import io.coxswain.cli.report.ClusterReport.Link;
+import io.coxswain.cli.report.ClusterReport.Member;
+import io.coxswain.cli.report.ClusterReport.Problem;
+import io.coxswain.cli.screen.Style.Tone;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The members as a tree below their leader, with the round trips between them.
+final class MemberPicture {
+  private static final double LOSS_SHOWN_FROM = 0.005;
+
+  private MemberPicture() {}
+
+  static String members(ClusterReport report, Style style) {
+    Table table =
+        new Table(
+            List.of("MEMBER", "ROLE", "ZONE", "NODE", "LAG", "SYNC", "PAUSE", "DATA", "UP", ""));
+    for (Member member : report.members()) {
+      Optional<Figures> figures = Optional.ofNullable(member.figures());
+      List<Problem> its =
+          report.problems().stream()
+              .filter(problem -> List.of(problem.culprit().split(" ", -1)).contains(member.name()))
+              .toList();
+      table.add(
+          tone(its),
+          List.of(
+              branch(report.members(), member) + member.name(),
+              member.role(),
+              Objects.requireNonNullElse(member.zone(), ""),
+              Objects.requireNonNullElse(member.node(), ""),
+              Objects.toString(member.lagEntries(), "-"),
+              figures.map(one -> measured(one.diskSyncMillis())).orElse("?"),
+              figures.map(one -> measured(one.pauseMillis())).orElse("?"),
+              figures.map(one -> Units.bytes((double) one.usedBytes())).orElse("?"),
+              figures.map(one -> Units.span(Duration.ofSeconds(one.uptimeSeconds()))).orElse("?"),
+              its.isEmpty()
+                  ? ""
+                  : its.stream().map(Problem::reason).collect(Collectors.joining(", ", "◀ ", ""))));
+    }
+    return table.text(style);
+  }
+
+  private static Tone tone(List<Problem> problems) {
+    if (problems.isEmpty()) {
+      return Tone.PLAIN;
+    }
+    return problems.getFirst().harmful() ? Tone.BAD : Tone.WARNING;
+  }
+
+  private static String measured(double millis) {
+    return millis == 0 ? "-" : Units.millis(millis);
+  }
+
+  private static String branch(List<Member> all, Member member) {
+    if (member.role().equals("leader")) {
+      return "★ ";
+    }
+    if (!all.getFirst().role().equals("leader")) {
+      return "○ ";
+    }
+    return (member.equals(all.getLast()) ? "└" : "├")
+        + (member.role().equals("voter") ? "── " : "┄┄ ");
+  }
+
+  /// Empty if nobody has measured any.
+  static String roundTrips(ClusterReport report, Style style) {
+    List<Member> members = report.members();
+    if (members.stream().flatMap(MemberPicture::links).findAny().isEmpty()) {
+      return "";
+    }
+    Table table =
+        new Table(
+            Stream.concat(Stream.of("ROUND TRIP"), members.stream().map(one -> "to " + one.name()))
+                .toList());
+    for (Member from : members) {
+      table.add(
+          links(from).allMatch(Link::connected) ? Tone.PLAIN : Tone.WARNING,
+          Stream.concat(Stream.of(from.name()), members.stream().map(to -> cell(from, to)))
+              .toList());
+    }
+    return "\n" + table.text(style);
+  }
+
+  private static Stream<Link> links(Member member) {
+    return Optional.ofNullable(member.figures()).stream()
+        .flatMap(figures -> figures.links().stream());
+  }
+
+  private static String cell(Member from, Member to) {
+    return links(from)
+        .filter(link -> link.to().equals(to.name()))
+        .findFirst()
+        .map(MemberPicture::cell)
+        .orElse(from.equals(to) ? "·" : "?");
+  }
+
+  private static String cell(Link link) {
+    if (!link.connected()) {
+      return "down";
+    }
+    String time = link.roundTripMillis() == null ? "?" : Units.millis(link.roundTripMillis());
+    return link.loss() < LOSS_SHOWN_FROM
+        ? time
+        : "%s, %s %% lost".formatted(time, Units.number(100 * link.loss()));
+  }
+}

@@ -1,0 +1,51 @@
+package io.coxswain.cli.screen;
+
+import io.coxswain.cli.report.PlanReport;
+import io.coxswain.cli.screen.Style.Tone;
+import io.coxswain.operator.plan.Forecast;
+
+/// The screen of `plan`.
+public final class PlanScreen {
+  private PlanScreen() {}
+
+  public static String of(PlanReport report, Style style) {
+    StringBuilder text = new StringBuilder();
+    if (!report.changes().isEmpty()) {
+      text.append(style.wrapped("", Tone.HEADING, "The file changes " + report.cluster() + ":"));
+      report.changes().forEach(change -> text.append(style.wrapped("  ", change)));
+      text.append('\n');
+    }
+    text.append(
+        style.wrapped(
+            "",
+            Tone.HEADING,
+            report.stages().isEmpty()
+                ? "No member is restarted, added or removed."
+                : "The operator would:"));
+    int number = 0;
+    for (Forecast.Stage stage : report.stages()) {
+      text.append(stage(++number, stage, style));
+    }
+    if (!report.changes().isEmpty()) {
+      text.append('\n')
+          .append(
+              style.wrapped(
+                  "",
+                  "Services, policies, Secrets and the backup agent follow the spec at once."
+                      + " Nothing was changed: kubectl apply does that."));
+    }
+    return text.toString();
+  }
+
+  private static String stage(int number, Forecast.Stage stage, Style style) {
+    String label = "%3d. ".formatted(number);
+    if (stage.kind() == Forecast.Kind.BLOCKED) {
+      return style.wrapped(label, Tone.BAD, "stop here: " + stage.text());
+    }
+    return style.wrapped(label, stage.text())
+        + (stage.members().isEmpty()
+            ? ""
+            : style.wrapped("     in turn: ", String.join(", ", stage.members())))
+        + (stage.gate().isEmpty() ? "" : style.wrapped("     when:    ", stage.gate()));
+  }
+}

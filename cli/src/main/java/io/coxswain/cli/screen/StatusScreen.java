@@ -1,0 +1,205 @@
+package io.coxswain.cli.screen;
+
+import io.coxswain.cli.report.ClusterReport;
+import io.coxswain.cli.report.ClusterReport.Backup;
+import io.coxswain.cli.report.ClusterReport.Certificate;
+import io.coxswain.cli.report.ClusterReport.Operator;
+import io.coxswain.cli.report.ClusterReport.Problem;
+import io.coxswain.cli.report.ClusterReport.Space;
+import io.coxswain.cli.report.ClusterReport.Timing;
+import io.coxswain.cli.screen.Style.Tone;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The screens of `status` and `diagnose`. The first line is the verdict.
+public final class StatusScreen {
+  private static final int BAR = 10;
+  private static final int FULL_PERCENT = 80;
+  private static final Duration ENDS_SOON = Duration.ofDays(7);
+
+  private final ClusterReport report;
+  private final Style style;
+  private final StringBuilder text = new StringBuilder();
+
+  private StatusScreen(ClusterReport report, Style style) {
+    this.report = report;
+    this.style = style;
+    verdict();
+  }
+
+  public static String status(ClusterReport report, Style style) {
+    StatusScreen screen = new StatusScreen(report, style);
+    if (!report.members().isEmpty()) {
+      screen.text.append('\n').append(MemberPicture.members(report, style));
+    }
+    screen.text.append(MemberPicture.roundTrips(report, style)).append('\n');
+    screen.identity();
+    Optional.ofNullable(report.timing()).ifPresent(screen::timing);
+    Optional.ofNullable(report.space()).ifPresent(screen::space);
+    Optional.ofNullable(report.backup()).ifPresent(screen::backup);
+    report.certificates().stream().findFirst().ifPresent(screen::certificate);
+    Optional.ofNullable(report.operator()).ifPresent(screen::operator);
+    report.problems().forEach(problem -> screen.problem(problem, false));
+    return screen.text.toString();
+  }
+
+  public static String diagnosis(ClusterReport report, Style style) {
+    StatusScreen screen = new StatusScreen(report, style);
+    Timing timing = report.timing();
+    if (timing != null) {
+      screen.text.append('\n');
+      screen.timing(timing);
+      if (timing.reason() != null) {
+        screen.line("What suits", Tone.PLAIN, timing.reason());
+      }
+    }
+    report.problems().forEach(problem -> screen.problem(problem, true));
+    if (report.problems().isEmpty()) {
+      screen.text.append("\nNothing was found.\n");
+    }
+    return screen.text.toString();
+  }
+
+  private void verdict() {
+    String causes =
+        report.problems().stream()
+            .filter(Problem::harmful)
+            .map(StatusScreen::name)
+            .collect(Collectors.joining(", "));
+    String state =
+        report.available() == null
+            ? "is in an unknown state"
+            : report.available() ? "serves clients, with trouble" : "DOES NOT SERVE CLIENTS";
+    Tone tone = Boolean.TRUE.equals(report.available()) ? Tone.WARNING : Tone.BAD;
+    text.append(
+        report.healthy()
+            ? style.wrapped("", Tone.GOOD, report.cluster() + " is healthy")
+            : style.wrapped(
+                "",
+                tone,
+                report.cluster() + " " + state + (causes.isEmpty() ? "" : ": " + causes)));
+  }
+
+  private static String name(Problem problem) {
+    return problem.culprit().isEmpty()
+        ? problem.reason()
+        : "%s (%s)".formatted(problem.reason(), problem.culprit());
+  }
+
+  private void line(String label, Tone tone, String content) {
+    text.append(style.wrapped("%-14s".formatted(label), tone, content));
+  }
+
+  private void identity() {
+    List<String> versions =
+        report.members().stream()
+            .flatMap(member -> Stream.ofNullable(member.figures()))
+            .map(ClusterReport.Figures::version)
+            .distinct()
+            .toList();
+    if (!versions.isEmpty()) {
+      line(
+          "Cluster",
+          Tone.PLAIN,
+          "id %s, term %d, version %s"
+              .formatted(report.clusterId(), report.term(), String.join(" and ", versions)));
+    }
+  }
+
+  private void timing(Timing timing) {
+    line(
+        "Timing",
+        Tone.PLAIN,
+        "heartbeat %d ms, election %d ms, %s"
+            .formatted(
+                timing.heartbeatMillis(),
+                timing.electionMillis(),
+                timing.tuned() ? "tuned by the leader" : "not tuned"));
+  }
+
+  private void space(Space space) {
+    String used = Units.bytes((double) space.usedBytes());
+    long percent = space.quotaBytes() == 0 ? 0 : 100 * space.usedBytes() / space.quotaBytes();
+    int filled = Math.clamp(percent * BAR / 100, 0, BAR);
+    String share =
+        space.quotaBytes() == 0
+            ? used + ", no quota"
+            : "%s%s %d %%, %s of %s"
+                .formatted(
+                    "█".repeat(filled),
+                    "░".repeat(BAR - filled),
+                    percent,
+                    used,
+                    Units.bytes((double) space.quotaBytes()));
+    line(
+        "Space",
+        space.alarms().isEmpty() && percent < FULL_PERCENT ? Tone.PLAIN : Tone.BAD,
+        "%s; %s free on the fullest disk%s"
+            .formatted(
+                share,
+                Units.bytes((double) space.diskFreeBytes()),
+                space.alarms().stream()
+                    .map("; alarm %s"::formatted)
+                    .collect(Collectors.joining())));
+  }
+
+  private void backup(Backup backup) {
+    if (backup.state().equals("NoBackup")) {
+      line("Backup", Tone.WARNING, "none: set spec.backup (docs/backup.md)");
+      return;
+    }
+    String newest =
+        backup.newestAt() == null
+            ? "no snapshot yet"
+            : "the newest of %d snapshots is %s old, in %s"
+                .formatted(
+                    backup.snapshots(),
+                    Units.span(backup.newestAt(), report.at()),
+                    backup.location());
+    Tone tone = backup.state().equals("BackupCurrent") ? Tone.PLAIN : Tone.WARNING;
+    line("Backup", tone, backup.state() + ": " + newest);
+  }
+
+  private void certificate(Certificate first) {
+    Duration left = Duration.between(Instant.parse(report.at()), Instant.parse(first.endsAt()));
+    line(
+        "Certificates",
+        left.compareTo(ENDS_SOON) < 0 ? Tone.BAD : Tone.PLAIN,
+        "the first %s (%s)"
+            .formatted(
+                left.isNegative()
+                    ? "ended " + Units.span(left.negated()) + " ago"
+                    : "ends in " + Units.span(left),
+                first.where()));
+  }
+
+  private void operator(Operator operator) {
+    Tone tone = operator.reason().equals("Reconciled") ? Tone.PLAIN : Tone.WARNING;
+    line("Operator", tone, operator.reason() + ": " + operator.message());
+    Stream.concat(Stream.ofNullable(operator.operation()), operator.tasks().stream())
+        .forEach(more -> line("", Tone.PLAIN, more));
+  }
+
+  /// @param inFull else one that does no harm takes a line
+  private void problem(Problem problem, boolean inFull) {
+    text.append('\n');
+    if (!inFull && !problem.harmful()) {
+      line("Worth knowing", Tone.WARNING, name(problem) + ": " + problem.evidence());
+      return;
+    }
+    String heading =
+        name(problem)
+            + (problem.harmful() ? "" : ", worth knowing")
+            + (problem.since() == null ? "" : ", for " + Units.span(problem.since(), report.at()));
+    text.append(style.wrapped("", problem.harmful() ? Tone.BAD : Tone.WARNING, heading));
+    text.append(style.wrapped("  seen:   ", problem.evidence()));
+    if (inFull && !problem.done().isEmpty()) {
+      text.append(style.wrapped("  so far: ", problem.done()));
+    }
+    text.append(style.wrapped("  to do:  ", problem.remedy()));
+  }
+}

@@ -1,0 +1,52 @@
+package io.coxswain.cli.screen;
+
+/// How text looks on one terminal.
+public record Style(boolean colour, int columns) {
+  static final int COLUMNS = 110;
+
+  /// For files and pipes.
+  public static final Style PLAIN = new Style(false, COLUMNS);
+
+  /// Colours by their meaning, with their ANSI codes.
+  enum Tone {
+    PLAIN("0"),
+    HEADING("1"),
+    GOOD("32"),
+    WARNING("33"),
+    BAD("1;31");
+
+    private final String code;
+
+    Tone(String code) {
+      this.code = code;
+    }
+  }
+
+  /// Control characters are replaced: keys, names and messages come from others.
+  String paint(Tone tone, String text) {
+    String clean = text.replaceAll("\\p{Cc}", "?");
+    return colour && tone != Tone.PLAIN ? "\033[%sm%s\033[0m".formatted(tone.code, clean) : clean;
+  }
+
+  String wrapped(String label, String text) {
+    return wrapped(label, Tone.PLAIN, text);
+  }
+
+  /// Lines that fit, broken between words and indented as far as the label.
+  String wrapped(String label, Tone tone, String text) {
+    StringBuilder lines = new StringBuilder();
+    String lead = label;
+    String rest = text.replaceAll("\\R", " ");
+    int room = columns - label.length();
+    do {
+      int end = rest.length() <= room ? rest.length() : rest.lastIndexOf(' ', room);
+      if (end <= 0) {
+        end = rest.indexOf(' ', room) < 0 ? rest.length() : rest.indexOf(' ', room);
+      }
+      lines.append(lead).append(paint(tone, rest.substring(0, end))).append('\n');
+      rest = rest.substring(end).stripLeading();
+      lead = " ".repeat(label.length());
+    } while (!rest.isEmpty());
+    return lines.toString();
+  }
+}

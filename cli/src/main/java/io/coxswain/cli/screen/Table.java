@@ -1,0 +1,44 @@
+package io.coxswain.cli.screen;
+
+import io.coxswain.cli.screen.Style.Tone;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/// Columns as kubectl prints them. A column whose cells are all empty is left out.
+final class Table {
+  private final List<Row> rows = new ArrayList<>();
+
+  private record Row(Tone tone, List<String> cells) {}
+
+  Table(List<String> headings) {
+    rows.add(new Row(Tone.HEADING, headings));
+  }
+
+  /// As many cells as there are headings.
+  void add(Tone tone, List<String> cells) {
+    rows.add(new Row(tone, cells));
+  }
+
+  String text(Style style) {
+    int[] widths = IntStream.range(0, rows.getFirst().cells().size()).map(this::width).toArray();
+    StringBuilder text = new StringBuilder();
+    for (Row row : rows) {
+      StringBuilder line = new StringBuilder();
+      for (int column = 0; column < widths.length; column++) {
+        if (widths[column] > 0) {
+          String cell = row.cells().get(column);
+          line.append(cell).repeat(' ', widths[column] - cell.length() + 2);
+        }
+      }
+      text.append(style.paint(row.tone(), line.toString().stripTrailing())).append('\n');
+    }
+    return text.toString();
+  }
+
+  private int width(int column) {
+    return rows.stream().skip(1).allMatch(row -> row.cells().get(column).isEmpty())
+        ? 0
+        : rows.stream().mapToInt(row -> row.cells().get(column).length()).max().orElse(0);
+  }
+}

@@ -1,0 +1,95 @@
+package io.coxswain.cli.screen;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.coxswain.cli.cluster.UserError;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import java.io.BufferedReader;
+import java.io.Console;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// Where a command writes and asks. Results go to `out`; progress, questions and errors to `err`.
+///
+/// @param keyboard null: no person is there
+public record Terminal(
+    PrintWriter out, PrintWriter err, @Nullable BufferedReader keyboard, Style style) {
+  private static final int COLUMNS_MIN = 60;
+  private static final int COLUMNS_MAX = 140;
+
+  /// How a result is printed.
+  public enum Format {
+    TEXT,
+    JSON,
+    YAML
+  }
+
+  /// That of this process.
+  @SuppressWarnings("SystemConsoleNull") // it is null again since Java 25
+  public static Terminal ofProcess() {
+    Console console = System.console();
+    boolean person = console != null && console.isTerminal();
+    boolean colour =
+        person
+            && Objects.requireNonNullElse(System.getenv("NO_COLOR"), "").isEmpty()
+            && !"dumb".equals(System.getenv("TERM"));
+    int columns = Integer.getInteger("coxswain.columns", 0);
+    return new Terminal(
+        new PrintWriter(System.out, true, UTF_8),
+        new PrintWriter(System.err, true, UTF_8),
+        console != null && person ? new BufferedReader(console.reader()) : null,
+        new Style(
+            colour, columns == 0 ? Style.COLUMNS : Math.clamp(columns, COLUMNS_MIN, COLUMNS_MAX)));
+  }
+
+  /// @param screen the same report as text
+  public void show(Format format, Object report, String screen) {
+    out.print(format == Format.TEXT ? screen : data(format, report));
+    out.flush();
+  }
+
+  /// Without what is unknown.
+  public static String data(Format format, Object report) {
+    JsonNode tree =
+        JsonMapper.builder()
+            .defaultPropertyInclusion(
+                JsonInclude.Value.construct(JsonInclude.Include.NON_NULL, null))
+            .build()
+            .valueToTree(report);
+    return format == Format.YAML
+        ? new KubernetesSerialization().asYaml(tree)
+        : tree.toPrettyString() + "\n";
+  }
+
+  /// Shows a screen in place of the one before, or below it where no person looks on.
+  public void redraw(String screen) {
+    out.print(
+        keyboard == null ? screen + "\n" : "\033[H" + screen.replace("\n", "\033[K\n") + "\033[J");
+    out.flush();
+  }
+
+  /// A line of progress.
+  public void say(String line) {
+    err.print(style.wrapped("", line));
+    err.flush();
+  }
+
+  /// Goes on only if the person types the word.
+  ///
+  /// @param loss what the act costs
+  public void confirm(String loss, String word) throws IOException {
+    say(loss);
+    if (keyboard == null) {
+      throw new UserError("nothing was done: there is no terminal to ask at. Add --yes to go on.");
+    }
+    err.printf("Type %s to go on: ", word);
+    if (!word.equals(Objects.requireNonNullElse(keyboard.readLine(), "").strip())) {
+      throw new UserError("nothing was done.");
+    }
+  }
+}

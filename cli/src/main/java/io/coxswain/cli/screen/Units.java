@@ -1,0 +1,40 @@
+package io.coxswain.cli.screen;
+
+import io.coxswain.operator.assess.ByteSize;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Locale;
+
+/// Figures with as many digits as a person takes in.
+public final class Units {
+  private Units() {}
+
+  static String number(double value) {
+    return String.format(Locale.ROOT, value == 0 || value >= 10 ? "%.0f" : "%.1f", value);
+  }
+
+  static String millis(double value) {
+    return number(value) + " ms";
+  }
+
+  public static String bytes(double value) {
+    return ByteSize.format(Math.round(value)).replace(" bytes", "");
+  }
+
+  /// As kubectl's ages: `45s`, `12m`, `30h`, `9d`.
+  static String span(Duration duration) {
+    long seconds = Math.max(0, duration.toSeconds());
+    if (seconds < 120) {
+      return seconds + "s";
+    }
+    if (duration.toMinutes() < 120) {
+      return duration.toMinutes() + "m";
+    }
+    return duration.toHours() < 48 ? duration.toHours() + "h" : duration.toDays() + "d";
+  }
+
+  /// Between two times of RFC 3339.
+  static String span(String from, String to) {
+    return span(Duration.between(Instant.parse(from), Instant.parse(to)));
+  }
+}

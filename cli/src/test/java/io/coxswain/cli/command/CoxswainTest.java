@@ -1,0 +1,100 @@
+package io.coxswain.cli.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.coxswain.cli.screen.Style;
+import io.coxswain.cli.screen.Terminal;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringReader;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
+
+/// The command line where there is no cluster. `CommandLineTest` and `PluginTest` in `e2e-tests` have one.
+class CoxswainTest {
+  private final StringWriter printed = new StringWriter();
+
+  private Terminal terminal(@Nullable String typed) {
+    PrintWriter both = new PrintWriter(printed, true);
+    return new Terminal(
+        both,
+        both,
+        typed == null ? null : new BufferedReader(new StringReader(typed)),
+        Style.PLAIN);
+  }
+
+  private CommandLine program() {
+    return Coxswain.commandLine("coxswain", terminal(null), Map.of());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          stats                                            | Did you mean: coxswain status
+          status config --endpoints 127.0.0.1:1            | not both
+          status 127.0.0.1:2379 --kubeconfig no-such-file  | no-such-file can't be read
+          status --endpoints ftp://host                    | 10.0.0.1:2379
+          status --endpoints 127.0.0.1:1                   | Is the port the one for clients
+          status --endpoints 127.0.0.1:1 --cert pom.xml    | --cert and --key go together
+          status --endpoints 127.0.0.1:1 --cacert no.crt   | no.crt can't be read
+          status --endpoints 127.0.0.1:1 --cacert pom.xml  | ca.crt
+          status -o xml                                    | JSON
+          top --endpoints 127.0.0.1:1 --seconds 600        | from 1 to 60
+          replace config                                   | MEMBER
+          replace config config-1 --endpoints 127.0.0.1:1  | etcdctl member remove
+          backup --endpoints 127.0.0.1:1                   | --to FILE
+          backup --endpoints 127.0.0.1:1 --to pom.xml      | is there already
+          plan --file no.yaml                              | there is no file no.yaml
+          """)
+  void aMistakeHasItsAnswerInTheMessage(String line, String answer) {
+    assertThat(program().execute(line.split(" ", -1))).isEqualTo(1);
+    assertThat(printed.toString())
+        .startsWith("error: ")
+        .contains(answer)
+        .doesNotContain("Exception", "\tat ");
+  }
+
+  @Test
+  void anActThatLosesSomethingNeedsTheWordOrTheFlag() throws IOException {
+    Consent consent = new Consent();
+    assertThatThrownBy(() -> consent.require(terminal(null), "a volume goes", "config-1"))
+        .hasMessageContaining("--yes");
+    assertThatThrownBy(() -> consent.require(terminal("yes\n"), "a volume goes", "config-1"))
+        .hasMessage("nothing was done.");
+    assertThatThrownBy(() -> consent.require(terminal(""), "a volume goes", "config-1"))
+        .hasMessage("nothing was done.");
+    consent.require(terminal("config-1\n"), "a volume goes", "config-1");
+    consent.yes = true;
+    consent.require(terminal(null), "it is named all the same", "config-1");
+    assertThat(printed.toString()).contains("it is named all the same");
+  }
+
+  @Test
+  void kubectlIsToldHowAWordGoesOn() {
+    program().execute("__complete", "--", "rest");
+    assertThat(printed.toString().lines()).containsExactlyInAnyOrder("restart", "restore");
+  }
+
+  @Test
+  void thePageHasEveryCommandAndFlag() throws IOException {
+    String page = Files.readString(Path.of("../docs/cli.md"));
+    program().getSubcommands().values().stream()
+        .map(CommandLine::getCommandSpec)
+        .filter(command -> !command.usageMessage().hidden())
+        .forEach(command -> {
+          assertThat(page).contains("`" + command.name());
+          command.options().forEach(flag -> assertThat(page).contains(flag.longestName()));
+        });
+  }
+}

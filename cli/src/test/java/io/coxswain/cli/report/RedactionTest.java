@@ -1,0 +1,32 @@
+package io.coxswain.cli.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import org.junit.jupiter.api.Test;
+
+class RedactionTest {
+  @Test
+  void settingsStayAndWhatMayBeSecretGoes() {
+    String objects =
+        """
+        items:
+        - metadata:
+            annotations: {kubectl.kubernetes.io/last-applied-configuration: hush, coxswain.dev/revision: kept-1}
+          spec:
+            auth: {users: [{name: app, permissions: [{prefix: hush/}]}]}
+            pod:
+              annotations: {vault/template: hush}
+              env:
+              - {name: API_KEY, value: hush}
+              - {name: ETCD_DISCOVERY_PASSWORD, value: hush}
+              - {name: ETCD_LOG_LEVEL, value: kept-2}
+        """;
+
+    JsonNode redacted =
+        Redaction.apply(new KubernetesSerialization().unmarshal(objects, JsonNode.class));
+
+    assertThat(redacted.toString()).doesNotContain("hush").contains("kept-1", "kept-2", "API_KEY");
+  }
+}

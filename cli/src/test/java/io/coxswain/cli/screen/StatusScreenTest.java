@@ -1,0 +1,139 @@
+package io.coxswain.cli.screen;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coxswain.api.admin.DescribeResponse;
+import io.coxswain.api.telemetry.Finding;
+import io.coxswain.cli.cluster.Reply;
+import io.coxswain.cli.report.ClusterReport;
+import io.coxswain.cli.report.ClusterReports;
+import io.coxswain.cli.report.Facts;
+import io.coxswain.crd.v1alpha1.StoreCluster;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/// From what members and the operator say to the screen.
+class StatusScreenTest {
+  private static final Instant NOW = Instant.parse("2026-12-25T12:00:00Z");
+  private static final String RESOURCE =
+      """
+      apiVersion: coxswain.dev/v1alpha1
+      kind: StoreCluster
+      metadata: {name: config, namespace: shop, generation: 1}
+      status:
+        observedGeneration: 1
+        backup: {snapshots: 12, newestAt: "2026-12-25T09:00:00Z", location: "s3://backups/config"}
+        members:
+        - {name: config-0, role: Voter, zone: a, node: node-1}
+        - {name: config-1, role: Leader, zone: b, node: node-2}
+        - {name: config-2, role: Voter, zone: c, node: node-3, lastError: "no space left"}
+        conditions:
+        - {type: Available, status: "True", reason: QuorumHealthy, message: fine}
+        - {type: BackupReady, status: "True", reason: BackupCurrent, message: fine}
+        - {type: AuthReady, status: "False", reason: NoAuth, message: none}
+        - {type: Progressing, status: "False", reason: Reconciled, message: nothing to change}
+      """;
+
+  private final PlayedMembers members = new PlayedMembers();
+
+  private static ClusterReport report(List<Reply<DescribeResponse>> replies) {
+    return ClusterReports.of(
+        new Facts(
+            "shop/config",
+            NOW,
+            replies,
+            Optional.of(new KubernetesSerialization().unmarshal(RESOURCE, StoreCluster.class)),
+            List.of(),
+            Map.of("Secret config-server-tls", NOW.plus(Duration.ofDays(61)))));
+  }
+
+  private static Finding slowDisk(String evidence) {
+    return Finding.newBuilder()
+        .setCause("SlowDisk")
+        .setCulprit("config-2")
+        .setHarmful(true)
+        .setSinceUnixMillis(NOW.minusSeconds(240).toEpochMilli())
+        .setEvidence(evidence)
+        .setRemedy("Give it a faster disk.")
+        .build();
+  }
+
+  @Test
+  void theCulpritIsInTheFirstLineAndInThePicture() {
+    members.findings.add(slowDisk("syncs take 840 ms"));
+
+    assertThat(StatusScreen.status(report(members.replies()), Style.PLAIN))
+        .isEqualTo(
+            """
+            shop/config serves clients, with trouble: SlowDisk (config-2)
+
+            MEMBER        ROLE    ZONE  NODE    LAG  SYNC    PAUSE  DATA   UP
+            ★ config-1    leader  b     node-2  -    2.0 ms  -      100Mi  5h
+            ├── config-0  voter   a     node-1  0    2.0 ms  -      100Mi  5h
+            └── config-2  voter   c     node-3  20   2.0 ms  -      100Mi  5h  ◀ SlowDisk
+
+            ROUND TRIP  to config-1  to config-0  to config-2
+            config-1    ·            0.4 ms       0.4 ms
+            config-0    0.4 ms       ·            0.4 ms
+            config-2    0.4 ms       0.4 ms       ·
+
+            Cluster       id c0, term 4, version 0.1.0
+            Timing        heartbeat 100 ms, election 1000 ms, not tuned
+            Space         ██░░░░░░░░ 25 %, 100Mi of 400Mi; 800Mi free on the fullest disk
+            Backup        BackupCurrent: the newest of 12 snapshots is 3h old, in s3://backups/config
+            Certificates  the first ends in 61d (Secret config-server-tls)
+            Operator      Reconciled: nothing to change
+
+            SlowDisk (config-2), for 4m
+              seen:   syncs take 840 ms
+              to do:  Give it a faster disk.
+            """);
+  }
+
+  @Test
+  void whatTheUserHasChosenIsNoProblem() {
+    assertThat(report(members.replies()).problems()).isEmpty();
+    assertThat(report(members.replies()).healthy()).isTrue();
+  }
+
+  @Test
+  void aLostQuorumIsToldThoughTheOperatorHasNotNoticed() {
+    members.silent.addAll(List.of(0, 2));
+
+    ClusterReport report = report(members.replies());
+
+    assertThat(report.available()).isFalse();
+    assertThat(StatusScreen.diagnosis(report, Style.PLAIN))
+        .startsWith("shop/config DOES NOT SERVE CLIENTS")
+        .contains("1 of 3 voters answer", "no space left", "docs/runbooks/quorum-lost.md");
+  }
+
+  @Test
+  void membersAreNotBlamedIfOnlyThisProgramCannotReachThem() {
+    members.silent.addAll(List.of(0, 1, 2));
+
+    ClusterReport report = report(members.replies());
+
+    assertThat(report.available()).isTrue();
+    assertThat(report.problems())
+        .extracting(ClusterReport.Problem::reason)
+        .containsExactly("NotReachedFromHere");
+    assertThat(report.members().getFirst().name()).isEqualTo("config-1");
+  }
+
+  @Test
+  void controlCharactersOfOthersReachNoTerminal() {
+    members.findings.add(slowDisk("\033[2J"));
+    ClusterReport report = report(members.replies());
+
+    assertThat(StatusScreen.status(report, Style.PLAIN)).doesNotContain("\033");
+    assertThat(StatusScreen.status(report, new Style(true, 80)))
+        .contains("\033[1;31m")
+        .doesNotContain("\033[2J");
+  }
+}

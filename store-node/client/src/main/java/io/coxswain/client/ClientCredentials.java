@@ -1,0 +1,92 @@
+package io.coxswain.client;
+
+import io.coxswain.certificates.Pem;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.util.Map;
+import java.util.Optional;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
+import org.jspecify.annotations.Nullable;
+
+/// The entries of a Kubernetes Secret, each of which may be missing: `ca.crt`, `tls.crt`, `tls.key`, `username`, `password`.
+public final class ClientCredentials {
+  public static final String AUTHORITY = "ca.crt";
+  public static final String CERTIFICATE = "tls.crt";
+  public static final String KEY = "tls.key";
+  public static final String USERNAME = "username";
+  public static final String PASSWORD = "password";
+
+  private final String origin;
+  private final Entries entries;
+
+  private interface Entries {
+    Optional<String> read(String name) throws IOException;
+  }
+
+  private ClientCredentials(String origin, Entries entries) {
+    this.origin = origin;
+    this.entries = entries;
+  }
+
+  /// Files, which are read anew each time.
+  ///
+  /// @param directory null: there are none
+  public static ClientCredentials in(@Nullable Path directory) {
+    return new ClientCredentials(
+        String.valueOf(directory),
+        name -> directory == null ? Optional.empty() : readFile(directory, name));
+  }
+
+  /// @param origin as errors call it
+  public static ClientCredentials of(String origin, Map<String, String> entries) {
+    return new ClientCredentials(origin, name -> Optional.ofNullable(entries.get(name)));
+  }
+
+  private static Optional<String> readFile(Path directory, String name) throws IOException {
+    if (!Files.isDirectory(directory)) {
+      throw new IOException(directory + " is no directory");
+    }
+    return Files.exists(directory.resolve(name))
+        ? Optional.of(Files.readString(directory.resolve(name)).replaceFirst("\\R\\z", ""))
+        : Optional.empty();
+  }
+
+  /// One entry; empty: it is missing.
+  public Optional<String> read(String name) throws IOException {
+    return entries.read(name);
+  }
+
+  /// Empty: Java's public authorities.
+  Optional<TrustManager> trust() throws IOException {
+    Optional<String> text = read(AUTHORITY);
+    return text.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new Pem(AUTHORITY, text.get()).trustManager());
+  }
+
+  Optional<KeyManager> identity() throws IOException {
+    Optional<String> text = read(CERTIFICATE);
+    return text.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new Pem(CERTIFICATE, text.get()).keyManager(new Pem(KEY, read(KEY).orElse(""))));
+  }
+
+  /// For both ends of HTTPS.
+  public SSLContext context() throws IOException {
+    try {
+      SSLContext context = SSLContext.getInstance("TLS");
+      context.init(
+          identity().stream().toArray(KeyManager[]::new),
+          trust().map(one -> new TrustManager[] {one}).orElse(null),
+          null);
+      return context;
+    } catch (GeneralSecurityException unusable) {
+      throw new IOException("the certificates in %s can't be used".formatted(origin), unusable);
+    }
+  }
+}
