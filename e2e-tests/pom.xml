@@ -20,6 +20,10 @@
     </dependency>
     <dependency>
       <groupId>io.coxswain</groupId>
+      <artifactId>coxswain-cli</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.coxswain</groupId>
       <artifactId>coxswain-history</artifactId>
       <scope>test</scope>
     </dependency>
