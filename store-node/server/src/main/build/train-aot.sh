@@ -8,7 +8,9 @@ lib=$1/lib
 run=$(mktemp -d)
 
 rm -f "$lib/coxswain-store.aot"
-COXSWAIN_STORE_JAVA_OPTS="-XX:AOTCacheOutput=$lib/coxswain-store.aot -Xlog:aot=error" \
+# Adapters are machine code for this very processor; Java 25 would run them on an older one too, and die of SIGILL.
+portable="-XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching"
+COXSWAIN_STORE_JAVA_OPTS="-XX:AOTCacheOutput=$lib/coxswain-store.aot $portable -Xlog:aot=error" \
   "$1/bin/coxswain-store" --data-dir="$run/data" --name=training \
   --listen-client-urls=http://127.0.0.1:0 --advertise-client-urls=http://127.0.0.1:0 \
   --listen-peer-urls=http://127.0.0.1:0 --initial-advertise-peer-urls=http://127.0.0.1:1 \
