@@ -55,19 +55,30 @@ podSecurityContext:
   seccompProfile:
     type: RuntimeDefault
 
-# text: for people. json: for log collectors; resource.namespace and resource.name say which StoreCluster a line is about.
+# text: for people. json: for log collectors; the keys namespace and storecluster say which StoreCluster a line is about.
 logFormat: text
 
-# Lets the Prometheus Operator scrape /metrics, also that of backup agents. Its own selector may want a label, such as release: prometheus.
-# Where Prometheus goes by annotations, set podAnnotations: {prometheus.io/scrape: "true", prometheus.io/port: "8080"}.
+# Lets the Prometheus Operator scrape the operator, and the members and backup agents in the namespaces that it serves.
+# Its own selector may want a label, such as release: prometheus. Any other Prometheus takes monitoring/scrape.yaml.
 podMonitor:
   enabled: false
   labels: {}
 
-# Alerts on backups, for the Prometheus Operator. They need the scrapes above.
+# Alerts, for the Prometheus Operator. They need the scrapes above, and cover those of all releases: turn them on in one.
 prometheusRule:
   enabled: false
   labels: {}
+  # Names of alerts to leave out.
+  disabledAlerts: []
+
+# A ConfigMap with the dashboards, for Grafana's sidecar. One release is enough here, too.
+grafanaDashboards:
+  enabled: false
+  # Where the sidecar looks. Empty: the release's namespace.
+  namespace: ""
+  labels:
+    grafana_dashboard: "1"
+  annotations: {}
 
 # More environment for the operator's container, as Kubernetes EnvVar objects.
 extraEnv: []

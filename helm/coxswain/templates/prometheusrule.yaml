@@ -1,4 +1,19 @@
 {{- if .Values.prometheusRule.enabled }}
+{{- $groups := (.Files.Get "monitoring/alerts.yaml" | fromYaml).groups }}
+{{- $unknown := .Values.prometheusRule.disabledAlerts }}
+{{- range $group := $groups }}
+{{- $kept := list }}
+{{- range $group.rules }}
+{{- $unknown = without $unknown .alert }}
+{{- if not (has .alert $.Values.prometheusRule.disabledAlerts) }}
+{{- $kept = append $kept . }}
+{{- end }}
+{{- end }}
+{{- $_ := set $group "rules" $kept }}
+{{- end }}
+{{- with $unknown }}
+{{- fail (printf "prometheusRule.disabledAlerts: there is no alert %s; docs/monitoring.md lists those there are" (join ", " .)) }}
+{{- end }}
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
@@ -11,24 +26,5 @@ metadata:
     {{- end }}
 spec:
   groups:
-    - name: coxswain-backups
-      rules:
-        - alert: CoxswainBackupBehind
-          expr: time() - coxswain_backup_restorable_until_timestamp_seconds > 180 and coxswain_backup_shipping == 1
-          for: 5m
-          labels: {severity: warning}
-          annotations:
-            summary: The last minutes of a StoreCluster can't be restored. Its condition BackupReady says why.
-        - alert: CoxswainSnapshotOverdue
-          expr: time() > coxswain_backup_next_snapshot_timestamp_seconds and coxswain_backup_paused == 0
-          for: 1h
-          labels: {severity: warning}
-          annotations:
-            summary: A scheduled snapshot is an hour late. The condition BackupReady of its StoreCluster says why.
-        - alert: CoxswainBackupNotReady
-          expr: max(coxswain_operator_clusters{condition="BackupReady",status="False"}) > 0
-          for: 15m
-          labels: {severity: warning}
-          annotations:
-            summary: A StoreCluster is not backed up as its spec asks; perhaps its agent does not run. Its condition BackupReady says why.
+    {{- toYaml $groups | nindent 4 }}
 {{- end }}

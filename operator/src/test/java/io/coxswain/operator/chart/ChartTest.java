@@ -6,9 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.marcnuri.helm.Helm;
 import com.marcnuri.helm.LintResult;
 import io.fabric8.kubernetes.api.model.Container;
-import io.fabric8.kubernetes.api.model.ContainerPort;
 import io.fabric8.kubernetes.api.model.EnvVar;
-import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
@@ -202,32 +200,6 @@ class ChartTest {
   })
   void refusesValuesItDoesNotKnow(String name, String value, String named) {
     assertThatThrownBy(() -> Chart.text(Map.of(name, value))).hasMessageContaining(named);
-  }
-
-  @Test
-  void bringsAlertsOnRequest() {
-    assertThat(
-            Chart.one(GenericKubernetesResource.class, Map.of("prometheusRule.enabled", true))
-                .<List<Object>>get("spec", "groups", 0, "rules"))
-        .hasSize(3);
-  }
-
-  @Test
-  void isScrapedByThePrometheusOperatorOnRequest() {
-    assertThat(Chart.all(GenericKubernetesResource.class, DEFAULTS)).isEmpty();
-    GenericKubernetesResource monitor =
-        Chart.all(
-                GenericKubernetesResource.class,
-                Map.of("podMonitor.enabled", true, "podMonitor.labels.release", "prometheus"))
-            .getFirst();
-    assertThat(monitor.getKind()).isEqualTo("PodMonitor");
-    assertThat(monitor.getMetadata().getLabels()).containsEntry("release", "prometheus");
-    Deployment operator = Chart.one(Deployment.class, DEFAULTS);
-    assertThat(monitor.<Map<String, String>>get("spec", "selector", "matchLabels"))
-        .isEqualTo(operator.getSpec().getSelector().getMatchLabels());
-    assertThat(pod(DEFAULTS).getContainers().getFirst().getPorts())
-        .extracting(ContainerPort::getName)
-        .containsExactly(monitor.<String>get("spec", "podMetricsEndpoints", 0, "port"));
   }
 
   private static String version() {

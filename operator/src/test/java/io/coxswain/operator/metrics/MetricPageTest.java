@@ -53,7 +53,7 @@ class MetricPageTest {
 
       What the operator shows on port 8080 under `/metrics`, in the Prometheus text format; those of the store nodes are on [a page of
       their own](metrics.md). This page is made from `operator/metrics/Metric` by the build. No label names a StoreCluster, so there are
-      as many series for a thousand of them as for one; which one is meant is in `kubectl get stc -A` and in [the log](operations.md#the-operator-itself).
+      as many series for a thousand of them as for one; which one is meant is in `kubectl get stc -A` and in [the log](monitoring.md#logs).
 
       | Name | Type | Labels | Meaning |
       |---|---|---|---|
@@ -65,13 +65,6 @@ class MetricPageTest {
       Micrometer adds its own: `grpc_client_*` (calls to the members, by method and status), `jvm_*` (memory, garbage collections, threads),
       `process_*` and `system_*`. Histograms are given with the upper bounds of their buckets, in seconds.
 
-      ## Worth an alert
-
-      | When, for some minutes | It means |
-      |---|---|
-      | `sum(coxswain_operator_leader) < 1 or absent(coxswain_operator_leader)` | No operator works. Clusters serve on, but nothing is repaired. |
-      | `max(coxswain_operator_clusters{condition="Available",status="False"}) > 0` | A StoreCluster can't be read or written. |
-      | `max(coxswain_operator_clusters{condition="Stalled",status="True"}) > 0` | The operator waits for a person; the condition says for what. |
-      | `rate(coxswain_operator_reconcile_duration_seconds_count{result="failure"}[10m]) > 0` | Passes fail: the API server refuses, or does not answer. |
+      [Monitoring](monitoring.md) has the alerts and the dashboard that are made of them.
       """;
 }

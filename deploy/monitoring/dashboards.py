@@ -1,0 +1,227 @@
+"""The dashboards. `deploy/monitoring/check --rewrite` writes them into the chart."""
+
+from grafana import dashboard, graph, stat, variable
+
+MEMBERS = 'job="coxswain-etcd/$namespace/$storecluster"'
+CLUSTER = 'namespace="$namespace", storecluster="$storecluster"'
+OPERATOR = 'job="coxswain-operator", namespace="$namespace", release="$release"'
+
+BAD_FROM_ONE = {None: "green", 1: "red"}
+FILLING = {None: "green", 0.8: "orange", 0.95: "red"}
+
+
+def of(metric, *matchers, scope=MEMBERS):
+    return "%s{%s}" % (metric, ", ".join((scope, *matchers)))
+
+
+def rate(metric, *matchers, by, scope=MEMBERS):
+    return f"sum by ({by}) (rate({of(metric, *matchers, scope=scope)}[$__rate_interval]))"
+
+
+def p99(histogram, *matchers, by, scope=MEMBERS):
+    return f"histogram_quantile(0.99, {rate(histogram + '_bucket', *matchers, by=f'{by}, le', scope=scope)})"
+
+
+def each(metric, *matchers):
+    """A line for each member."""
+    return {"{{instance}}": of(metric, *matchers)}
+
+
+def links(expression):
+    """A line for each link. Metrics know its far end by the member id, people by the pod; one that is down keeps its id."""
+    names = f'label_replace(label_replace({of("etcd_server_id")}, "To", "$1", "server_id", "(.+)"), "peer", "$1", "instance", "(.+)")'
+    named = f"{expression} * on (To) group_left (peer) max by (To, peer) ({names})"
+    return {"{{instance}} to {{peer}}": f'{named} or on (instance, To) label_replace({expression}, "peer", "$1", "To", "(.+)")'}
+
+
+def alerts(scope):
+    firing = of("ALERTS", 'alertstate="firing"', scope=scope)
+    return graph("Alerts", "docs/monitoring.md has a section for each.", "none", {"{{alertname}}": f"count by (alertname) ({firing})"}, empty="None")
+
+
+def quota_used():
+    return f'max({of("etcd_mvcc_db_total_size_in_bytes")} / {of("etcd_server_quota_backend_bytes")})'
+
+
+def overview():
+    in_touch = f'sum({of("etcd_server_has_leader")})'
+    listed = f'max(count by (instance) ({of("etcd_network_known_peers")}))'
+    snapshot = of("coxswain_backup_last_snapshot_timestamp_seconds", scope=CLUSTER)
+    certificate = of("coxswain_certificate_expires_timestamp_seconds")
+    return [
+        [
+            stat("Leader", "The member that leads.", f'{of("etcd_server_is_leader")} == 1', label="instance", colours={None: "red", 1: "green"}, empty="None"),
+            stat("Members missing", "Of the member list: down, not scraped, or without a leader.", f"{listed} - {in_touch}", colours=BAD_FROM_ONE),
+            stat("Election timeout", "As it is in force.", f'max({of("coxswain_timing_election_seconds")})', "s"),
+            stat("Quota used", "At 100 % writes are refused.", quota_used(), "percentunit", FILLING),
+            stat("Newest snapshot", "Its age.", f"time() - max({snapshot} > 0)", "s", empty="No backup"),
+            stat("Certificates end in", "The first of those that members show.", f"min({certificate}) - time()", "s", empty="No TLS"),
+        ],
+        [
+            alerts(CLUSTER),
+            graph("Findings", "2: harmful. 1: worth knowing. kubectl coxswain diagnose names the culprit and the remedy.", "none",
+                  {"{{cause}}": f'max by (cause) ({of("coxswain_finding")}) > 0'}, empty="None"),
+            graph("Who leads", "1 while a member leads. There is a gap while it is down.", "none", each("etcd_server_is_leader")),
+        ],
+    ]
+
+
+def clients():
+    unary = 'grpc_type="unary"'
+    failed = rate("grpc_server_handled_total", unary, 'grpc_code!="OK"', by="grpc_code")
+    return [
+        [
+            graph("Requests", "gRPC calls of all members, without streams.", "reqps",
+                  {"{{grpc_method}}": rate("grpc_server_handled_total", unary, by="grpc_method") + " > 0"}),
+            graph("Failed requests", "ResourceExhausted: full or overloaded. Unavailable: no leader, or a timeout. Most others are the client's doing.", "reqps",
+                  {"{{grpc_code}}": failed + " > 0"}, empty="None"),
+            graph("Request time, p99", "Inside the member, until the request is applied or read.", "s", {"{{type}}": p99("etcd_server_request_duration_seconds", by="type")}),
+        ],
+        [
+            graph("Connections", "Clients of each member.", "short", each("coxswain_client_connections")),
+            graph("Watches", "Slow ones catch up from history.", "short",
+                  {"all": f'sum({of("etcd_debugging_mvcc_watcher_total")})', "slow": f'sum({of("etcd_debugging_mvcc_slow_watcher_total")})'}),
+            graph("Client traffic", "Of gRPC clients.", "Bps",
+                  {"received": rate("etcd_network_client_grpc_received_bytes_total", by="job"), "sent": rate("etcd_network_client_grpc_sent_bytes_total", by="job")}),
+        ],
+    ]
+
+
+def timing():
+    return [
+        [
+            graph("Timeouts", "An election threatens when the leader's gap in contact with its quorum nears the election timeout.", "s", {
+                "election timeout": f'max({of("coxswain_timing_election_seconds")})',
+                "heartbeat": f'max({of("coxswain_timing_heartbeat_seconds")})',
+                "longest gap of the last hour": f'max({of("coxswain_quorum_contact_gap_peak_seconds")})',
+            }),
+            graph("Election timeout used", "Between two heartbeats. At 100 % a member stands for election.", "percentunit", each("coxswain_timer_used_ratio")),
+            graph("Campaigns", "Who has stood for election in the last five minutes, and why.", "short",
+                  {"{{instance}}: {{trigger}}": f'round(increase({of("coxswain_campaigns_total")}[5m])) > 0'}, empty="None"),
+        ]
+    ]
+
+
+def culprits():
+    return [
+        [
+            graph("Disk: sync of the log, p99", "Every write waits for it on a majority. Above 10 ms is worth knowing.", "s",
+                  {"{{instance}}": p99("etcd_disk_wal_fsync_duration_seconds", by="instance")}),
+            graph("Network: round trip, p99", "From each member to each other.", "s", links(p99("etcd_network_peer_round_trip_time_seconds", by="instance, To"))),
+            graph("Process: longest pause", "Of the last hour: collections, throttling, a frozen machine.", "s", each("coxswain_pause_max_seconds")),
+        ],
+        [
+            graph("Queues: longest wait", "Of the oldest work before consensus, applying or the log.", "s",
+                  {"{{instance}}": f'max by (instance) ({of("coxswain_queue_age_seconds")})'}),
+            graph("Network: loss", "Messages that TCP had to send again.", "percentunit", links(f'max by (instance, To) ({of("coxswain_peer_loss_ratio")})')),
+            graph("Process: starved of CPU", "Periods that the CPU limit has throttled, and time that the hypervisor took.", "percentunit",
+                  {"{{instance}} throttled": of("coxswain_cpu_throttled_ratio"), "{{instance}} stolen": of("coxswain_cpu_steal_ratio")}),
+        ],
+    ]
+
+
+def resources():
+    total = of("coxswain_memory_part_limit_bytes", 'part="total"')
+    shares = f'max by (share) ({of("coxswain_memory_share_bytes")} / {of("coxswain_memory_share_limit_bytes")})'
+    return [
+        [
+            graph("Data", "Keys, values and the history that is not compacted.", "bytes",
+                  {"data": f'max({of("etcd_mvcc_db_total_size_in_bytes")})', "quota": f'min({of("etcd_server_quota_backend_bytes")})'}),
+            graph("Keys", "Those that exist.", "short", {"keys": f'max({of("etcd_debugging_mvcc_keys_total")})'}),
+            graph("Free disk", "On each member's volume.", "bytes", each("coxswain_disk_free_bytes")),
+        ],
+        [
+            graph("Memory", "Resident.", "bytes", each("process_resident_memory_bytes") | {"limit": f"min({total})"}),
+            graph("Shares of the heap", "Of the fullest member. When key_index is full, new keys are refused; full caches are normal.", "percentunit", {"{{share}}": shares}),
+            graph("CPU", "Cores in use.", "short", {"{{instance}}": rate("process_cpu_seconds_total", by="instance")}),
+        ],
+    ]
+
+
+def backups():
+    def agent(metric):
+        return of(metric, scope=CLUSTER)
+
+    return [
+        [
+            graph("Not yet restorable", "How much would be lost if everything were lost now.", "s",
+                  {"behind": f'time() - max({agent("coxswain_backup_restorable_until_timestamp_seconds")} > 0)'}, empty="No backup"),
+            graph("Size of the newest snapshot", "As it is stored.", "bytes", {"size": f'max({agent("coxswain_backup_last_snapshot_bytes")})'}, empty="No backup"),
+            graph("Failed attempts", "In five minutes. The condition BackupReady says why.", "short",
+                  {"failures": f'sum(increase({agent("coxswain_backup_failures_total")}[5m]))'}, empty="No backup"),
+        ]
+    ]
+
+
+def clusters_dashboard():
+    variables = [
+        variable("namespace", 'up{job=~"coxswain-etcd/.+"}'),
+        variable("storecluster", 'up{job=~"coxswain-etcd/.+", namespace="$namespace"}'),
+    ]
+    sections = {"Overview": overview(), "Clients": clients(), "Timing": timing(), "Who is slow": culprits(), "Space, memory and CPU": resources(), "Backups": backups()}
+    return dashboard("coxswain-cluster", "Coxswain / StoreCluster", variables, sections)
+
+
+def own(metric, *matchers):
+    return of(metric, *matchers, scope=OPERATOR)
+
+
+def operator_overview():
+    def clusters(condition, status):
+        return "max(%s)" % own("coxswain_operator_clusters", f'condition="{condition}"', f'status="{status}"')
+
+    return [
+        [
+            stat("At work", "The replica that holds the lease.", own("coxswain_operator_leader") + " == 1", label="instance", colours={None: "red", 1: "green"}, empty="None"),
+            stat("Available", "StoreClusters that can be read and written.", clusters("Available", "True")),
+            stat("Unavailable", "kubectl get stc -A says which.", clusters("Available", "False"), colours=BAD_FROM_ONE),
+            stat("Degraded", "They work, and need a person's eye.", clusters("Degraded", "True"), colours={None: "green", 1: "orange"}),
+            stat("Stalled", "The operator waits for a person.", clusters("Stalled", "True"), colours=BAD_FROM_ONE),
+            stat("Not backed up", "Of those that ask for backups.", clusters("BackupReady", "False"), colours=BAD_FROM_ONE),
+        ],
+        [
+            alerts('namespace="$namespace", release="$release"'),
+            graph("StoreClusters", "By condition; those that hibernate are left out.", "none",
+                  {"available": clusters("Available", "True"), "ready": clusters("Ready", "True"), "degraded": clusters("Degraded", "True"), "stalled": clusters("Stalled", "True")}),
+        ],
+    ]
+
+
+def operator_work():
+    passes, requests = "coxswain_operator_reconcile_duration_seconds", "coxswain_operator_api_request_duration_seconds"
+    return [
+        [
+            graph("Passes", "Outdated: the StoreCluster was changed or deleted meanwhile.", "ops", {"{{result}}": rate(passes + "_count", by="result", scope=OPERATOR)}),
+            graph("Time of a pass, p99", "With what was done in it.", "s", {"{{result}}": p99(passes, by="result", scope=OPERATOR)}),
+            graph("Changes", "Made or refused since each replica started.", "none", {"{{step}} {{result}}": f'sum by (step, result) ({own("coxswain_operator_steps_total")})'}, empty="None"),
+        ],
+        [
+            graph("Requests to the API server", "404 is normal: it asks for objects that need not be there.", "reqps",
+                  {"{{method}} {{code}}": rate(requests + "_count", by="method, code", scope=OPERATOR)}),
+            graph("Time of the API server, p99", "Until it began to answer.", "s", {"{{method}}": p99(requests, by="method", scope=OPERATOR)}),
+            graph("Calls to members", "By gRPC status.", "reqps", {"{{statusCode}}": rate("grpc_client_processing_duration_seconds_count", by="statusCode", scope=OPERATOR) + " > 0"}),
+        ],
+    ]
+
+
+def operator_process():
+    heap = 'area="heap"'
+    return [
+        [
+            graph("Heap", "Used, and the most there may be.", "bytes", {
+                "{{instance}}": f'sum by (instance) ({own("jvm_memory_used_bytes", heap)})',
+                "limit": f'min(sum by (instance) ({own("jvm_memory_max_bytes", heap)}))',
+            }),
+            graph("CPU", "Of the cores that it may use.", "percentunit", {"{{instance}}": own("process_cpu_usage")}),
+            graph("Uptime", "It falls to 0 at each restart.", "s", {"{{instance}}": own("process_uptime_seconds")}),
+        ]
+    ]
+
+
+def operator_dashboard():
+    variables = [variable("namespace", 'up{job="coxswain-operator"}'), variable("release", 'up{job="coxswain-operator", namespace="$namespace"}')]
+    return dashboard("coxswain-operator", "Coxswain / Operator", variables, {"Overview": operator_overview(), "Work": operator_work(), "Process": operator_process()})
+
+
+def by_file():
+    return {f"{each['uid']}.json": each for each in (clusters_dashboard(), operator_dashboard())}

@@ -1,0 +1,24 @@
+# What `trial` monitors: between them, these two have every kind of pod and port.
+apiVersion: coxswain.dev/v1alpha1
+kind: StoreCluster
+metadata: {name: plain}
+spec:
+  replicas: 1
+  storage: {size: 1Gi}
+---
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: backups}
+spec:
+  accessModes: [ReadWriteOnce]
+  resources: {requests: {storage: 1Gi}}
+---
+apiVersion: coxswain.dev/v1alpha1
+kind: StoreCluster
+metadata: {name: full}
+spec:
+  replicas: 3
+  storage: {size: 1Gi}
+  tls: {}
+  backup:
+    storage: {claimName: backups}

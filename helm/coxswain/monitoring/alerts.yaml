@@ -1,0 +1,212 @@
+# Coxswain's alerts: name this file under rule_files. The chart makes its PrometheusRule from it.
+# They go by the labels of scrape.yaml. Each has a story in deploy/monitoring/stories.yaml and a section in docs/monitoring.md.
+groups:
+  - name: coxswain-clusters
+    rules:
+      - alert: CoxswainNoLeader
+        expr: max by (namespace, storecluster) (etcd_server_has_leader{job=~"coxswain-etcd/.+"}) == 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: StoreCluster {{ $labels.namespace }}/{{ $labels.storecluster }} has no leader; clients can't read or write.
+          description: Bring a majority of its members back. `kubectl coxswain status {{ $labels.storecluster }} -n {{ $labels.namespace }}` shows which are away, and why.
+          runbook: docs/monitoring.md#coxswainnoleader
+
+      - alert: CoxswainMemberMissing
+        # Pods that don't run are no targets, so the member list says how many there should be.
+        expr: |
+          max by (namespace, storecluster) (count by (namespace, storecluster, instance) (etcd_network_known_peers{job=~"coxswain-etcd/.+"}))
+            - (sum by (namespace, storecluster) (etcd_server_has_leader{job=~"coxswain-etcd/.+"}) > 0)
+            > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: StoreCluster {{ $labels.namespace }}/{{ $labels.storecluster }} lacks {{ $value }} of its members.
+          description: It serves, with less to spare. `kubectl coxswain status {{ $labels.storecluster }} -n {{ $labels.namespace }}` shows who is down or cut off.
+          runbook: docs/monitoring.md#coxswainmembermissing
+
+      - alert: CoxswainClusterNotScraped
+        expr: max by (namespace, storecluster) (up{job=~"coxswain-etcd/.+"}) == 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: No member of StoreCluster {{ $labels.namespace }}/{{ $labels.storecluster }} answers Prometheus, so its other alerts are silent.
+          description: If `kubectl get stc {{ $labels.storecluster }} -n {{ $labels.namespace }}` calls it available, name Prometheus in its spec.networkPolicy.clients.
+          runbook: docs/monitoring.md#coxswainclusternotscraped
+
+      - alert: CoxswainMemberLagging
+        # In time, not in entries: members are scraped at different moments.
+        expr: |
+          etcd_server_proposals_applied_total{job=~"coxswain-etcd/.+"}
+            < on (job) group_left max by (job) (etcd_server_proposals_committed_total{job=~"coxswain-etcd/.+"} offset 2m)
+          and etcd_server_has_leader{job=~"coxswain-etcd/.+"} == 1
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: Member {{ $labels.namespace }}/{{ $labels.instance }} is more than two minutes behind its cluster.
+          description: Its clients wait, or read old values. Look at its disk and its links with `kubectl coxswain diagnose {{ $labels.storecluster }} -n {{ $labels.namespace }}`.
+          runbook: docs/monitoring.md#coxswainmemberlagging
+
+      - alert: CoxswainHarmfulFinding
+        # CoxswainWritesRefused tells of SpaceExceeded.
+        expr: max by (namespace, storecluster, cause) (coxswain_finding{cause!="SpaceExceeded"}) >= 2
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: The diagnosis of StoreCluster {{ $labels.namespace }}/{{ $labels.storecluster }} finds {{ $labels.cause }}.
+          description: Run `kubectl coxswain diagnose {{ $labels.storecluster }} -n {{ $labels.namespace }}`, which names the member or link to blame, and the remedy.
+          runbook: docs/monitoring.md#coxswainharmfulfinding
+
+      - alert: CoxswainFrequentLeaderChanges
+        expr: max by (namespace, storecluster) (increase(etcd_server_leader_changes_seen_total{job=~"coxswain-etcd/.+"}[15m])) >= 5
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: StoreCluster {{ $labels.namespace }}/{{ $labels.storecluster }} has changed its leader {{ $value | printf "%.0f" }} times in 15 minutes.
+          description: Writes wait at each change. Look for members that restart, and run `kubectl coxswain diagnose {{ $labels.storecluster }} -n {{ $labels.namespace }}`.
+          runbook: docs/monitoring.md#coxswainfrequentleaderchanges
+
+      - alert: CoxswainRequestsFailing
+        # Neither what a client has caused, nor streams, which end with an error whenever a client goes away.
+        expr: |
+          sum by (namespace, storecluster) (rate(grpc_server_handled_total{job=~"coxswain-etcd/.+", grpc_type="unary", grpc_code=~"Unknown|ResourceExhausted|Internal|Unavailable|DataLoss|DeadlineExceeded"}[5m]))
+            / sum by (namespace, storecluster) (rate(grpc_server_handled_total{job=~"coxswain-etcd/.+", grpc_type="unary"}[5m]))
+            > 0.05
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: StoreCluster {{ $labels.namespace }}/{{ $labels.storecluster }} fails {{ $value | humanizePercentage }} of its requests.
+          description: The dashboard's panel "Failed requests" has the codes. With ResourceExhausted, find the busiest client with `kubectl coxswain top {{ $labels.storecluster }} -n {{ $labels.namespace }}`.
+          runbook: docs/monitoring.md#coxswainrequestsfailing
+
+      - alert: CoxswainWritesRefused
+        expr: max by (namespace, storecluster) (etcd_debugging_server_alarms{job=~"coxswain-etcd/.+", alarm_type="NOSPACE"}) > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: StoreCluster {{ $labels.namespace }}/{{ $labels.storecluster }} is full and refuses writes.
+          description: Raise the quota, the volumes or the memory. `kubectl describe stc {{ $labels.storecluster }} -n {{ $labels.namespace }}` says which is used up.
+          runbook: docs/monitoring.md#coxswainwritesrefused
+
+      - alert: CoxswainQuotaNearlyFull
+        expr: max by (namespace, storecluster) (etcd_mvcc_db_total_size_in_bytes{job=~"coxswain-etcd/.+"} / etcd_server_quota_backend_bytes{job=~"coxswain-etcd/.+"}) > 0.8
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: StoreCluster {{ $labels.namespace }}/{{ $labels.storecluster }} has used {{ $value | humanizePercentage }} of its quota.
+          description: At 100 % writes are refused. Raise spec.store.quota, shorten spec.store.compaction.retention, or delete keys.
+          runbook: docs/monitoring.md#coxswainquotanearlyfull
+
+      - alert: CoxswainKeyMemoryNearlyFull
+        expr: max by (namespace, storecluster) (coxswain_memory_share_bytes{share="key_index"} / coxswain_memory_share_limit_bytes{share="key_index"}) > 0.8
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: Keys and leases of StoreCluster {{ $labels.namespace }}/{{ $labels.storecluster }} take {{ $value | humanizePercentage }} of their memory.
+          description: At 100 % new keys are refused. Raise spec.pod.resources.limits.memory, or delete keys.
+          runbook: docs/monitoring.md#coxswainkeymemorynearlyfull
+
+      - alert: CoxswainDiskFillingUp
+        # The log of a young member grows until it is first cut.
+        expr: predict_linear(coxswain_disk_free_bytes[1h], 4 * 3600) < 0 and coxswain_disk_free_bytes offset 1h
+        for: 30m
+        labels: {severity: warning}
+        annotations:
+          summary: The disk of member {{ $labels.namespace }}/{{ $labels.instance }} will be full within four hours.
+          description: Raise spec.storage.size of StoreCluster {{ $labels.storecluster }}, or remove what else grows on that disk.
+          runbook: docs/monitoring.md#coxswaindiskfillingup
+
+      - alert: CoxswainConnectionsNearlyUsedUp
+        expr: coxswain_client_connections / coxswain_client_connections_limit > 0.9
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: Member {{ $labels.namespace }}/{{ $labels.instance }} has {{ $value | humanizePercentage }} of the connections that it can take.
+          description: Look for a client that leaks connections with `kubectl coxswain top {{ $labels.storecluster }} -n {{ $labels.namespace }}`, or give the members more memory.
+          runbook: docs/monitoring.md#coxswainconnectionsnearlyusedup
+
+      - alert: CoxswainDataDamaged
+        expr: max by (namespace, storecluster) (etcd_debugging_server_alarms{job=~"coxswain-etcd/.+", alarm_type="CORRUPT"} or coxswain_damaged_snapshots_total) > 0
+        labels: {severity: critical}
+        annotations:
+          summary: A member of StoreCluster {{ $labels.namespace }}/{{ $labels.storecluster }} has damaged data.
+          description: Find it with `etcdctl alarm list` or by coxswain_damaged_snapshots_total, and replace it.
+          runbook: docs/monitoring.md#coxswaindatadamaged
+
+      - alert: CoxswainCertificateExpiring
+        expr: min by (namespace, storecluster, for) (coxswain_certificate_expires_timestamp_seconds) - time() < 7 * 24 * 3600
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: The certificate that StoreCluster {{ $labels.namespace }}/{{ $labels.storecluster }} shows to {{ $labels.for }} ends in {{ $value | humanizeDuration }}.
+          description: It was not renewed. The condition CertificatesReady in `kubectl describe stc {{ $labels.storecluster }} -n {{ $labels.namespace }}` says why.
+          runbook: docs/monitoring.md#coxswaincertificateexpiring
+
+  - name: coxswain-backups
+    rules:
+      - alert: CoxswainBackupBehind
+        expr: time() - coxswain_backup_restorable_until_timestamp_seconds > 180 and coxswain_backup_shipping == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: The last minutes of StoreCluster {{ $labels.namespace }}/{{ $labels.storecluster }} can't be restored.
+          description: The condition BackupReady in `kubectl describe stc {{ $labels.storecluster }} -n {{ $labels.namespace }}` says why.
+          runbook: docs/monitoring.md#coxswainbackupbehind
+
+      - alert: CoxswainSnapshotOverdue
+        expr: time() > coxswain_backup_next_snapshot_timestamp_seconds and coxswain_backup_paused == 0
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: A scheduled snapshot of StoreCluster {{ $labels.namespace }}/{{ $labels.storecluster }} is an hour late.
+          description: The condition BackupReady in `kubectl describe stc {{ $labels.storecluster }} -n {{ $labels.namespace }}` says why.
+          runbook: docs/monitoring.md#coxswainsnapshotoverdue
+
+      - alert: CoxswainBackupNotReady
+        expr: max by (namespace, release) (coxswain_operator_clusters{condition="BackupReady", status="False"}) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $value }} of the StoreClusters of operator {{ $labels.namespace }}/{{ $labels.release }} are not backed up as their spec asks."
+          description: Perhaps an agent does not run. Read the condition BackupReady in `kubectl describe stc -A`.
+          runbook: docs/monitoring.md#coxswainbackupnotready
+
+  - name: coxswain-operator
+    rules:
+      - alert: CoxswainOperatorDown
+        expr: |
+          (count by (namespace, release) (up{job="coxswain-operator"}) unless max by (namespace, release) (coxswain_operator_leader) == 1)
+          or absent(up{job="coxswain-operator"})
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: No operator works. Clusters serve on, but nothing is repaired, changed or renewed.
+          description: Look at `kubectl get pods -A -l app.kubernetes.io/name=coxswain-operator`, and at the log of that pod.
+          runbook: docs/monitoring.md#coxswainoperatordown
+
+      - alert: CoxswainClustersUnavailable
+        expr: max by (namespace, release) (coxswain_operator_clusters{condition="Available", status="False"}) > 0
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $value }} of the StoreClusters of operator {{ $labels.namespace }}/{{ $labels.release }} can't be read or written."
+          description: Find them with `kubectl get stc -A`, then run `kubectl coxswain status NAME`.
+          runbook: docs/monitoring.md#coxswainclustersunavailable
+
+      - alert: CoxswainClustersStalled
+        expr: max by (namespace, release) (coxswain_operator_clusters{condition="Stalled", status="True"}) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $value }} of the StoreClusters of operator {{ $labels.namespace }}/{{ $labels.release }} wait for a person."
+          description: Find them with `kubectl get stc -A`. The condition Stalled says what to do.
+          runbook: docs/monitoring.md#coxswainclustersstalled
+
+      - alert: CoxswainReconcilesFailing
+        expr: sum by (namespace, release) (rate(coxswain_operator_reconcile_duration_seconds_count{result="failure"}[5m])) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: Passes of operator {{ $labels.namespace }}/{{ $labels.release }} keep failing.
+          description: Mostly the API server refuses it, or does not answer. The operator's log names the StoreCluster and the reason.
+          runbook: docs/monitoring.md#coxswainreconcilesfailing
