@@ -52,9 +52,9 @@ final class LeaderElection {
   /// @param leader null: the lease was given back
   private void tell(@Nullable String leader) {
     if (identity.equals(leader)) {
-      LOG.info("This operator works now");
+      LOG.info("this operator works now");
     } else if (leader != null) {
-      LOG.info("This operator stands by, {} works", leader);
+      LOG.atInfo().addKeyValue("lease-holder", leader).log("this operator stands by");
     }
   }
 }

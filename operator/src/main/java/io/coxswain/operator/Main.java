@@ -2,8 +2,10 @@ package io.coxswain.operator;
 
 import io.coxswain.operator.controller.Rights;
 import io.coxswain.operator.controller.StoreClusterController;
+import io.coxswain.operator.log.StrayOutput;
 import io.coxswain.operator.metrics.ApiRequestTimer;
 import io.coxswain.operator.metrics.OperatorMetrics;
+import io.coxswain.operator.observe.ApiErrors;
 import io.coxswain.operator.observe.DefinitionCheck;
 import io.coxswain.operator.storeclient.GrpcStoreAdmin;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -36,6 +38,7 @@ public final class Main {
   /// Runs until it is told to stop, and then ends at once: a pass that is cut short is like a crash, which
   /// the next pass makes good.
   public static void main(String[] arguments) {
+    StrayOutput.capture();
     OperatorSettings settings;
     try {
       settings = OperatorSettings.from(System.getenv());
@@ -44,17 +47,21 @@ public final class Main {
       System.exit(1);
       return;
     }
-    LOG.info(
-        "Coxswain operator {} serves {}; clusters without a version get {}:{}",
-        OperatorSettings.ownVersion(),
-        settings.watchNamespaces().isEmpty() ? "all namespaces" : settings.watchNamespaces(),
-        settings.plan().storeImage(),
-        settings.plan().storeVersion());
+    LOG.atInfo()
+        .addKeyValue("version", OperatorSettings.ownVersion())
+        .addKeyValue(
+            "namespaces",
+            settings.watchNamespaces().isEmpty()
+                ? "*"
+                : String.join(",", settings.watchNamespaces()))
+        .addKeyValue(
+            "store-image", settings.plan().storeImage() + ":" + settings.plan().storeVersion())
+        .log("starting the operator");
     try {
       run(settings);
     } catch (IOException | InterruptedException | RuntimeException failure) {
       // Other threads would keep a process alive that does nothing.
-      LOG.error("The operator could not be started; Kubernetes will start it again", failure);
+      LOG.error("the operator could not be started, and ends", failure);
       System.exit(1);
     }
   }
@@ -80,24 +87,25 @@ public final class Main {
                 mayBegin.get()
                     && (!started.get() || operator.getRuntimeInfo().allEventSourcesAreHealthy()),
             metrics::text);
-    LOG.info("Health and metrics answer on port {}", health.port());
+    LOG.atInfo()
+        .addKeyValue("address", ":" + health.port())
+        .log("listening for probes and Prometheus");
     awaitRights(new Rights(client, settings.watchNamespaces(), settings.lease()));
     warnOfOlderDefinition(client);
     mayBegin.set(true);
     operator.start();
     controller.watchTasks(settings.watchNamespaces());
     started.set(true);
-    LOG.info("Started");
+    LOG.info("started");
   }
 
   private static void warnOfOlderDefinition(KubernetesClient client) {
     List<String> unknown = DefinitionCheck.unknownFields(client);
     if (!unknown.isEmpty()) {
-      LOG.warn(
-          "The definition of StoreClusters in this cluster is older than this operator and lacks"
-              + " {}. {}",
-          String.join(", ", unknown),
-          DefinitionCheck.REMEDY);
+      LOG.atWarn()
+          .addKeyValue("reason", "it lacks " + String.join(", ", unknown))
+          .addKeyValue("remedy", DefinitionCheck.REMEDY)
+          .log("the definition of StoreClusters is older than this operator");
     }
   }
 
@@ -106,9 +114,10 @@ public final class Main {
     List<String> before = List.of();
     for (List<String> missing = missing(rights); !missing.isEmpty(); missing = missing(rights)) {
       if (!missing.equals(before)) {
-        LOG.warn(
-            "The operator waits for rights that it does not have: {}; the chart's roles have them",
-            String.join("; ", missing));
+        LOG.atWarn()
+            .addKeyValue("reason", "it lacks " + String.join("; ", missing))
+            .addKeyValue("remedy", "give it the roles of the chart")
+            .log("waiting for rights");
       }
       before = missing;
       Thread.sleep(RIGHTS_RECHECK);
@@ -119,7 +128,7 @@ public final class Main {
     try {
       return rights.missing();
     } catch (KubernetesClientException unanswered) {
-      return List.of("an answer of the API server: " + unanswered.getMessage());
+      return List.of("an answer of the API server: " + ApiErrors.describe(unanswered));
     }
   }
 

@@ -1,9 +1,26 @@
 <included>
+  <!-- The keys of the store's log, and for the StoreCluster the labels of its metrics. -->
   <appender name="stdout" class="ch.qos.logback.core.ConsoleAppender">
-    <encoder class="net.logstash.logback.encoder.LogstashEncoder">
-      <timeZone>UTC</timeZone>
-      <includeMdcKeyName>resource.namespace</includeMdcKeyName>
-      <includeMdcKeyName>resource.name</includeMdcKeyName>
+    <encoder class="net.logstash.logback.encoder.LoggingEventCompositeJsonEncoder">
+      <providers>
+        <pattern>
+          <omitEmptyFields>true</omitEmptyFields>
+          <pattern>
+            {
+              "level": "%lowerCaseLevel",
+              "ts": "%d{yyyy-MM-dd'T'HH:mm:ss.SSS'Z', UTC}",
+              "logger": "%logger{0}",
+              "msg": "%msg",
+              "namespace": "%X{resource.namespace}",
+              "storecluster": "%X{resource.name}"
+            }
+          </pattern>
+        </pattern>
+        <keyValuePairs/>
+        <stackTrace>
+          <fieldName>error</fieldName>
+        </stackTrace>
+      </providers>
     </encoder>
   </appender>
 </included>

@@ -74,7 +74,7 @@ final class BackupMirror {
     } catch (KubernetesClientException refusal) {
       String words = ApiErrors.describe(refusal);
       if (!ApiErrors.isOutdated(refusal) && !words.equals(told.getAndSet(words))) {
-        LOG.warn("A StoreBackup can't be written: {}", words);
+        LOG.atWarn().addKeyValue("reason", words).log("a StoreBackup can't be written");
       }
     }
   }

@@ -365,10 +365,10 @@ final class KubernetesWriter {
       if (!definition.learns(ApiErrors.describe(refused))) {
         throw refused;
       }
-      LOG.warn(
-          "the definition of StoreClusters in this cluster is older than this operator, so status"
-              + " can't say all there is. {}",
-          DefinitionCheck.REMEDY);
+      LOG.atWarn()
+          .addKeyValue("reason", ApiErrors.describe(refused))
+          .addKeyValue("remedy", DefinitionCheck.REMEDY)
+          .log("the definition of StoreClusters is older than this operator");
       return applyStatus(view, definition.pruned(json));
     }
   }

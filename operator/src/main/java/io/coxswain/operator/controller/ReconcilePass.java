@@ -4,6 +4,7 @@ import io.coxswain.crd.v1alpha1.StoreClusterStatus;
 import io.coxswain.operator.assess.PlanSettings;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.decision.Refusals;
+import io.coxswain.operator.decision.Step;
 import io.coxswain.operator.event.EventWriter;
 import io.coxswain.operator.event.Reason;
 import io.coxswain.operator.event.TimingEvents;
@@ -25,6 +26,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.spi.LoggingEventBuilder;
 
 /// One pass over one cluster:
 ///
@@ -131,7 +133,7 @@ final class ReconcilePass {
           .observeAlone(names)
           .ifPresent(view -> statusWriter.write(view, StatusAssembler.afterFailure(view, why)));
     } catch (KubernetesClientException untold) {
-      LOG.debug("status can't tell of it: {}", why, untold);
+      LOG.debug("status can't tell that passes fail", untold);
     }
   }
 
@@ -220,7 +222,7 @@ final class ReconcilePass {
     written.ifPresent(
         _ -> TimingEvents.tell(events, subject(view), view.status().timing(), status.timing()));
     if (written.isPresent() && !view.specProblems().isEmpty()) {
-      LOG.warn(decision.text());
+      LOG.atWarn().addKeyValue("reason", decision.text()).log("the spec is refused");
     }
   }
 
@@ -235,7 +237,9 @@ final class ReconcilePass {
   private Outcome act(ClusterView view, Decision decision) {
     return switch (decision) {
       case Decision.Act(var step, Reason _, String message) -> {
-        LOG.info(message);
+        if (Refusals.last(view, step).isEmpty()) {
+          about(LOG.atInfo(), step, message).log("taking a step");
+        }
         yield runner.run(view, step);
       }
       case Decision.Wait _, Decision.Blocked _, Decision.Rest _ -> new Outcome.Idle();
@@ -253,12 +257,21 @@ final class ReconcilePass {
       return;
     }
     if (outcome instanceof Outcome.NotDone(String why)) {
-      LOG.warn("{}: {}", message, why);
+      if (!Refusals.last(view, step).equals(Optional.of(why))) {
+        about(LOG.atWarn(), step, message).addKeyValue("reason", why).log("a step was not taken");
+      }
       int times = Refusals.times(memories.of(names, view.uid()), step);
       events.failure(subject, Reason.ACT_FAILED, message + ": " + why, step.key(), times);
       return;
     }
+    if (Refusals.last(view, step).isPresent()) {
+      about(LOG.atInfo(), step, message).log("a step that was refused is taken now");
+    }
     StepRunner.event(step).ifPresent(reason -> events.normal(subject, reason, message));
+  }
+
+  private static LoggingEventBuilder about(LoggingEventBuilder line, Step step, String action) {
+    return line.addKeyValue("step", step.getClass().getSimpleName()).addKeyValue("action", action);
   }
 
   private static EventWriter.Subject subject(ClusterView view) {

@@ -124,7 +124,7 @@ public final class StoreClusterController implements AutoCloseable {
         return;
       }
     } catch (KubernetesClientException unanswered) {
-      LOG.debug("Nobody says whether nodes may be read", unanswered);
+      LOG.debug("nobody says whether nodes may be read", unanswered);
     }
     var _ =
         beats.schedule(

@@ -181,9 +181,9 @@ final class StoreClusterReconciler implements Reconciler<UntypedStoreCluster> {
       forget(names);
       LOG.debug("was deleted during the pass");
     } else if (refusal.getCode() == HttpURLConnection.HTTP_CONFLICT) {
-      LOG.debug("was changed during the pass: {}", words);
+      LOG.atDebug().addKeyValue("reason", words).log("was changed during the pass");
     } else if (!words.equals(told.put(names, words))) {
-      LOG.warn("can't be looked after: {}", words);
+      LOG.atWarn().addKeyValue("reason", words).log("can't be looked after");
     }
   }
 }

@@ -68,7 +68,7 @@ final class StorePulse {
     try {
       beat();
     } catch (RuntimeException failure) {
-      LOG.warn("The members' pulse could not be felt this time", failure);
+      LOG.warn("the members' pulse could not be felt this time", failure);
     }
   }
 

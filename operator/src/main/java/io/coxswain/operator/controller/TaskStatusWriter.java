@@ -34,11 +34,12 @@ final class TaskStatusWriter {
     } catch (KubernetesClientException refusal) {
       String words = ApiErrors.describe(refusal);
       if (!ApiErrors.isOutdated(refusal) && !words.equals(told.getAndSet(words))) {
-        LOG.warn(
-            "The status of StoreTask {}/{} can't be written: {}",
-            answer.task().namespace(),
-            answer.task().name(),
-            words);
+        LOG.atWarn()
+            .addKeyValue(
+                "object",
+                "StoreTask %s/%s".formatted(answer.task().namespace(), answer.task().name()))
+            .addKeyValue("reason", words)
+            .log("the status of a StoreTask can't be written");
       }
     }
   }

@@ -1,6 +1,7 @@
 package io.coxswain.operator.event;
 
 import io.coxswain.crd.v1alpha1.StoreCluster;
+import io.coxswain.operator.observe.ApiErrors;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.EventBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -63,7 +64,10 @@ public final class EventWriter {
         client.resource(event).create();
       }
     } catch (KubernetesClientException failure) {
-      LOG.warn("The event '{}' was not written: {}", event.getMessage(), failure.getMessage());
+      LOG.atWarn()
+          .addKeyValue("action", event.getMessage())
+          .addKeyValue("reason", ApiErrors.describe(failure))
+          .log("an Event was not written");
     }
   }
 

@@ -105,10 +105,10 @@ final class HelperReader {
     } catch (KubernetesClientException unreadable) {
       String why = ApiErrors.describe(unreadable);
       if (!why.equals(told.getAndSet(why))) {
-        LOG.warn(
-            "StoreBackups can't be read: {}. If their definition is missing: {}",
-            why,
-            DefinitionCheck.REMEDY);
+        LOG.atWarn()
+            .addKeyValue("reason", why)
+            .addKeyValue("remedy", "if their definition is missing: " + DefinitionCheck.REMEDY)
+            .log("StoreBackups can't be read");
       }
       return Optional.empty();
     }

@@ -256,7 +256,7 @@ final class KubernetesReader {
           .list()
           .getItems();
     } catch (KubernetesClientException refused) {
-      LOG.debug("The Events of {} can't be read", names, refused);
+      LOG.debug("Events can't be read", refused);
       return List.of();
     }
   }

@@ -91,7 +91,10 @@ public final class NodeWatch implements AutoCloseable {
       return Optional.ofNullable(client.persistentVolumes().withName(volume).get())
           .flatMap(found -> VolumePlace.of(claim, found));
     } catch (KubernetesClientException refused) {
-      LOG.info("{} can't be read: {}", volume, ApiErrors.describe(refused));
+      LOG.atInfo()
+          .addKeyValue("object", "PersistentVolume " + volume)
+          .addKeyValue("reason", ApiErrors.describe(refused))
+          .log("a PersistentVolume can't be read, so its place is not known");
       return Optional.empty();
     }
   }

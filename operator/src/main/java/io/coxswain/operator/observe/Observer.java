@@ -237,9 +237,9 @@ public final class Observer {
     if (reading.dropped().isEmpty()) {
       dropped.remove(names);
     } else if (!reading.dropped().equals(dropped.put(names, reading.dropped()))) {
-      LOG.warn(
-          "parts of the status are not understood and will be written anew: {}",
-          String.join("; ", reading.dropped()));
+      LOG.atWarn()
+          .addKeyValue("reason", String.join("; ", reading.dropped()))
+          .log("parts of the status are not understood and will be written anew");
     }
     return reading.status();
   }

@@ -63,7 +63,9 @@ final class StoreTaskReader {
 
   private void tell(String why) {
     if (!why.equals(told.getAndSet(why))) {
-      LOG.warn("StoreTasks can't be read, so none is carried out: {}", why);
+      LOG.atWarn()
+          .addKeyValue("reason", why)
+          .log("StoreTasks can't be read, so none is carried out");
     }
   }
 

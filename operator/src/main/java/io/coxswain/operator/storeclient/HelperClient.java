@@ -39,7 +39,10 @@ public final class HelperClient {
             JsonFormat.parser().ignoringUnknownFields().merge(json, report);
             return Optional.of(report);
           } catch (InvalidProtocolBufferException unreadable) {
-            LOG.debug("{} answers something else", address, unreadable);
+            LOG.atDebug()
+                .addKeyValue("address", address)
+                .setCause(unreadable)
+                .log("a helper answers something else");
             return Optional.empty();
           }
         });
@@ -71,7 +74,10 @@ public final class HelperClient {
           .filter(answer -> answer.statusCode() < HttpURLConnection.HTTP_MULT_CHOICE)
           .map(HttpResponse::body);
     } catch (CompletionException silent) {
-      LOG.debug("{} does not answer", request.build().uri(), silent);
+      LOG.atDebug()
+          .addKeyValue("address", request.build().uri().getAuthority())
+          .setCause(silent)
+          .log("a helper does not answer");
       call.cancel(true);
       return Optional.empty();
     }

@@ -14,9 +14,9 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.LoggerFactory;
 
-/// What the operator logs while this is open.
+/// What the operator and its libraries log while this is open.
 final class HeardLog extends AppenderBase<ILoggingEvent> implements AutoCloseable {
-  private final Logger logger = (Logger) LoggerFactory.getLogger("io.coxswain.operator");
+  private final Logger logger = (Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);
   private final BlockingQueue<ILoggingEvent> warnings = new LinkedBlockingQueue<>();
 
   HeardLog() {
@@ -34,7 +34,11 @@ final class HeardLog extends AppenderBase<ILoggingEvent> implements AutoCloseabl
 
   /// Warnings and errors so far.
   List<String> warnings() {
-    return warnings.stream().map(ILoggingEvent::getFormattedMessage).toList();
+    return warnings.stream().map(HeardLog::words).toList();
+  }
+
+  private static String words(ILoggingEvent event) {
+    return event.getFormattedMessage() + " " + event.getKeyValuePairs();
   }
 
   /// Waits until all of these texts were warned of, and answers how.
@@ -46,7 +50,7 @@ final class HeardLog extends AppenderBase<ILoggingEvent> implements AutoCloseabl
       if (warning == null) {
         throw new AssertionError("the log never said: " + missing);
       }
-      if (missing.removeIf(warning.getFormattedMessage()::contains)) {
+      if (missing.removeIf(words(warning)::contains)) {
         heard.add(warning);
       }
     }

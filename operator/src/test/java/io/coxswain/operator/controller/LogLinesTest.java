@@ -10,12 +10,20 @@ import ch.qos.logback.core.OutputStreamAppender;
 import ch.qos.logback.core.joran.spi.JoranException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.coxswain.operator.observe.NodeWatch;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 
-/// The lines that `logback.xml` makes of what a running operator says about a StoreCluster.
+/// The lines that `logback.xml` makes of what a running operator says.
 class LogLinesTest {
   private static final String COMPLAINT = "replicas must be odd";
 
@@ -35,13 +43,78 @@ class LogLinesTest {
     assertThat(line("text", warning)).contains(" demo/even: ", COMPLAINT);
 
     JsonNode json = new ObjectMapper().readTree(line("json", warning));
-    assertThat(json.path("resource.namespace").asText()).isEqualTo("demo");
-    assertThat(json.path("resource.name").asText()).isEqualTo("even");
-    assertThat(json.path("level").asText()).isEqualTo("WARN");
-    assertThat(json.path("message").asText()).contains(COMPLAINT).doesNotContain("demo/even");
+    assertThat(json.fieldNames())
+        .toIterable()
+        .containsExactly("level", "ts", "logger", "msg", "namespace", "storecluster", "reason");
+    assertThat(json.path("namespace").asText()).isEqualTo("demo");
+    assertThat(json.path("storecluster").asText()).isEqualTo("even");
+    assertThat(json.path("level").asText()).isEqualTo("warn");
+    assertThat(Instant.parse(json.path("ts").asText()))
+        .isEqualTo(Instant.ofEpochMilli(warning.getTimeStamp()));
+    assertThat(json.path("reason").asText()).contains(COMPLAINT).doesNotContain("demo/even");
+  }
+
+  @Test
+  void aWatchThatIsRefusedIsOneLineWithTheWordsOfTheApiServer() throws Exception {
+    ILoggingEvent warning;
+    try (HeardLog log = new HeardLog();
+        RecordingApiServer server = new RecordingApiServer();
+        KubernetesClient client = server.client();
+        NodeWatch nodes = new NodeWatch(client, () -> 0)) {
+      server.refuse("list /nodes", "denied:\\n  by a policy");
+      var _ = nodes.start();
+      warning = log.awaitWarnings(List.of("listSyncAndWatch")).getFirst();
+    }
+    assertThat(line("text", warning)).endsWith("reason=\"denied: by a policy\"\n");
+    assertThat(new ObjectMapper().readTree(line("json", warning)).has("error")).isFalse();
+  }
+
+  @Test
+  void aNetworkThatFailsIsOneLine() throws Exception {
+    Exception failure =
+        new KubernetesClientException("list failed", new ConnectException("refused"));
+    assertThat(line("text", logged(failure))).contains("no luck", "ConnectException: refused");
+  }
+
+  @Test
+  void aBugKeepsItsStackTrace() throws Exception {
+    ILoggingEvent bug = logged(new IllegalStateException("impossible"));
+    assertThat(encoded("text", bug)).contains("no luck\n", "\tat io.coxswain");
+    assertThat(new ObjectMapper().readTree(line("json", bug)).path("error").asText())
+        .contains("impossible", "\tat io.coxswain");
+  }
+
+  private static ILoggingEvent logged(Exception failure) throws InterruptedException {
+    try (HeardLog log = new HeardLog()) {
+      LoggerFactory.getLogger(LogLinesTest.class).warn("no luck", failure);
+      return log.awaitWarnings(List.of("no luck")).getFirst();
+    }
+  }
+
+  @Test
+  void aStepThatIsRefusedAgainIsNotLoggedAgain() throws Exception {
+    try (HeardLog log = new HeardLog();
+        RunningOperator running = new RunningOperator()) {
+      Semaphore told = new Semaphore(0);
+      running.server().refuse("create apps/statefulsets", "over the quota");
+      running.server().before("create /events", told::release);
+      running.server().clusters().add("config", "\"spec\":{\"storage\":{\"size\":\"1Gi\"}}");
+      running.start();
+      assertThat(told.tryAcquire(2, 2, TimeUnit.MINUTES)).as("it was tried twice").isTrue();
+      assertThat(log.warnings())
+          .singleElement()
+          .asString()
+          .contains("CreateStatefulSet", "over the quota");
+    }
   }
 
   private static String line(String format, ILoggingEvent event) throws JoranException {
+    String line = encoded(format, event);
+    assertThat(line.lines()).hasSize(1);
+    return line;
+  }
+
+  private static String encoded(String format, ILoggingEvent event) throws JoranException {
     LoggerContext context = new LoggerContext();
     context.putProperty("COXSWAIN_LOG_FORMAT", format);
     JoranConfigurator configurator = new JoranConfigurator();
@@ -51,7 +124,6 @@ class LogLinesTest {
         (OutputStreamAppender<ILoggingEvent>) context.getLogger("ROOT").getAppender("stdout");
     String line = new String(stdout.getEncoder().encode(event), StandardCharsets.UTF_8);
     context.stop();
-    assertThat(line.lines()).hasSize(1);
     return line;
   }
 }

@@ -1,0 +1,67 @@
+package io.coxswain.operator.log;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.turbo.TurboFilter;
+import ch.qos.logback.core.spi.FilterReply;
+import com.fasterxml.jackson.core.JacksonException;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.io.IOException;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Marker;
+import org.slf4j.helpers.MessageFormatter;
+
+/// Puts a `reason` in place of the stack trace where the API server has refused or the network has failed: our calls explain neither. It is a filter because
+/// the framework logs such failures by itself, at every attempt to watch.
+public final class OutsideFailures extends TurboFilter {
+  /// Causes may form a circle.
+  private static final int CAUSES_MAX = 20;
+
+  @Override
+  public FilterReply decide(
+      @Nullable Marker marker,
+      Logger logger,
+      Level level,
+      @Nullable String format,
+      Object @Nullable [] arguments,
+      @Nullable Throwable thrown) {
+    if (format == null || !level.isGreaterOrEqual(logger.getEffectiveLevel())) {
+      return FilterReply.NEUTRAL;
+    }
+    Optional<String> reason =
+        reason(thrown != null ? thrown : MessageFormatter.getThrowableCandidate(arguments));
+    if (reason.isEmpty()) {
+      return FilterReply.NEUTRAL;
+    }
+    logger
+        .atLevel(org.slf4j.event.Level.valueOf(level.toString()))
+        .addKeyValue("reason", reason.get())
+        .log(MessageFormatter.arrayFormat(format, arguments).getMessage());
+    return FilterReply.DENY;
+  }
+
+  /// The words of the innermost cause that lies outside; empty: none does.
+  private static Optional<String> reason(@Nullable Throwable failure) {
+    List<Throwable> causes =
+        Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(CAUSES_MAX).toList();
+    return causes.reversed().stream().flatMap(cause -> words(cause).stream()).findFirst();
+  }
+
+  private static Optional<String> words(Throwable cause) {
+    return switch (cause) {
+      case KubernetesClientException refusal when refusal.getCode() > 0 ->
+          Optional.ofNullable(refusal.getStatus())
+              .map(status -> status.getMessage())
+              .or(() -> Optional.of("HTTP status " + refusal.getCode()));
+      // Our classes don't fit the JSON.
+      case JacksonException _ -> Optional.empty();
+      case IOException _, TimeoutException _ -> Optional.of(cause.toString());
+      default -> Optional.empty();
+    };
+  }
+}
