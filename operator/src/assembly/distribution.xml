@@ -10,6 +10,10 @@
       <outputDirectory>bin</outputDirectory>
       <fileMode>0755</fileMode>
     </fileSet>
+    <fileSet>
+      <directory>src/distribution/conf</directory>
+      <outputDirectory>conf</outputDirectory>
+    </fileSet>
   </fileSets>
   <dependencySets>
     <dependencySet>

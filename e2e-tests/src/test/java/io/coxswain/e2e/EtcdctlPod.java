@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 
 /// Runs etcdctl in a pod that has mounted a Secret of the cluster, as applications do.
 final class EtcdctlPod {
-  private static final String IMAGE = "docker.io/coxswain/etcdctl:1";
+  private static final String IMAGE = "localhost/etcdctl:local";
   private static final String NAME = "etcdctl";
   private final KubernetesClient kubernetes;
   private final String cluster;
@@ -25,7 +25,7 @@ final class EtcdctlPod {
   /// Brings etcdctl to the nodes. It has the Secret for applications without a user.
   EtcdctlPod(KubernetesClient kubernetes, String cluster) {
     this(kubernetes, cluster, cluster + "-client-tls");
-    ProgramImage.load(IMAGE, TestBed.etcdctl());
+    TestBed.loadProgram(NAME);
   }
 
   /// The same with another Secret: that of a user.

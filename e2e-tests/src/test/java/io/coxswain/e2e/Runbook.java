@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -12,10 +14,14 @@ import java.util.stream.Collectors;
 /// A page for people in trouble, read as the person would: what follows a `$` is typed.
 final class Runbook {
   private static final String PROMPT = "$ ";
-
+  private static final String HEADING = "## ";
+  private static final String FENCE = "```";
   private static final String APPLY = "kubectl apply -f - <<'YAML'";
 
   private Runbook() {}
+
+  /// What is typed, and the lines that the page shows below it.
+  record Exchange(String command, List<String> answer) {}
 
   /// The commands below a heading, in their order.
   ///
@@ -41,39 +47,65 @@ final class Runbook {
 
   /// The commands, and one more for each block of YAML.
   static List<String> steps(String page, String heading) {
-    List<String> lines;
+    return exchanges(page, heading).stream().map(Exchange::command).toList();
+  }
+
+  /// The same, each with its answer.
+  static List<Exchange> exchanges(String page, String heading) {
+    List<String> lines = lines(page);
+    if (!lines.contains(heading)) {
+      throw new AssertionError("%s has no heading '%s'".formatted(page, heading));
+    }
+    Deque<String> rest =
+        lines.stream()
+            .skip(lines.indexOf(heading) + 1L)
+            .takeWhile(line -> !line.startsWith(HEADING))
+            .collect(Collectors.toCollection(ArrayDeque::new));
+    List<Exchange> exchanges = new ArrayList<>();
+    while (!rest.isEmpty()) {
+      String text = rest.removeFirst().strip();
+      if (text.equals(FENCE + "yaml")) {
+        exchanges.add(new Exchange(APPLY + takeUpTo(FENCE, rest) + "YAML", List.of()));
+      } else if (text.startsWith(PROMPT)) {
+        exchanges.add(new Exchange(takeCommand(text, rest), takeAnswer(rest)));
+      }
+    }
+    return exchanges;
+  }
+
+  static List<String> headings(String page) {
+    return lines(page).stream().filter(line -> line.startsWith(HEADING)).toList();
+  }
+
+  private static String takeCommand(String first, Deque<String> rest) {
+    String command = first.substring(PROMPT.length());
+    while (command.endsWith("\\")) {
+      command += "\n" + rest.removeFirst().strip();
+    }
+    return command.endsWith("<<EOF") ? command + takeUpTo("EOF", rest) + "EOF" : command;
+  }
+
+  private static String takeUpTo(String end, Deque<String> rest) {
+    StringBuilder taken = new StringBuilder("\n");
+    for (String line = rest.removeFirst(); !line.strip().equals(end); line = rest.removeFirst()) {
+      taken.append(line).append('\n');
+    }
+    return taken.toString();
+  }
+
+  private static List<String> takeAnswer(Deque<String> rest) {
+    List<String> answer = new ArrayList<>();
+    while (!rest.getFirst().strip().startsWith(PROMPT) && !rest.getFirst().strip().equals(FENCE)) {
+      answer.add(rest.removeFirst().strip());
+    }
+    return answer;
+  }
+
+  private static List<String> lines(String page) {
     try {
-      lines = Files.readAllLines(Path.of(TestBed.inRepository(page)));
+      return Files.readAllLines(Path.of(TestBed.inRepository(page)));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    int first = lines.indexOf(heading) + 1;
-    if (first == 0) {
-      throw new AssertionError("%s has no heading '%s'".formatted(page, heading));
-    }
-    List<String> commands = new ArrayList<>();
-    boolean continued = false;
-    boolean yaml = false;
-    for (String line : lines.subList(first, lines.size())) {
-      if (line.startsWith("## ")) {
-        break;
-      }
-      String text = line.strip();
-      if (yaml) {
-        yaml = !text.equals("```");
-        commands.add(commands.removeLast() + "\n" + (yaml ? line : "YAML"));
-      } else if (text.equals("```yaml")) {
-        yaml = true;
-        commands.add(APPLY);
-      } else if (continued) {
-        commands.add(commands.removeLast() + "\n" + text);
-      } else if (text.startsWith(PROMPT)) {
-        commands.add(text.substring(PROMPT.length()));
-      } else {
-        continue;
-      }
-      continued = text.endsWith("\\");
-    }
-    return commands;
   }
 }

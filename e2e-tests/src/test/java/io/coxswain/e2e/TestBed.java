@@ -8,6 +8,7 @@ import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 
 /// The Kubernetes that `e2e-tests/run` has started, with the operator installed.
 final class TestBed {
@@ -39,11 +40,6 @@ final class TestBed {
     return setting("COXSWAIN_E2E_ETCDCTL");
   }
 
-  /// Another program of that Kubernetes.
-  static String program(String name) {
-    return Path.of(etcdctl()).resolveSibling(name).toString();
-  }
-
   /// Runs the real kubectl on that Kubernetes.
   static Commands.Answer kubectl(String... arguments) {
     List<String> command = new ArrayList<>();
@@ -56,6 +52,11 @@ final class TestBed {
   /// Types a line into a shell whose kubectl works in the namespace of the stories, again and again until it
   /// succeeds: some need what the one before has only begun. Answers what it printed.
   static String type(String line) {
+    return type(line, answer -> answer.exitCode() == 0);
+  }
+
+  /// The same, until it answers as wanted.
+  static String type(String line, Predicate<Commands.Answer> wanted) {
     String prepared =
         """
         set -o pipefail
@@ -68,11 +69,20 @@ final class TestBed {
         """
             .formatted(setting("COXSWAIN_E2E_KUBECONFIG"), NAMESPACE, line);
     return Await.until(
-            line,
-            StoreUnderTest.PATIENCE,
-            () -> Commands.run("bash", "-c", prepared),
-            answer -> answer.exitCode() == 0)
+            line, StoreUnderTest.PATIENCE, () -> Commands.run("bash", "-c", prepared), wanted)
         .text();
+  }
+
+  /// The operator here serves every namespace: a story with an operator of its own lets it rest.
+  static void scaleOperator(int replicas) {
+    type(
+        "kubectl --namespace %1$s scale deployment/coxswain --replicas=%2$d && kubectl --namespace %1$s rollout status deployment/coxswain"
+            .formatted(OPERATOR_NAMESPACE, replicas));
+  }
+
+  /// Brings one of its programs to the nodes, as the image `localhost/NAME:local`.
+  static void loadProgram(String name) {
+    Commands.run(script("load-program"), name).ok();
   }
 
   /// A script of the test bed.

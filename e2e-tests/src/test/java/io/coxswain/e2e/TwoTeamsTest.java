@@ -22,14 +22,14 @@ class TwoTeamsTest {
 
   @BeforeEach
   void makeRoom() {
-    rest("0");
+    TestBed.scaleOperator(0);
     NAMESPACES.forEach(TwoTeamsTest::uninstall);
   }
 
   @AfterEach
   void cleanUp() {
     NAMESPACES.forEach(TwoTeamsTest::uninstall);
-    rest("1");
+    TestBed.scaleOperator(1);
     NAMESPACES.forEach(namespace -> TestBed.type("kubectl delete namespace " + namespace));
   }
 
@@ -67,11 +67,5 @@ class TwoTeamsTest {
   private static void uninstall(String namespace) {
     TestBed.type(
         "helm uninstall coxswain --namespace %s --ignore-not-found --wait".formatted(namespace));
-  }
-
-  private static void rest(String replicas) {
-    TestBed.type(
-        "kubectl --namespace %1$s scale deployment/coxswain --replicas=%2$s && kubectl --namespace %1$s rollout status deployment/coxswain"
-            .formatted(TestBed.OPERATOR_NAMESPACE, replicas));
   }
 }

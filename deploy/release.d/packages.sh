@@ -1,0 +1,55 @@
+# shellcheck shell=bash disable=SC2154 # deploy/release has the settings
+# What people install from: packages for hosts, the plugin, the chart, manifests, the OLM bundle; and the SBOM of it all.
+
+archive() { # DIRECTORY ENTRY FILE
+  # krew unpacks no links.
+  stable_tar -C "$1" --dereference --hard-dereference --mode=u=rwX,go=rX -c "$2" | gzip --no-name >"$files/$3"
+}
+
+make_host_packages() {
+  step "making the Debian package and the archive for hosts"
+  COXSWAIN_BUILT=1 "$tree/deploy/systemd/build" >/dev/null
+  mv "$tree"/deploy/systemd/target/*.tar.gz "$files/"
+  # Debian writes 1.2.0~rc.1, and forges rename such a file.
+  mv "$tree"/deploy/systemd/target/*.deb "$files/coxswain-store_${version}_$(own_architecture).deb"
+}
+
+make_plugin() {
+  local file=kubectl-coxswain-$version.tar.gz
+  step "making the plugin's archive and its krew manifest"
+  cp "$tree/LICENSE" "$tree/cli/target/coxswain/"
+  archive "$tree/cli/target" coxswain "$file"
+  sed -e "s|@version@|$version|" -e "s|@uri@|${url:+${url//&/\\&}/}$file|" -e "s|@sha256@|$(sha256sum "$files/$file" | cut -d' ' -f1)|" \
+    "$steps/krew.yaml" >"$files/krew-coxswain.yaml"
+}
+
+render_chart() { "$helm" template coxswain "$files/coxswain-$version.tgz" --namespace coxswain-system --include-crds "$@"; }
+
+make_chart_and_manifests() {
+  step "making the chart and the plain manifests"
+  # Helm dates what it packs, so it is packed once more.
+  "$helm" package "$tree/helm/coxswain" --destination "$work/chart" >/dev/null
+  tar -C "$work/chart" -xmf "$work/chart/coxswain-$version.tgz"
+  archive "$work/chart" coxswain "coxswain-$version.tgz"
+  "$helm" lint --strict --quiet "$files/coxswain-$version.tgz" >&2
+  { cat "$tree/deploy/namespace.yaml"; echo ---; render_chart --set 'watchNamespaces={*}'; } >"$files/coxswain-$version.yaml"
+  "$helm" show crds "$files/coxswain-$version.tgz" >"$files/coxswain-crds-$version.yaml"
+}
+
+make_olm_bundle() {
+  local bundle=$work/olm/bundle labels=() label
+  step "making the OLM bundle"
+  render_chart | "$steps/olm-bundle" "$version" "$bundle"
+  archive "$work/olm" bundle "coxswain-olm-bundle-$version.tar.gz"
+  while read -r label; do labels+=(--label "${label/: /=}"); done < <(tail -n +2 "$bundle/metadata/annotations.yaml")
+  "$tree/deploy/image/oci-tar" --name "$registry/operator-bundle:$version" --out "$work/olm/image.tar" --gzip "${labels[@]}" "$bundle"
+  list_image operator-bundle "$work/olm/image.tar"
+}
+
+make_sbom() {
+  local target=$tree/deploy/image/target systems
+  step "making the SBOM"
+  systems=("$(own_architecture)" / "$JAVA_HOME" "$target")
+  [ -z "$cross" ] || systems+=("$cross" "$cross_root" "$(jdk_in_root "$cross_root" "$cross")" "$target/$cross")
+  "$steps/sbom" "$libraries" "${systems[@]}" >"$files/coxswain-$version.cdx.json"
+}
