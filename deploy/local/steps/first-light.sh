@@ -5,6 +5,7 @@ first_light() {
   local leader
   trap stop_helpers EXIT
   wait_until 60 "a leader in the status of $cluster" has_leader
+  wait_until 120 "the status to show all members ready" all_ready
   leader=$(leader_pod)
   forward_to "$(other_pod "$leader")"
   step "writing and reading a key"

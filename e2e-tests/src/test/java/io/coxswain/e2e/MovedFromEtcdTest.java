@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
     seconds = 200)
 class MovedFromEtcdTest {
   private static final String PAGE = "docs/migrate-from-etcd.md";
-  private static final String IMAGE = "docker.io/coxswain/etcd:1";
+  private static final String IMAGE = "localhost/etcd:local";
   private static final String BACK = "http://127.0.0.1:18379";
   private static final int KEYS = 100_000;
   private static final int KEYS_AT_ONCE = 100;
@@ -110,7 +110,7 @@ class MovedFromEtcdTest {
 
   private static String startEtcd(KubernetesClient kubernetes, StoreUnderTest store)
       throws IOException {
-    ProgramImage.load(IMAGE, program("etcd"));
+    TestBed.loadProgram("etcd");
     kubernetes.resource(ETCD).create();
     TestBed.type("kubectl wait pod/etcd --for=condition=Ready");
     String address = store.pod("etcd").getStatus().getPodIP() + ":2379";
