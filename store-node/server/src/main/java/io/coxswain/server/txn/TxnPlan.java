@@ -1,6 +1,9 @@
 package io.coxswain.server.txn;
 
+import com.google.protobuf.ByteString;
 import io.coxswain.api.error.WireError;
+import io.coxswain.api.etcd.DeleteRangeRequest;
+import io.coxswain.api.etcd.PutRequest;
 import io.coxswain.api.etcd.RequestOp;
 import io.coxswain.api.etcd.ResponseOp;
 import io.coxswain.api.etcd.TxnRequest;
@@ -9,6 +12,8 @@ import io.coxswain.server.mvcc.WriteTxn;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// A transaction with its branches chosen: first every comparison, nested ones included, on the state
 /// before; then every check; then the operations, which can't fail any more.
@@ -16,6 +21,7 @@ import java.util.Optional;
 /// @param succeeded whether all comparisons held
 /// @param steps the operations of the branch
 public record TxnPlan(boolean succeeded, List<Step> steps) {
+  private static final ByteString NO_END = ByteString.copyFrom(new byte[1]);
 
   /// An operation of the chosen branch.
   private sealed interface Step {
@@ -39,18 +45,41 @@ public record TxnPlan(boolean succeeded, List<Step> steps) {
   }
 
   /// The first operation that can't be done, in the order of execution.
+  ///
+  /// etcd's check for overlaps lets a put pass behind a deletion of all keys from one on. If that put wants to keep a value or a lease, its key
+  /// is gone by then.
   public Optional<WireError> refusal(WriteTxn before, KeyOperations keys) {
-    for (Step step : steps) {
-      Optional<WireError> refusal =
-          switch (step) {
-            case Step.Nested(TxnPlan plan) -> plan.refusal(before, keys);
-            case Step.Operation(RequestOp request) -> refusal(before, keys, request);
-          };
+    ByteString deletedFrom = null;
+    for (RequestOp operation : operations().toList()) {
+      Optional<WireError> refusal = refusal(before, keys, operation);
       if (refusal.isPresent()) {
         return refusal;
       }
+      PutRequest put = operation.getRequestPut();
+      if ((put.getIgnoreValue() || put.getIgnoreLease()) && isAmong(put.getKey(), deletedFrom)) {
+        return Optional.of(WireError.KEY_NOT_FOUND);
+      }
+      DeleteRangeRequest delete = operation.getRequestDeleteRange();
+      if (delete.getRangeEnd().equals(NO_END) && !isAmong(delete.getKey(), deletedFrom)) {
+        deletedFrom = delete.getKey();
+      }
     }
     return Optional.empty();
+  }
+
+  /// @param from the first of all keys that are meant; null: none is
+  private static boolean isAmong(ByteString key, @Nullable ByteString from) {
+    return from != null && ByteString.unsignedLexicographicalComparator().compare(key, from) >= 0;
+  }
+
+  /// In the order of execution.
+  private Stream<RequestOp> operations() {
+    return steps.stream()
+        .flatMap(step ->
+            switch (step) {
+              case Step.Nested(TxnPlan plan) -> plan.operations();
+              case Step.Operation(RequestOp request) -> Stream.of(request);
+            });
   }
 
   /// Does it. The header of the response is for whoever knows the last revision.

@@ -21,6 +21,7 @@ import io.coxswain.api.etcd.TxnResponse;
 import io.coxswain.server.contract.Proposals.Applied;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -53,6 +54,38 @@ class KeyCommandsTest {
     assertThat(put(putOf("b", "1").setPrevKv(true)).hasPrevKv()).isFalse();
     assertThat(world.contents()).containsExactly("a=2", "b=1");
     assertThat(world.watched()).containsExactly("2 a", "3 a", "4 b");
+  }
+
+  /// It ended the applier of every member, again at each start. Seed 5040 of the differential run.
+  @Test
+  void aPutCannotKeepAnythingOfAKeyThatItsTransactionHasDeleted() {
+    world.put("a", "1");
+    world.put("k", "1");
+    RequestOp delete = StateWorld.deleteOp("c", "\0");
+    RequestOp keepsValue =
+        RequestOp.newBuilder().setRequestPut(putOf("k", "").setIgnoreValue(true)).build();
+    RequestOp keepsLease =
+        RequestOp.newBuilder().setRequestPut(putOf("k", "2").setIgnoreLease(true)).build();
+
+    for (TxnRequest poison :
+        List.of(
+            inTurn(delete, keepsValue),
+            inTurn(StateWorld.deleteOp("k", "\0"), StateWorld.deleteOp("x", "\0"), keepsLease),
+            inTurn(nested(delete), keepsLease),
+            inTurn(delete, nested(keepsValue)))) {
+      assertThat(world.refused(request -> request.setTxn(poison)))
+          .isEqualTo(WireError.KEY_NOT_FOUND);
+    }
+    assertThat(world.contents()).containsExactly("a=1", "k=1");
+
+    world.done(request -> request.setTxn(inTurn(StateWorld.deleteOp("l", "\0"), keepsLease)));
+    assertThat(world.contents()).containsExactly("a=1", "k=2");
+    world.done(request -> request.setTxn(inTurn(keepsValue, delete)));
+    assertThat(world.contents()).containsExactly("a=1");
+  }
+
+  private static TxnRequest inTurn(RequestOp... operations) {
+    return TxnRequest.newBuilder().addAllSuccess(List.of(operations)).build();
   }
 
   @Test

@@ -18,7 +18,10 @@ import io.coxswain.api.etcd.RequestOp;
 import io.coxswain.api.etcd.TxnRequest;
 import io.coxswain.api.etcd.WatchCreateRequest;
 import io.grpc.MethodDescriptor;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Random;
+import java.util.stream.Stream;
 
 /// Requests drawn from a seed: few keys and leases, so that they meet; revisions around those that exist.
 final class RandomRequests {
@@ -134,7 +137,34 @@ final class RandomRequests {
     for (int i = random.nextInt(4); i > 0; i--) {
       txn.addFailure(operation(depth));
     }
-    return txn.build();
+    return endsEtcd(txn.getSuccessList()) || endsEtcd(txn.getFailureList())
+        ? TxnRequest.getDefaultInstance()
+        : txn.build();
+  }
+
+  /// etcd 3.7.3 panics at a put that keeps value or lease of a key which the same transaction has deleted; `KeyCommandsTest` has our answer.
+  private static boolean endsEtcd(List<RequestOp> branch) {
+    List<String> deletedFrom = new ArrayList<>();
+    for (RequestOp operation : branch.stream().flatMap(RandomRequests::flat).toList()) {
+      PutRequest put = operation.getRequestPut();
+      if ((put.getIgnoreValue() || put.getIgnoreLease())
+          && deletedFrom.stream()
+              .anyMatch(from -> from.compareTo(put.getKey().toStringUtf8()) <= 0)) {
+        return true;
+      }
+      if (operation.getRequestDeleteRange().getRangeEnd().toStringUtf8().equals("\0")) {
+        deletedFrom.add(operation.getRequestDeleteRange().getKey().toStringUtf8());
+      }
+    }
+    return false;
+  }
+
+  private static Stream<RequestOp> flat(RequestOp operation) {
+    TxnRequest nested = operation.getRequestTxn();
+    return operation.hasRequestTxn()
+        ? Stream.concat(nested.getSuccessList().stream(), nested.getFailureList().stream())
+            .flatMap(RandomRequests::flat)
+        : Stream.of(operation);
   }
 
   private RequestOp operation(int depth) {
