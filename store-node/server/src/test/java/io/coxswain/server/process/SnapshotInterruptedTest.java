@@ -107,8 +107,10 @@ class SnapshotInterruptedTest {
     behind.await("to tidy up", () -> behind.log().contains("a snapshot was put in place"));
     other.await("to answer", () -> other.status().getLeader() != 0);
     assertThat(behind.hash(revision).getHash()).isEqualTo(other.hash(revision).getHash());
-    assertThat(incoming(behind)).isEmpty();
-    assertThat(files(behind, "state")).as("the pointer, and one state").hasSize(2);
+    // A few entries during the transfer, and the leader's short log makes it send one more.
+    behind.await(
+        "to have nothing but the pointer and one state",
+        () -> incoming(behind).isEmpty() && files(behind, "state").size() == 2);
   }
 
   private static List<String> incoming(MemberProcess member) {
