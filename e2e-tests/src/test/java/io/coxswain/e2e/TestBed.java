@@ -40,6 +40,11 @@ final class TestBed {
     return setting("COXSWAIN_E2E_ETCDCTL");
   }
 
+  /// Another program of that Kubernetes.
+  static String program(String name) {
+    return Path.of(etcdctl()).resolveSibling(name).toString();
+  }
+
   /// Runs the real kubectl on that Kubernetes.
   static Commands.Answer kubectl(String... arguments) {
     List<String> command = new ArrayList<>();
