@@ -18,8 +18,6 @@ import org.junit.jupiter.api.Test;
 class UpgradeTest {
   private static final String NAMESPACE = "upgraded";
   private static final String CHART = TestBed.inRepository("helm/coxswain");
-  private static final String SPEC =
-      "version: %s\nreplicas: 3\nstorage: {size: 1Gi}\nupdate: {minStableSeconds: 5}";
 
   @Test
   void fromTheLastRelease() {
@@ -54,7 +52,12 @@ class UpgradeTest {
   private static void upgradeAClusterOf(String old) {
     try (KubernetesClient kubernetes = TestBed.connect();
         StoreUnderTest store =
-            StoreUnderTest.create(kubernetes, NAMESPACE, "config", SPEC.formatted(old))) {
+            StoreUnderTest.create(
+                kubernetes,
+                NAMESPACE,
+                "config",
+                "version: %s\nreplicas: 3\nstorage: {size: 1Gi}\nupdate: {minStableSeconds: 5}"
+                    .formatted(old))) {
       awaitVersion(store, old);
       store.etcdctl("put", "written-by", old).ok();
       String written = store.etcdctl("get", "written-by").ok();
