@@ -3,6 +3,8 @@
 
 # Seconds on 2 cores, each by itself. A tool that is not named takes a few.
 declare -A seconds_of=([kubernetes]=400 [coredns]=45 [helm]=70 [etcd]=25 [crane]=10 [java]=220 [cluster]=70)
+declare -A source_of=()
+if command -v micromamba >/dev/null; then seconds_of[kubernetes]=10 source_of[kubernetes]=conda-forge; fi
 
 needed_tools() {
   if [ -z "$foreign_kubeconfig" ]; then
@@ -23,9 +25,12 @@ announce_plan() {
   [ -n "$missing$java_began" ] || return 0
   say "Some things have to be built first, and are kept for the next time. With $(nproc) cores: $(time_left "${missing_tools[@]}")."
   [ -z "$java_began" ] || plan_row java "Coxswain and its images (Maven)"
-  for family in "${missing_tools[@]}"; do plan_row "$family" "$family (Go)"; done
+  for family in "${missing_tools[@]}"; do plan_row "$family" "$family (${source_of[$family]:-Go})"; done
   plan_row cluster "then: Kubernetes, the operator and the example start"
   say "(Times on 2 cores. Maven and Go work side by side; a slow network adds its own.)"
+  if [[ $missing == *kubernetes* && -z ${source_of[kubernetes]:-} ]]; then
+    say "With micromamba on the PATH, Kubernetes comes ready-made from conda-forge, which saves those minutes."
+  fi
 }
 
 plan_row() { # PIECE TEXT
