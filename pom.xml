@@ -32,6 +32,7 @@
     <fabric8.version>7.5.2</fabric8.version>
     <grpc.version>1.85.1</grpc.version>
     <grpc.codegen.version>1.83.1</grpc.codegen.version>
+    <gson.version>2.14.0</gson.version>
     <helm.version>0.0.21</helm.version>
     <jackson.version>2.22.4</jackson.version>
     <jazzer.version>0.30.0</jazzer.version>
@@ -75,6 +76,12 @@
 
   <dependencyManagement>
     <dependencies>
+      <!-- gRPC asks for this one, protobuf for one of 2021. -->
+      <dependency>
+        <groupId>com.google.code.gson</groupId>
+        <artifactId>gson</artifactId>
+        <version>${gson.version}</version>
+      </dependency>
       <dependency>
         <groupId>org.junit</groupId>
         <artifactId>junit-bom</artifactId>
