@@ -474,9 +474,11 @@ spec:
                       type: "object"
                       x-kubernetes-validations:
                       - message: "env can't set POD_NAME or variables that begin with\
-                          \ ETCD_: the operator starts the members itself; the store's\
-                          \ settings are in spec.store and spec.timing"
-                        rule: "self.name != 'POD_NAME' && !self.name.startsWith('ETCD_')"
+                          \ ETCD_, but for ETCD_LOG_LEVEL and ETCD_METRICS: the operator\
+                          \ starts the members itself; the store's settings are in\
+                          \ spec.store and spec.timing"
+                        rule: "self.name in ['ETCD_LOG_LEVEL', 'ETCD_METRICS'] ||\
+                          \ self.name != 'POD_NAME' && !self.name.startsWith('ETCD_')"
                     maxItems: 100
                     type: "array"
                     x-kubernetes-list-map-keys:

@@ -20,5 +20,7 @@ spec:
   replicas: 3
   storage: {size: 1Gi}
   tls: {}
+  pod:
+    env: [{name: ETCD_METRICS, value: extensive}]
   backup:
     storage: {claimName: backups}

@@ -29,8 +29,9 @@ public final class Messages {
           + PodSpec.MEMORY_LIMIT_MIN
           + ": with less a member is killed as soon as it is used; remove the field for 768Mi";
   public static final String RESERVED_VARIABLE =
-      "env can't set POD_NAME or variables that begin with ETCD_: the operator starts the members"
-          + " itself; the store's settings are in spec.store and spec.timing";
+      "env can't set POD_NAME or variables that begin with ETCD_, but for ETCD_LOG_LEVEL and"
+          + " ETCD_METRICS: the operator starts the members itself; the store's settings are in"
+          + " spec.store and spec.timing";
   public static final String FIXED_NEEDS_BOTH =
       "timing.mode Fixed needs both heartbeatMillis and electionMillis";
   public static final String FIXED_ONLY =

@@ -59,7 +59,9 @@ public record PodSpec(
   @JsonIgnoreProperties(ignoreUnknown = true)
   @JsonInclude(JsonInclude.Include.NON_NULL)
   @ValidationRule(
-      value = "self.name != 'POD_NAME' && !self.name.startsWith('ETCD_')",
+      value =
+          "self.name in ['ETCD_LOG_LEVEL', 'ETCD_METRICS'] || self.name != 'POD_NAME' &&"
+              + " !self.name.startsWith('ETCD_')",
       message = Messages.RESERVED_VARIABLE)
   @SchemaCustomizer(value = AsInPods.class, input = "valueFrom")
   public record Variable(

@@ -57,7 +57,7 @@ final class SpecRules {
   }
 
   private static boolean isReserved(PodSpec.Variable variable) {
-    return variable.name().equals("POD_NAME") || variable.name().startsWith("ETCD_");
+    return variable.name().matches("POD_NAME|ETCD_(?!LOG_LEVEL$|METRICS$)(?s:.*)");
   }
 
   private static Optional<String> timing(TimingSpec timing) {
