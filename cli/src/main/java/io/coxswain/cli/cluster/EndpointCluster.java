@@ -11,7 +11,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /// A cluster that is known by the URLs of some members. The others are called where the member list says.
 public final class EndpointCluster implements Cluster {
@@ -62,9 +61,7 @@ public final class EndpointCluster implements Cluster {
       throw new UserError(
           "no member answers.%s\n"
               + "Is the port the one for clients, and the scheme (http, https) right?",
-          replies.stream()
-              .map(reply -> "\n  %s: %s".formatted(reply.member(), reply.silence()))
-              .collect(Collectors.joining()));
+          Reply.silences(replies));
     }
     if (answers.stream().map(one -> one.getIdentity().getClusterId()).distinct().count() > 1) {
       throw new UserError("the endpoints belong to different clusters. Name those of one.");

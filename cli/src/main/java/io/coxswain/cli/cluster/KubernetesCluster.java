@@ -5,6 +5,7 @@ import io.coxswain.client.ClientCredentials;
 import io.coxswain.crd.v1alpha1.StoreCluster;
 import io.coxswain.crd.v1alpha1.StoreClusterStatus;
 import io.coxswain.crd.v1alpha1.StoreTask;
+import io.coxswain.crd.v1alpha1.UserSpec;
 import io.coxswain.operator.observe.ClusterNames;
 import io.coxswain.operator.observe.SecretView;
 import io.coxswain.operator.observe.Transport;
@@ -135,7 +136,7 @@ public final class KubernetesCluster implements Cluster {
   public synchronized Members members() {
     if (members == null) {
       List<String> secrets =
-          List.of(names.operatorSecret(), names.userSecret("root"), names.clientSecret());
+          List.of(names.operatorSecret(), names.userSecret(UserSpec.ROOT), names.clientSecret());
       members =
           new Members(
               ClientCredentials.of("the cluster's Secret", credentials(secrets)),

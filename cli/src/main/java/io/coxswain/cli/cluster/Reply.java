@@ -1,7 +1,9 @@
 package io.coxswain.cli.cluster;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /// What came of a question to one member.
 ///
@@ -12,5 +14,13 @@ public record Reply<T>(
     String member, Optional<T> answer, String silence, Optional<Instant> certificateEnd) {
   public static <T> Reply<T> silent(String member, String why) {
     return new Reply<>(member, Optional.empty(), why, Optional.empty());
+  }
+
+  /// Who has not answered, and why: each on a new, indented line.
+  public static String silences(List<? extends Reply<?>> replies) {
+    return replies.stream()
+        .filter(reply -> reply.answer().isEmpty())
+        .map(reply -> "\n  %s: %s".formatted(reply.member(), reply.silence()))
+        .collect(Collectors.joining());
   }
 }

@@ -8,7 +8,6 @@ import io.coxswain.cli.cluster.Reply;
 import io.coxswain.cli.cluster.UserError;
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /// For work that one member does for the cluster.
 final class Questions {
@@ -25,13 +24,13 @@ final class Questions {
                 Comparator.comparingInt(address ->
                     rank(described.get(addresses.indexOf(address)).answer().orElseThrow())))
             .toList();
-    StringBuilder why = new StringBuilder(silences(described));
+    StringBuilder why = new StringBuilder(Reply.silences(described));
     for (Members.Address address : inTurn) {
       Reply<T> reply = cluster.members().ask(address, question);
       if (reply.answer().isPresent()) {
         return reply.answer().get();
       }
-      why.append(silences(List.of(reply)));
+      why.append(Reply.silences(List.of(reply)));
     }
     throw new UserError(
         "no member of %s answers.%s", cluster.title(), addresses.isEmpty() ? " None runs." : why);
@@ -42,12 +41,5 @@ final class Questions {
       return 2;
     }
     return member.getRaft().getRole() == RaftRole.RAFT_ROLE_LEADER ? 1 : 0;
-  }
-
-  private static <T> String silences(List<Reply<T>> replies) {
-    return replies.stream()
-        .filter(reply -> reply.answer().isEmpty())
-        .map(reply -> "\n  %s: %s".formatted(reply.member(), reply.silence()))
-        .collect(Collectors.joining());
   }
 }

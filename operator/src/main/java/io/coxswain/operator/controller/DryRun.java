@@ -6,8 +6,6 @@ import io.coxswain.operator.observe.NodeWatch;
 import io.coxswain.operator.observe.Observer;
 import io.coxswain.operator.observe.UntypedStoreCluster;
 import io.coxswain.operator.plan.Forecast;
-import io.coxswain.operator.resource.ConfigMaps;
-import io.coxswain.operator.resource.Ownership;
 import io.coxswain.operator.storeclient.Endpoint;
 import io.coxswain.operator.storeclient.GrpcStoreAdmin;
 import io.coxswain.operator.storeclient.StoreAdmin;
@@ -40,7 +38,7 @@ public final class DryRun {
               client,
               nodes,
               new MemberPoll(store, Thread::startVirtualThread, route, ASK_DEADLINE),
-              new Observer.Words(Ownership.APPLIED_HASH_ANNOTATION, ConfigMaps::genesisOf),
+              StoreClusterController.WORDS,
               Clock.systemUTC(),
               () -> 0);
       return Forecast.of(observer.suppose(cluster), settings);

@@ -31,6 +31,9 @@ import org.slf4j.LoggerFactory;
 
 /// The controller of StoreClusters, wired: by hand, in one screen.
 public final class StoreClusterController implements AutoCloseable {
+  static final Observer.Words WORDS =
+      new Observer.Words(Ownership.APPLIED_HASH_ANNOTATION, ConfigMaps::genesisOf);
+
   private static final Logger LOG = LoggerFactory.getLogger(StoreClusterController.class);
   private static final Duration RIGHTS_RECHECK = Duration.ofMinutes(1);
 
@@ -56,12 +59,7 @@ public final class StoreClusterController implements AutoCloseable {
     KubernetesWriter writer = new KubernetesWriter(client);
     Observer observer =
         new Observer(
-            client,
-            nodes,
-            new MemberPoll(store, (Executor) calls),
-            new Observer.Words(Ownership.APPLIED_HASH_ANNOTATION, ConfigMaps::genesisOf),
-            clock,
-            upMillis);
+            client, nodes, new MemberPoll(store, (Executor) calls), WORDS, clock, upMillis);
     ReconcilePass pass =
         new ReconcilePass(
             new ReconcilePass.Tools(

@@ -10,8 +10,6 @@ import io.coxswain.operator.observe.MemberPoll;
 import io.coxswain.operator.observe.NodeWatch;
 import io.coxswain.operator.observe.Observer;
 import io.coxswain.operator.plan.Planner;
-import io.coxswain.operator.resource.ConfigMaps;
-import io.coxswain.operator.resource.Ownership;
 import io.coxswain.operator.storeclient.GrpcStoreAdmin;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.processing.event.source.inbound.SimpleInboundEventSource;
@@ -50,7 +48,7 @@ class DeletedDuringAPassTest {
                     client,
                     new NodeWatch(client, () -> 0),
                     new MemberPoll(store, Runnable::run),
-                    new Observer.Words(Ownership.APPLIED_HASH_ANNOTATION, ConfigMaps::genesisOf),
+                    StoreClusterController.WORDS,
                     Clock.systemUTC(),
                     () -> 0),
                 new Planner(ModelWorld.SETTINGS),
