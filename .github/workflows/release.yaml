@@ -25,7 +25,7 @@ jobs:
       - name: Install tools
         run: |
           apt-get update
-          apt-get install --yes --no-install-recommends binutils busybox-static ca-certificates curl gh git gnupg jq procps python3-yaml skopeo unzip
+          apt-get install --yes --no-install-recommends binutils ca-certificates curl gh git gnupg jq procps python3-yaml skopeo unzip
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v5
         with:

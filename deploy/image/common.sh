@@ -31,7 +31,7 @@ triplet_of() {
 jdk_in_root() { # ROOT ARCHITECTURE
   local root=$1 triplet file remedy="deploy/image/debian-root $2 DIRECTORY makes one that has all; docs/release.md says what that is."
   triplet=$(triplet_of "$2") || exit
-  for file in "usr/lib/$triplet/libc.so.6" "usr/lib/$triplet/libstdc++.so.6" usr/bin/busybox; do
+  for file in "usr/lib/$triplet/libc.so.6" "usr/lib/$triplet/libstdc++.so.6"; do
     [ -e "$root/$file" ] || die "$root is no root file system for $2: it has no $file" "$remedy"
   done
   for file in "$root"/usr/lib/jvm/*/jmods/java.base.jmod; do

@@ -25,7 +25,7 @@ check_source() {
 
 check_tools() {
   local tool
-  for tool in jq:jq python3:python3 dpkg-deb:dpkg readelf:binutils busybox:busybox-static; do
+  for tool in jq:jq python3:python3 dpkg-deb:dpkg readelf:binutils; do
     command -v "${tool%:*}" >/dev/null || die "${tool%:*} is missing" "On Debian: apt-get install ${tool#*:}"
   done
   python3 -c 'import yaml' 2>/dev/null || die "Python's module yaml is missing" "On Debian: apt-get install python3-yaml"

@@ -42,7 +42,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       containers:
         - name: httpd
-          image: localhost/coxswain/busybox:v1
+          image: busybox:stable
           command: [sh, -c, "hostname >/data/index.html && echo serving && exec httpd -f -p 8080 -h /data"]
           resources:
             requests: {cpu: 10m, memory: 16Mi}

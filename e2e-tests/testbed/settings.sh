@@ -60,4 +60,4 @@ cgroup_prefix=coxswain$number
 
 api_server=https://$(url_host "$control_ip"):6443
 pause_image=localhost/coxswain/pause:v1
-busybox_image=localhost/coxswain/busybox:v1
+busybox_image=docker.io/library/busybox:stable # as the runbooks name it

@@ -166,7 +166,7 @@ class BackupTest {
     TestBed.type("kubectl delete stt undo");
 
     assertThat(Runbook.follow(DELETED, "## In place", Map.of(EXAMPLE_TIME, moment.toString())))
-        .contains("Succeeded");
+        .contains("Succeeded", "\nremoved");
     assertThat(store.awaitSettled(3).clusterId()).isNotEqualTo(before);
     assertThat(value(store, "app/a")).isEqualTo("1");
     store.awaitReason("BackupReady", "BackupCurrent");

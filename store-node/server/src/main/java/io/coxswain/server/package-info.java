@@ -4,6 +4,7 @@
 /// | package | job | uses |
 /// |---|---|---|
 /// | `node` | `main`, wiring, ports, life cycle | tuning monitor forward consensus bootstrap backup state gateway api admin apply lease auth membership peer contract watch timing wal mvcc bbolt rocks disk tls lane platform config memory metrics fault world |
+/// | `launch` | starts a member where there is no shell | memory |
 /// | `tuning` | rounds of telemetry: timing, diagnosis, a fitter leader | forward consensus peer contract timing lane metrics world |
 /// | `monitor` | periodic jobs that look and propose: disk space, corruption, cluster, compaction | forward consensus state apply lease membership contract mvcc disk lane config fault world |
 /// | `forward` | requests that only another member can answer | consensus lease membership peer contract mvcc |

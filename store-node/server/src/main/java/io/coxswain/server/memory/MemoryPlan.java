@@ -1,8 +1,7 @@
 package io.coxswain.server.memory;
 
-/// The memory of one member, divided once. The launcher (`src/main/dist/bin/coxswain-store`) divides the limit into heap, direct
-/// memory, RocksDB and a reserve, because the first two are options of the JVM; here the heap is divided further. For the default
-/// pod of 768 MiB, in MiB:
+/// The memory of one member, divided once: the limit into heap, direct memory, RocksDB and a reserve, and the heap further. The
+/// first two are options of the JVM, so a launcher has to know them before the member starts. For the default pod of 768 MiB, in MiB:
 /// ```
 /// limit 768 = heap 352 + its tables 35 + direct 96 + RocksDB 96 + code, classes and stacks 150 + reserve 38
 /// heap  352 = key index 117 + log tail 58 + requests, answers, watches, caches 22 each + 88 for the collector
@@ -15,7 +14,10 @@ public record MemoryPlan(long limitBytes, long heapBytes, long directBytes) {
   private static final long MIB = 1L << 20;
 
   /// What a pod gets that says nothing of memory.
-  public static final MemoryPlan DEFAULT = of(768 * MIB, 352 * MIB, 96 * MIB);
+  public static final MemoryPlan DEFAULT = forLimit(768);
+
+  /// Code, classes and stacks.
+  private static final long JVM_MIB = 150;
 
   /// A longer tail would only spare reads of the log.
   private static final long LOG_TAIL_MAX = 128 * MIB;
@@ -38,8 +40,28 @@ public record MemoryPlan(long limitBytes, long heapBytes, long directBytes) {
     return new MemoryPlan(limitBytes, heapBytes, directBytes);
   }
 
+  /// Sockets and RocksDB get an eighth each, a twentieth stays free, and G1 needs a tenth of the heap for its tables. The heap is
+  /// the rest, between 64 MiB and 4 GiB.
+  ///
+  /// @param limitMib what the process may take in all
+  /// @throws IllegalArgumentException below 64 MiB
+  public static MemoryPlan forLimit(long limitMib) {
+    long direct = Math.clamp(limitMib / 8, 64, 512);
+    long rest = limitMib - limitMib / 20 - direct - rocksBytes(limitMib * MIB) / MIB - JVM_MIB;
+    return of(limitMib * MIB, Math.clamp(rest * 10 / 11, 64, 4096) * MIB, direct * MIB);
+  }
+
+  /// The largest young generation (`-XX:MaxNewSize`).
+  public long youngBytes() {
+    return Math.min(heapBytes / 4, 96 * MIB);
+  }
+
   /// RocksDB's caches and memtables, outside of the heap.
   public long rocksBytes() {
+    return rocksBytes(limitBytes);
+  }
+
+  private static long rocksBytes(long limitBytes) {
     return Math.clamp(limitBytes / 8, 64 * MIB, 1024 * MIB);
   }
 
