@@ -116,9 +116,9 @@ final class LogShipper {
               .formatted(archive.location()));
     }
     if (isReleased(lastIndex + 1, answer)) {
-      LOG.warn(
-          "no member has entry {} any more: the log has a gap, and a snapshot is taken",
-          lastIndex + 1);
+      LOG.atWarn()
+          .addKeyValue("index", lastIndex + 1)
+          .log("no member has this entry any more: the log has a gap, and a snapshot is taken");
       begin(answer.getAppliedIndex(), answer.getAppliedIndex());
     } else {
       take(answer, asked);

@@ -193,12 +193,12 @@ final class SnapshotTaker {
     archive.putManifest(verified);
 
     forget(taken);
-    LOG.info(
-        "backup {} of revision {} is verified: {} bytes in {}",
-        verified.getId(),
-        verified.getRevision(),
-        verified.getStoredBytes(),
-        archive.location());
+    LOG.atInfo()
+        .addKeyValue("backup", verified.getId())
+        .addKeyValue("revision", verified.getRevision())
+        .addKeyValue("bytes", verified.getStoredBytes())
+        .addKeyValue("path", archive.location())
+        .log("a backup is verified");
     list();
   }
 

@@ -117,10 +117,10 @@ public final class Archive {
             .ignoringUnknownFields()
             .merge(new String(Files.readAllBytes(work.file("manifest")), UTF_8), read);
       } catch (InvalidProtocolBufferException damaged) {
-        LOG.warn(
-            "{} is damaged, and its backup does not count: {}",
-            store.locate(snapshots + name),
-            damaged.getMessage());
+        LOG.atWarn()
+            .addKeyValue("path", store.locate(snapshots + name))
+            .addKeyValue("reason", damaged.getMessage())
+            .log("a file is damaged, and its backup does not count");
         read.clear();
       }
       manifests.put(

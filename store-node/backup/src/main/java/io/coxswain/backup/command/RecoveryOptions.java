@@ -62,7 +62,7 @@ final class RecoveryOptions {
 
   void tell(String step) {
     if (!step.equals(progress.getAndSet(step))) {
-      LOG.info(step);
+      LOG.atInfo().addKeyValue("action", step).log("the next step begins");
     }
   }
 

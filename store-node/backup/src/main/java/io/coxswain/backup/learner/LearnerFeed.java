@@ -129,7 +129,9 @@ public final class LearnerFeed implements Feed {
     journal.put(IDENTITY, identity);
     self = identity;
     port.open(self);
-    LOG.info("joined etcd as the learner {}", Long.toHexString(self.getMemberId()));
+    LOG.atInfo()
+        .addKeyValue("member", Long.toHexString(self.getMemberId()))
+        .log("joined etcd as a learner");
   }
 
   private List<Member> members() throws IOException {

@@ -179,8 +179,9 @@ final class PeerPort implements AutoCloseable {
     });
     body.transferTo(OutputStream.nullOutputStream());
     step(message);
-    LOG.info(
-        "etcd has sent its snapshot of entry {}", message.getSnapshot().getMetadata().getIndex());
+    LOG.atInfo()
+        .addKeyValue("index", message.getSnapshot().getMetadata().getIndex())
+        .log("etcd has sent its snapshot");
   }
 
   /// One sync covers all answers that wait.

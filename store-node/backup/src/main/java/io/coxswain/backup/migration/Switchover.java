@@ -217,10 +217,10 @@ final class Switchover {
   private void note(Switch.Builder next) throws IOException {
     journal.put(LAST, next.build());
     last = next.build();
-    LOG.info(
-        "switch {}: {} {}",
-        last.getRequest(),
-        last.getStep(),
-        isUnsettled() ? "" : last.getMessage());
+    LOG.atInfo()
+        .addKeyValue("request", last.getRequest())
+        .addKeyValue("step", last.getStep())
+        .addKeyValue("reason", isUnsettled() ? "" : last.getMessage())
+        .log("a switch has come a step further");
   }
 }

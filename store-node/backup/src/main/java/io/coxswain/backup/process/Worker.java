@@ -43,14 +43,18 @@ public final class Worker {
 
     try {
       Duration next = task.step();
-      problem().ifPresent(over -> LOG.info("no longer so: {}", over.getMessage()));
+      problem()
+          .ifPresent(over ->
+              LOG.atInfo().addKeyValue("reason", over.getMessage()).log("a failure is over"));
       problem = null;
       pause = PAUSE_MIN;
       return next;
     } catch (IOException | RuntimeException failed) {
       Problem now = describe(failed);
       if (!now.equals(problem)) {
-        LOG.warn("{}; it is tried again", now.getMessage());
+        LOG.atWarn()
+            .addKeyValue("reason", now.getMessage())
+            .log("work has failed, and is tried again");
       }
       // A single failure is usual when a member restarts.
       problem = pause.equals(PAUSE_MIN) && now.getKind() == Problem.Kind.MEMBERS ? null : now;

@@ -76,7 +76,7 @@ final class RangePieces implements PiecewiseCall.Pieces {
     try {
       piece = nextPiece();
     } catch (RuntimeException failed) {
-      LOG.warn("a large answer broke off", failed);
+      LOG.atWarn().addKeyValue("reason", failed.toString()).log("a large answer broke off");
       present.release();
       over.done(false);
       return;

@@ -149,9 +149,9 @@ public final class ExportLane implements Lane<Runnable>, Exports {
       if (clock.nanoTime() - job.movedNanos < STALLED_MAX.toNanos()) {
         return false;
       }
-      LOG.warn(
-          "a client has read nothing of its snapshot for {} seconds, and loses it",
-          STALLED_MAX.toSeconds());
+      LOG.atWarn()
+          .addKeyValue("took-ms", STALLED_MAX.toMillis())
+          .log("a client reads nothing of its snapshot, and loses it");
       job.receiver.cutOff();
     }
     job.scan.close();
@@ -163,7 +163,9 @@ public final class ExportLane implements Lane<Runnable>, Exports {
     try {
       return job.work.step(job.scan) ? Optional.of(Status.OK) : Optional.empty();
     } catch (IOException unreadable) {
-      LOG.error("the state can't be exported: {}", unreadable.getMessage());
+      LOG.atError()
+          .addKeyValue("reason", unreadable.getMessage())
+          .log("the state can't be exported");
       return Optional.of(
           Status.DATA_LOSS.withDescription(
               "this member can't read its state; ask another: " + unreadable.getMessage()));

@@ -108,7 +108,9 @@ public final class Bootstrap {
         config.bootstrap().cluster().requireReadable();
         known = census.find(listedOthers()).members();
       } else if (!config.bootstrap().cluster().mistake().isEmpty()) {
-        LOG.warn("{} It is ignored: this member has data.", config.bootstrap().cluster().mistake());
+        LOG.atWarn()
+            .addKeyValue("reason", config.bootstrap().cluster().mistake())
+            .log("--initial-cluster is ignored: this member has data");
       }
       return new Plan(
           opened.recovered().identity(),

@@ -90,14 +90,16 @@ public final class DirectoryIds {
     try {
       store(all);
     } catch (IOException failure) {
-      LOG.warn(
-          "the data directory of member {} could not be registered",
-          Long.toHexString(memberId),
-          failure);
+      LOG.atWarn()
+          .addKeyValue("member", Long.toHexString(memberId))
+          .addKeyValue("reason", failure.toString())
+          .log("a member's data directory could not be registered");
       throw new UncheckedIOException(failure);
     }
     markById.put(memberId, mark);
-    LOG.info("the data directory of member {} is registered", Long.toHexString(memberId));
+    LOG.atInfo()
+        .addKeyValue("member", Long.toHexString(memberId))
+        .log("a member's data directory is registered");
   }
 
   /// Makes the first register of a restored member: every founder may vote from the start, so none may come back with an empty directory.

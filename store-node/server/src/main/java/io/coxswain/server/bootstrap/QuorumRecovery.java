@@ -92,8 +92,9 @@ public final class QuorumRecovery {
     try (WriteAheadLog log = opened.log()) {
       Survivor survivor = survivor(asked, opened.recovered());
       if (survivor.others().isEmpty()) {
-        LOG.warn(
-            "this member is alone already: nothing to recover; remove the flag {}", flag(asked));
+        LOG.atWarn()
+            .addKeyValue("remedy", "remove " + flag(asked))
+            .log("this member is alone already: nothing to recover");
         note(flag(asked), survivor, opened.recovered().identity());
         return;
       }
@@ -105,7 +106,9 @@ public final class QuorumRecovery {
                 .formatted(marker));
       }
       LogIdentity identity = goOnAlone(asked, survivor, log, opened.recovered());
-      LOG.warn("{} was carried out; remove the flag now", flag(asked));
+      LOG.atWarn()
+          .addKeyValue("remedy", "remove %s now".formatted(flag(asked)))
+          .log("the recovery was carried out");
       note(flag(asked), survivor, identity);
     }
   }

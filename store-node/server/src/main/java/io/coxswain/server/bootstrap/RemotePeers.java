@@ -173,7 +173,9 @@ public final class RemotePeers implements Bootstrap.Census {
 
   private static void pause(int round, String waitingFor) throws InterruptedException {
     if (round % ROUNDS_PER_NOTICE == ROUNDS_PER_NOTICE - 1) {
-      LOG.warn(waitingFor);
+      LOG.atWarn()
+          .addKeyValue("reason", waitingFor)
+          .log("this member waits for others before it starts");
     }
     Thread.sleep(PAUSE_MILLIS);
   }

@@ -46,9 +46,9 @@ public final class StagedRestore {
         disk.rename(DataLayout.MEMBER, replaced + "/" + DataLayout.MEMBER);
         disk.syncDirectory(replaced);
         disk.syncDirectory("");
-        LOG.warn(
-            "this member starts from a restore; its data before lie in {} until you remove them",
-            replaced);
+        LOG.atWarn()
+            .addKeyValue("path", replaced)
+            .log("this member starts from a restore; its data before stay until you remove them");
       }
       disk.rename(staged + "/" + DataLayout.MEMBER, DataLayout.MEMBER);
       disk.syncDirectory("");

@@ -162,19 +162,25 @@ final class ConnectionLimit {
   /// Once, until a tenth is free again: a crowd that comes and goes must not fill the log.
   private void warn(Channel refused) {
     if (refusing.compareAndSet(false, true)) {
-      LOG.warn(
-          "the connection of {} was refused, because {} are open, which is all that this member has"
-              + " {} for; give it more, or have clients share connections",
-          refused.remoteAddress(),
-          open.size(),
-          byMemory() < fileDescriptors ? "memory" : "file descriptors (ulimit -n)");
+      LOG.atWarn()
+          .addKeyValue("address", refused.remoteAddress())
+          .addKeyValue(
+              "reason",
+              "%d are open, which is all that this member has %s for"
+                  .formatted(
+                      open.size(),
+                      byMemory() < fileDescriptors ? "memory" : "file descriptors (ulimit -n)"))
+          .addKeyValue("remedy", "give it more, or have clients share connections")
+          .log("a connection was refused");
     }
   }
 
   private void closeSurplus() {
     long surplus = open.size() - Math.max(1, bytesMax() / BYTES_EACH);
     if (surplus > 0) {
-      LOG.warn("{} connections are closed, because the keys need their memory", surplus);
+      LOG.atWarn()
+          .addKeyValue("connections", surplus)
+          .log("connections are closed, because the keys need their memory");
       open.stream()
           .limit(surplus)
           .toList()

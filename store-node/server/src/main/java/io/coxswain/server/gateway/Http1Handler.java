@@ -198,7 +198,9 @@ final class Http1Handler extends SimpleChannelInboundHandler<HttpObject> {
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
     if (!(cause instanceof IOException)) {
-      LOG.warn("An HTTP connection failed and is closed", cause);
+      LOG.atWarn()
+          .addKeyValue("reason", cause.toString())
+          .log("an HTTP connection failed and is closed");
     }
     var _ = context.close();
   }

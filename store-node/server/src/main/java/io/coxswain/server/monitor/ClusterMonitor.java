@@ -182,7 +182,7 @@ public final class ClusterMonitor implements Lane<ClusterMonitor.Event> {
                     .setName(member.name())
                     .addAllClientUrls(member.clientUrls()))
             .build();
-    CompletableFuture<?> told =
+    var _ =
         member
             .requests()
             .propose(RequestKind.CLUSTER_MEMBER_ATTR_SET, announcement)
@@ -194,7 +194,7 @@ public final class ClusterMonitor implements Lane<ClusterMonitor.Event> {
               }
               own.offerUrgent(new Event.Announced(failure == null));
             });
-    LOG.atDebug().addKeyValue("done", told.isDone()).log("announcing this member");
+    LOG.debug("announcing this member");
   }
 
   private void proposeWhatIsMissing() {

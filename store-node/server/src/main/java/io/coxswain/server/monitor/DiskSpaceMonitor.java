@@ -241,8 +241,8 @@ public final class DiskSpaceMonitor implements Lane<DiskSpaceMonitor.Event> {
     boolean nowLow = free < (low ? 2 * kept : kept);
     if (nowLow != low) {
       LOG.atWarn()
-          .addKeyValue("freeBytes", free)
-          .addKeyValue("marginBytes", kept)
+          .addKeyValue("free-bytes", free)
+          .addKeyValue("margin-bytes", kept)
           .log(
               nowLow
                   ? "the disk is nearly full: no writes are taken until there is room"
@@ -314,7 +314,9 @@ public final class DiskSpaceMonitor implements Lane<DiskSpaceMonitor.Event> {
       note.delete();
       rules.limits().alarmIsOver();
     } catch (IOException failure) {
-      LOG.atWarn().addKeyValue("reason", failure.getMessage()).log("%s stays".formatted(note));
+      LOG.atWarn()
+          .addKeyValue("reason", failure.getMessage())
+          .log("the note of why NOSPACE was raised can't be deleted");
     }
   }
 

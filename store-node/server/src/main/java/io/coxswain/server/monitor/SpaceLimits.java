@@ -42,7 +42,7 @@ public final class SpaceLimits {
       current = SpaceSettings.of(stored.getSettings());
       alarmIsAnswered = stored.getAlarmIsAnswered();
       LOG.atInfo()
-          .addKeyValue("inForce", current)
+          .addKeyValue("in-force", current)
           .addKeyValue("flags", flags)
           .log("quota and compaction are those that this member was told while it ran");
     }
@@ -59,7 +59,7 @@ public final class SpaceLimits {
     store(next, answersAlarm);
     LOG.atInfo()
         .addKeyValue("before", current)
-        .addKeyValue("inForce", next)
+        .addKeyValue("in-force", next)
         .log("quota and compaction were changed");
     current = next;
   }

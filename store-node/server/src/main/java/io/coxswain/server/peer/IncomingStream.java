@@ -10,6 +10,7 @@ import io.coxswain.server.world.Network.Purpose;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import java.util.Map;
 import java.util.Optional;
 
 /// A stream that a peer has opened: takes its messages and echoes its probes. Runs on the connection's event
@@ -57,9 +58,7 @@ final class IncomingStream implements StreamObserver<Envelope> {
     sealed |= envelope.hasCrc32C();
     if (sealed != envelope.hasCrc32C() || !Checksums.isIntact(envelope)) {
       service.meter(peer).ifPresent(meter -> meter.damaged(arrivedNanos));
-      log.warn(
-          "a message of member %s has a wrong checksum; its connection is ended"
-              .formatted(MemberId.format(peer)));
+      log.warn("a message has a wrong checksum; its connection is ended", peer, Map.of());
       turnAway(Checksums.DAMAGED);
       return;
     }
@@ -129,8 +128,9 @@ final class IncomingStream implements StreamObserver<Envelope> {
     } catch (UnreadableEntry nonsense) {
       witness.unreadable(peer);
       log.warn(
-          "a message of member %s was thrown away, because %s"
-              .formatted(MemberId.format(peer), nonsense.getMessage()));
+          "a message was thrown away",
+          peer,
+          Map.of("reason", String.valueOf(nonsense.getMessage())));
     }
   }
 

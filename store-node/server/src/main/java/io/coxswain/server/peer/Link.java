@@ -8,7 +8,9 @@ import io.coxswain.server.world.Network.Purpose;
 import io.grpc.Status;
 import io.netty.channel.EventLoop;
 import java.net.URI;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -291,7 +293,7 @@ final class Link {
     if (purpose == Purpose.CONTROL) {
       meter.up(now, bootId);
     }
-    context.log().info("connected to member %s (%s)".formatted(MemberId.format(peer), purpose));
+    context.log().info("connected to a member", peer, Map.of("stream", purpose));
     listener.onUp();
   }
 
@@ -335,15 +337,15 @@ final class Link {
   }
 
   private void report(URI address, Status status) {
-    String name = "member %s at %s (%s)".formatted(MemberId.format(peer), address, purpose);
+    Map<String, Object> facts = new HashMap<>();
+    facts.put("address", address);
+    facts.put("stream", purpose);
+    facts.put("reason", String.valueOf(status.getDescription()));
     if (Refusal.isRefusal(status)) {
-      context
-          .log()
-          .warn(
-              "%s can't be used, because %s. Check --initial-cluster and the peer URLs of the members."
-                  .formatted(name, status.getDescription()));
+      facts.put("remedy", "check --initial-cluster and the peer URLs of the members");
+      context.log().warn("a member can't be used", peer, facts);
     } else {
-      context.log().info("no connection to %s: %s".formatted(name, status.getDescription()));
+      context.log().info("no connection to a member", peer, facts);
     }
   }
 

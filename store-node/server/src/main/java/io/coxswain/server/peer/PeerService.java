@@ -14,6 +14,7 @@ import io.coxswain.server.world.Network.Purpose;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -104,8 +105,9 @@ final class PeerService extends PeerGrpc.PeerImplBase {
     }
     refusal.ifPresent(status ->
         log.warn(
-            "a peer that calls itself member %s was turned away, because %s"
-                .formatted(format(route.getFromId()), status.getDescription())));
+            "a peer was turned away",
+            route.getFromId(),
+            Map.of("reason", String.valueOf(status.getDescription()))));
     return refusal;
   }
 

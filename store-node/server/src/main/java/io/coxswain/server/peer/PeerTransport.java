@@ -151,8 +151,9 @@ public final class PeerTransport implements MemberNetwork {
       context
           .log()
           .info(
-              "member %s is answered at %s, which this member's own list doesn't say yet"
-                  .formatted(MemberId.format(route.getFromId()), route.getPeerUrlsList()));
+              "a member is answered where this member's own list doesn't say yet",
+              route.getFromId(),
+              Map.of("peer-urls", route.getPeerUrlsList()));
       dialAll();
     }
   }

@@ -1,11 +1,15 @@
 package io.coxswain.server.peer;
 
+import io.coxswain.raft.MemberId;
 import io.coxswain.server.world.Clock;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+import org.slf4j.spi.LoggingEventBuilder;
 
 /// Says the same thing about the same peer at most once in a while: dials are repeated all the time.
 /// Thread-safe.
@@ -21,15 +25,24 @@ final class RateLimitedLog {
     this.clock = clock;
   }
 
-  void warn(String about) {
-    if (isNews(about)) {
-      LOG.warn(about);
-    }
+  /// @param message a fixed text
+  /// @param facts what varies, by the keys of the log
+  void warn(String message, long member, Map<String, Object> facts) {
+    say(Level.WARN, message, member, facts);
   }
 
-  void info(String about) {
-    if (isNews(about)) {
-      LOG.info(about);
+  void info(String message, long member, Map<String, Object> facts) {
+    say(Level.INFO, message, member, facts);
+  }
+
+  private void say(Level level, String message, long member, Map<String, Object> facts) {
+    Map<String, Object> sorted = new TreeMap<>(facts);
+    if (isNews(message + member + sorted)) {
+      LoggingEventBuilder line = LOG.atLevel(level).addKeyValue("member", MemberId.format(member));
+      for (Map.Entry<String, Object> fact : sorted.entrySet()) {
+        line = line.addKeyValue(fact.getKey(), fact.getValue());
+      }
+      line.log(message);
     }
   }
 

@@ -45,7 +45,10 @@ public final class ServiceManager {
           channel.writeAndFlush(Unpooled.copiedBuffer("READY=1", US_ASCII)).awaitUninterruptibly();
     }
     if (!sent.isSuccess()) {
-      LOG.warn("systemd could not be told at {} that this member is ready", socket, sent.cause());
+      LOG.atWarn()
+          .addKeyValue("path", socket)
+          .addKeyValue("reason", String.valueOf(sent.cause()))
+          .log("systemd could not be told that this member is ready");
     }
     var _ = loop.shutdownGracefully();
   }

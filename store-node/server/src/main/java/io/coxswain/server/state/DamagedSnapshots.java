@@ -40,12 +40,12 @@ public final class DamagedSnapshots {
     try {
       check.verify(copy);
       LOG.atWarn()
-          .addKeyValue("by", MemberId.format(by))
+          .addKeyValue("member", MemberId.format(by))
           .log("a snapshot was refused as damaged, but is whole here: look at the receiver's disk");
     } catch (IOException damaged) {
       found.incrementAndGet();
       LOG.atError()
-          .addKeyValue("refused-by", MemberId.format(by))
+          .addKeyValue("member", MemberId.format(by))
           .addKeyValue("reason", damaged.getMessage())
           .log(
               "this member's state is damaged: it can't help others; remove it and add a fresh"
@@ -55,7 +55,9 @@ public final class DamagedSnapshots {
               .apply(by)
               .whenComplete((transferred, failure) -> {
                 if (failure != null) {
-                  LOG.warn("leadership could not be transferred: {}", failure.getMessage());
+                  LOG.atWarn()
+                      .addKeyValue("reason", failure.getMessage())
+                      .log("leadership could not be transferred");
                 } else if (transferred) {
                   LOG.warn("leadership was transferred because of damage");
                 }

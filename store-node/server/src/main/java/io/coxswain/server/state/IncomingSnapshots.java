@@ -36,7 +36,7 @@ public final class IncomingSnapshots {
       }
     } catch (IOException failure) {
       LOG.atWarn()
-          .addKeyValue("from", Long.toHexString(message.from()))
+          .addKeyValue("member", Long.toHexString(message.from()))
           .addKeyValue("index", message.meta().index())
           .addKeyValue("reason", failure.getMessage())
           .log("a snapshot that arrived is refused");

@@ -97,17 +97,22 @@ public final class OutgoingSnapshots {
     }
     receiving.remove(to);
     progress.sent(to, failure == null);
-    LOG.atInfo()
-        .addKeyValue("to", Long.toHexString(to))
-        .addKeyValue("failure", failure == null ? "" : String.valueOf(failure.getMessage()))
-        .log("a snapshot was sent");
+    var line = LOG.atInfo().addKeyValue("member", Long.toHexString(to));
+    if (failure == null) {
+      line.log("a snapshot was sent");
+    } else {
+      line.addKeyValue("reason", failure.getMessage()).log("a snapshot could not be sent");
+    }
     if (failure != null && Causes.of(failure) instanceof SnapshotDamaged) {
       damage.refused(to, directory);
     }
     try {
       disk.delete(directory);
     } catch (IOException leftForTheNextStart) {
-      LOG.warn("the checkpoint {} could not be deleted", directory, leftForTheNextStart);
+      LOG.atWarn()
+          .addKeyValue("path", directory)
+          .addKeyValue("reason", leftForTheNextStart.toString())
+          .log("a checkpoint could not be deleted");
     }
   }
 }

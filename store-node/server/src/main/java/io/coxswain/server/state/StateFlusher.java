@@ -101,8 +101,8 @@ public final class StateFlusher implements Lane<StateFlusher.Task> {
       if (!done && disk.hasRoomFor(state.unflushedBytes())) {
         state.compactFiles();
         LOG.atInfo()
-            .addKeyValue("bytesBefore", before)
-            .addKeyValue("bytesNow", state.bytesOnDisk())
+            .addKeyValue("bytes-before", before)
+            .addKeyValue("bytes", state.bytesOnDisk())
             .log("the files of the state were written anew without what was deleted");
       }
     } catch (IOException failed) {

@@ -28,8 +28,8 @@ final class RefusedCallers {
       reason = why;
       toldNanos = now;
       LOG.atInfo()
-          .addKeyValue("for", side)
-          .addKeyValue("caller", caller)
+          .addKeyValue("side", side)
+          .addKeyValue("address", caller)
           .addKeyValue("reason", why)
           .log("a connection was refused");
     }

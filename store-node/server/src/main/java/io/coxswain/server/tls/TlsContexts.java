@@ -107,7 +107,7 @@ public final class TlsContexts {
     if (now.plus(WARNED_BEFORE).isAfter(end) && now.isAfter(warned.plus(WARNED_EVERY))) {
       warned = now;
       LOG.atWarn()
-          .addKeyValue("for", side)
+          .addKeyValue("side", side)
           .addKeyValue("expires", end)
           .log("the certificate expires soon, or has; replace its files, no restart is needed");
     }
@@ -119,7 +119,7 @@ public final class TlsContexts {
       if (!found.equals(made.material)) {
         made = make(found);
         LOG.atInfo()
-            .addKeyValue("for", side)
+            .addKeyValue("side", side)
             .addKeyValue("expires", made.material.own().chain().getFirst().getNotAfter())
             .log("certificates were read anew");
       }
@@ -129,7 +129,7 @@ public final class TlsContexts {
       if (!reason.equals(reported)) {
         reported = reason;
         LOG.atWarn()
-            .addKeyValue("for", side)
+            .addKeyValue("side", side)
             .addKeyValue("reason", reason)
             .log("changed certificates can't be used; the last good ones stay");
       }

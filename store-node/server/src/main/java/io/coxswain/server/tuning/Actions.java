@@ -88,7 +88,7 @@ final class Actions {
         && status.transferee() == MemberId.NONE) {
       handOverFromNanos = nowNanos + Fitness.HAND_OVER_MILLIS_MIN * NANOS_PER_MILLI;
       LOG.atWarn()
-          .addKeyValue("to", MemberId.format(successor.get()))
+          .addKeyValue("member", MemberId.format(successor.get()))
           .log("handing the lead to a fitter voter");
       feed(new Input.TransferLeadership(successor.get()));
     }

@@ -112,7 +112,7 @@ class AsPeopleWriteItTest {
       joining.stop();
       joining.start("--initial-cluster=nonsense");
       joining.awaitLeader();
-      assertThat(joining.log()).contains("which is not name=url. It is ignored");
+      assertThat(joining.log()).contains("which is not name=url.", "--initial-cluster is ignored");
       assertThat(joining.put("key", "value")).isEqualTo(2);
     } finally {
       cluster.close();

@@ -76,9 +76,11 @@ class QuorumLostTest {
         () ->
             survivor
                 .log()
-                .contains(
-                    "was turned away, because cluster ID mismatch: the caller belongs to"
-                        + " cluster"));
+                .lines()
+                .anyMatch(line ->
+                    line.matches(
+                        ".*was turned away.*cluster ID mismatch: the caller belongs to"
+                            + " cluster.*")));
     assertThat(
             survivor
                 .kv()
