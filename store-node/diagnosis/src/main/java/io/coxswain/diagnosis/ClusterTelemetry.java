@@ -109,6 +109,19 @@ public record ClusterTelemetry(
     return measurement(link, 0).retransmissionMillis();
   }
 
+  /// The network's part of a round trip. A member that stands still most of the time answers most echoes late, and its own come
+  /// back at once: then the other direction tells.
+  double networkRoundTripMillis(Link link) {
+    double measured = link.measured().getRoundTripMillis();
+    if (measured > EXPLAINED_MARGIN * of(link.to()).getPauses().getRecentMillis()) {
+      return measured;
+    }
+    return of(link.to()).getLinksList().stream()
+        .filter(back -> back.getMemberId() == link.from() && back.hasRoundTripMillis())
+        .mapToDouble(LinkTelemetry::getRoundTripMillis)
+        .reduce(measured, Math::min);
+  }
+
   /// The delay of an echo, or 0 if a pause of either end or a retransmission explains it.
   double unexplained(Link link, double delayMillis) {
     double pause =

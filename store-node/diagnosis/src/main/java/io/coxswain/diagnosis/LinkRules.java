@@ -88,7 +88,7 @@ record LinkRules(ClusterTelemetry cluster, Limits limits) {
   }
 
   private Optional<Symptom> distance(Link link) {
-    double roundTrip = link.measured().getRoundTripMillis();
+    double roundTrip = cluster.networkRoundTripMillis(link);
     double needed = limits.profile().roundTrips() * roundTrip;
     return limits.isNotable(needed)
         ? Optional.of(

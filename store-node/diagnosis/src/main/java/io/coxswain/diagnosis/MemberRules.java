@@ -82,7 +82,9 @@ record MemberRules(long id, String name, Telemetry measured, boolean votes, Limi
     double slow = usual > Fitness.HABIT_MILLIS_MIN ? usual : disk.getP99Millis();
     return limits.exceeds(slow, SYNC_MILLIS_RECOMMENDED)
         ? slowDisk(
-            false, slow, "syncs in %s (p99), and etcd recommends 10 ms".formatted(millis(slow)))
+            false,
+            slow,
+            "syncs in %s (p99), and etcd recommends less than 10 ms".formatted(millis(slow)))
         : Optional.empty();
   }
 

@@ -154,6 +154,17 @@ class DiagnosisTest {
   }
 
   @Test
+  void aStarvedMemberThatAnswersLateIsNoSlowNetworkButMayBeBehindOne() {
+    inflict(Cause.CPU_STARVED);
+    patient.link(1, 2).setRoundTripMillis(380);
+    patient.link(3, 2).setRoundTripMillis(350);
+    assertThat(patient.after(60)).extracting(Finding::getCause).containsExactly("CpuStarved");
+
+    patient.link(2, 1).setRoundTripMillis(160);
+    assertThat(patient.after(60)).extracting(Finding::getCause).contains("NetworkSlow");
+  }
+
+  @Test
   void aMemberThatIsDownIsNoFaultOfAPath() {
     patient.link(1, 3).setConnected(false).setHeard(false);
     patient.link(2, 3).setConnected(false).setHeard(false);
