@@ -62,6 +62,9 @@
     <!-- The api module turns these off for generated sources. -->
     <coxswain.lint>-Xlint:all,-processing,-serial,-classfile</coxswain.lint>
     <coxswain.warnings>-Werror</coxswain.warnings>
+    <!-- Half of the compiler's time: the first build of deploy/local/up goes without, and without the AOT cache outside of the image. -->
+    <coxswain.checks>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-(test-)?sources/.* -Xep:MissingSummary:OFF -Xep:DoNotCallSuggester:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</coxswain.checks>
+    <coxswain.aot>true</coxswain.aot>
     <!-- Read by surefire; modules append. -->
     <!-- Set on the command line: -Dcoxswain.seed=... one world, -Dcoxswain.seeds=... how many, -Dcoxswain.rewrite=true rewrites goldens. -->
     <coxswain.seed/>
@@ -483,7 +486,7 @@
             <arg>-XDcompilePolicy=simple</arg>
             <arg>--should-stop=ifError=FLOW</arg>
             <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-            <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-(test-)?sources/.* -Xep:MissingSummary:OFF -Xep:DoNotCallSuggester:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</arg>
+            <arg>${coxswain.checks}</arg>
           </compilerArgs>
           <annotationProcessorPaths>
             <path>

@@ -223,6 +223,7 @@
               <executable>${project.basedir}/src/main/build/finish-package.sh</executable>
               <arguments>
                 <argument>${project.build.directory}/coxswain-store</argument>
+                <argument>${coxswain.aot}</argument>
               </arguments>
               <environmentVariables>
                 <JAVA_HOME>${java.home}</JAVA_HOME>

@@ -15,9 +15,12 @@ sources_fingerprint() {
 artifacts_are_current() { [ "$(cat "$images/built-from" 2>/dev/null)" = "$(sources_fingerprint)" ]; }
 
 # Neither tests nor the format: they are for ./mvnw verify. A compiler that runs once is not worth the JVM's optimizing compiler.
+# A first build also goes without Error Prone, and records the image's AOT cache only; a later one would compile everything anew for that.
 package() {
+  local first=()
+  [ -d "$repo/store-node/server/target" ] || first=(-Dcoxswain.checks=-proc:none -Dcoxswain.aot=false)
   cd "$repo" && MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC ${MAVEN_OPTS:-}" ./mvnw --quiet --batch-mode \
-    -Dmaven.test.skip=true -Dspotless.check.skip=true package --projects store-node/server,operator,cli --also-make
+    -Dmaven.test.skip=true -Dspotless.check.skip=true "${first[@]}" package --projects store-node/server,operator,cli --also-make
 }
 
 build_artifacts() {

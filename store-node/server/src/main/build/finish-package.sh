@@ -4,7 +4,7 @@
 #  1. RocksDB's jar carries 15 native libraries (92 MB), and like Netty and BoringSSL it unpacks one into the temporary
 #     directory at every start: keep the ones for this processor beside the jars, where the JVM loads them in
 #     place. Those of the other (amd64 or arm64) are left in target/native, for its image.
-#  2. Record an AOT cache (train-aot.sh).
+#  2. Record an AOT cache (train-aot.sh), unless $2 is false.
 set -eu
 dist=$1
 lib=$dist/lib
@@ -46,7 +46,8 @@ case $(uname -s) in
     unpack_netty linux-aarch_64 arm64
     mv "$native/$architecture"/*.so "$lib/native/"
     rmdir "$native/$architecture"
-    "$(dirname "$0")/train-aot.sh" "$dist"
+    rm -f "$lib/coxswain-store.aot"
+    [ "$2" = false ] || "$(dirname "$0")/train-aot.sh" "$dist"
     ;;
   *) echo "finish-package: a member runs on Linux; this package is left as it is" >&2 ;;
 esac
