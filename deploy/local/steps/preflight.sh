@@ -24,7 +24,9 @@ check_standing() {
 check_tools() {
   # shellcheck source=../../../.mvn/find-jdk.sh
   . "$repo/.mvn/find-jdk.sh"
-  command -v go >/dev/null || die "Go is not on the PATH" "The tools are built from Go modules: install Go 1.26 or newer."
+  PATH=$PATH:/usr/local/go/bin # where its installer puts it; sudo has a PATH of its own
+  command -v go >/dev/null ||
+    die "Go is not on the PATH" "The tools are built from Go modules: install Go 1.26 or newer.${SUDO_USER:+ If you have it, let sudo see it: sudo env \"PATH=\$PATH\" $0}"
   local said
   said=$(cd "$repo/e2e-tests/tools/etcd" && go list -m 2>&1) || die "this Go can't build the tools: $said" "Install Go 1.26 or newer."
 }

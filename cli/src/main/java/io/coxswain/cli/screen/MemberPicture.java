@@ -43,7 +43,9 @@ final class MemberPicture {
               figures.map(one -> Units.span(Duration.ofSeconds(one.uptimeSeconds()))).orElse("?"),
               its.isEmpty()
                   ? ""
-                  : its.stream().map(Problem::reason).collect(Collectors.joining(", ", "◀ ", ""))));
+                  : its.stream()
+                      .map(one -> one.harmful() ? one.reason() : "(%s)".formatted(one.reason()))
+                      .collect(Collectors.joining(", ", "◀ ", ""))));
     }
     return table.text(style);
   }

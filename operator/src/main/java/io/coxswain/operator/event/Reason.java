@@ -361,7 +361,8 @@ public enum Reason {
   BACKUP_AGENT_DOWN(
       Where.BACKUP,
       "The pod that backs up does not answer.",
-      "Do what the message says. The operator has to reach its port 2382."),
+      "Give its pod what it lacks, such as a volume, a Secret or room. If it runs, let the operator"
+          + " reach its port 2382."),
   BACKUP_STORAGE_FAILING(
       Where.BACKUP,
       "The storage is away, full, or refuses. Changes wait in the agent.",
