@@ -33,7 +33,8 @@ other_pod() { # POD: a member that is not this one
 
 # The client speaks to a follower through the API server: that works from everywhere, and outlives the leader's pod.
 forward_to() { # POD: sets `endpoint`
-  kubectl --namespace default port-forward "pod/$1" :2379 >"$state/forward.log" 2>&1 &
+  # Not by the function: its subshell would take the signal, and leave kubectl running.
+  "$bin/kubectl" --kubeconfig "$kubeconfig" --namespace default port-forward "pod/$1" :2379 >"$state/forward.log" 2>&1 &
   forwarder=$!
   wait_until 30 "a connection to $1" grep -q '^Forwarding from 127.0.0.1' "$state/forward.log"
   endpoint=http://$(sed -n 's/^Forwarding from \(127\.0\.0\.1:[0-9]*\).*/\1/p' "$state/forward.log" | head -n 1)
