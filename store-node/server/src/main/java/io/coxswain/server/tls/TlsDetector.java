@@ -1,5 +1,6 @@
 package io.coxswain.server.tls;
 
+import java.util.Objects;
 import io.grpc.Attributes;
 import io.grpc.Grpc;
 import io.grpc.InternalChannelz;
@@ -107,7 +108,7 @@ public final class TlsDetector extends ByteToMessageDecoder {
         } else {
           contexts
               .refused()
-              .tell(context.channel().remoteAddress(), String.valueOf(end.cause().getMessage()));
+              .tell(context.channel().remoteAddress(), Objects.requireNonNullElse(end.cause().getMessage(), "it has left the handshake"));
           var _ = context.close();
         }
       } else {
