@@ -2,7 +2,7 @@
 # Says what has to be built and how long that takes, builds the tools, and tells the time that is left.
 
 # Seconds on 2 cores, each by itself. A tool that is not named takes a few.
-declare -A seconds_of=([kubernetes]=400 [coredns]=45 [helm]=70 [etcd]=25 [crane]=10 [java]=220 [cluster]=70)
+declare -A seconds_of=([kubernetes]=400 [coredns]=90 [helm]=95 [etcd]=25 [crane]=10 [java]=200 [cluster]=80)
 declare -A source_of=()
 if command -v micromamba >/dev/null; then seconds_of[kubernetes]=10 source_of[kubernetes]=conda-forge; fi
 
