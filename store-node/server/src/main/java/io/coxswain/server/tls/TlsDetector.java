@@ -1,6 +1,5 @@
 package io.coxswain.server.tls;
 
-import java.util.Objects;
 import io.grpc.Attributes;
 import io.grpc.Grpc;
 import io.grpc.InternalChannelz;
@@ -16,6 +15,7 @@ import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLSession;
@@ -108,7 +108,10 @@ public final class TlsDetector extends ByteToMessageDecoder {
         } else {
           contexts
               .refused()
-              .tell(context.channel().remoteAddress(), Objects.requireNonNullElse(end.cause().getMessage(), "it has left the handshake"));
+              .tell(
+                  context.channel().remoteAddress(),
+                  Objects.requireNonNullElse(
+                      end.cause().getMessage(), "it has left the handshake"));
           var _ = context.close();
         }
       } else {
