@@ -13,6 +13,7 @@ import signal
 import socket
 import ssl
 import subprocess
+import sys
 import time
 import urllib.request
 
@@ -38,6 +39,8 @@ def binary(system):
     ours = ROOT / "store-node/server/target/coxswain-store/bin/coxswain-store"
     if not ours.exists():
         raise SystemExit(f"{ours.relative_to(ROOT)} is not there, because nothing was built yet. Run ./mvnw -DskipTests package first.")
+    if not (ours.parents[1] / "lib/coxswain-store.aot").exists():
+        print("WARNING: the store has no AOT cache, as after a first deploy/local/up, and starts slowly. ./mvnw -DskipTests package records one.", file=sys.stderr)
     return ours
 
 
