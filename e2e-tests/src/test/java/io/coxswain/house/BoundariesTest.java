@@ -103,6 +103,20 @@ class BoundariesTest {
             .because("operator and store are released and upgraded apart"));
   }
 
+  /// The libraries are those that `cli/pom.xml` excludes.
+  @Test
+  void theCommandLineReachesNothingThatItIsShippedWithout() {
+    check(
+        noClasses()
+            .that()
+            .resideInAPackage("io.coxswain.cli..")
+            .should()
+            .transitivelyDependOnClassesThat()
+            .resideInAnyPackage(
+                "io.javaoperatorsdk..", "io.micrometer..", "ch.qos.logback..", "net.logstash..")
+            .because("a class of the operator that needs one of them can't be loaded there"));
+  }
+
   @Test
   void theRoomsOfTheOperatorFormNoCircle() {
     check(

@@ -6,6 +6,7 @@ import io.coxswain.operator.observe.NodeWatch;
 import io.coxswain.operator.observe.Observer;
 import io.coxswain.operator.observe.UntypedStoreCluster;
 import io.coxswain.operator.plan.Forecast;
+import io.coxswain.operator.resource.Ownership;
 import io.coxswain.operator.storeclient.Endpoint;
 import io.coxswain.operator.storeclient.GrpcStoreAdmin;
 import io.coxswain.operator.storeclient.StoreAdmin;
@@ -38,7 +39,7 @@ public final class DryRun {
               client,
               nodes,
               new MemberPoll(store, Thread::startVirtualThread, route, ASK_DEADLINE),
-              StoreClusterController.WORDS,
+              Ownership.WORDS,
               Clock.systemUTC(),
               () -> 0);
       return Forecast.of(observer.suppose(cluster), settings);

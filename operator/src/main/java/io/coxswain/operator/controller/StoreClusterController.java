@@ -9,7 +9,6 @@ import io.coxswain.operator.observe.NodeWatch;
 import io.coxswain.operator.observe.Observer;
 import io.coxswain.operator.observe.UntypedStoreCluster;
 import io.coxswain.operator.plan.Planner;
-import io.coxswain.operator.resource.ConfigMaps;
 import io.coxswain.operator.resource.Ownership;
 import io.coxswain.operator.storeclient.StoreAdmin;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -31,9 +30,6 @@ import org.slf4j.LoggerFactory;
 
 /// The controller of StoreClusters, wired: by hand, in one screen.
 public final class StoreClusterController implements AutoCloseable {
-  static final Observer.Words WORDS =
-      new Observer.Words(Ownership.APPLIED_HASH_ANNOTATION, ConfigMaps::genesisOf);
-
   private static final Logger LOG = LoggerFactory.getLogger(StoreClusterController.class);
   private static final Duration RIGHTS_RECHECK = Duration.ofMinutes(1);
 
@@ -59,7 +55,12 @@ public final class StoreClusterController implements AutoCloseable {
     KubernetesWriter writer = new KubernetesWriter(client);
     Observer observer =
         new Observer(
-            client, nodes, new MemberPoll(store, (Executor) calls), WORDS, clock, upMillis);
+            client,
+            nodes,
+            new MemberPoll(store, (Executor) calls),
+            Ownership.WORDS,
+            clock,
+            upMillis);
     ReconcilePass pass =
         new ReconcilePass(
             new ReconcilePass.Tools(

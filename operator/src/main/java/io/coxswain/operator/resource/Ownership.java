@@ -3,6 +3,7 @@ package io.coxswain.operator.resource;
 import io.coxswain.crd.v1alpha1.StoreCluster;
 import io.coxswain.operator.observe.ClusterNames;
 import io.coxswain.operator.observe.ClusterView;
+import io.coxswain.operator.observe.Observer;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.OwnerReference;
@@ -14,6 +15,10 @@ import java.util.TreeMap;
 public final class Ownership {
   /// The hash of what was last applied, so that unchanged objects are not written again.
   public static final String APPLIED_HASH_ANNOTATION = "coxswain.dev/applied";
+
+  /// How an observer reads what this package writes. Not in the controller: the command line can't load that.
+  public static final Observer.Words WORDS =
+      new Observer.Words(APPLIED_HASH_ANNOTATION, ConfigMaps::genesisOf);
 
   /// Argo CD's own mark as well: it removes what has it but neither an owner nor a file in Git.
   static final String INSTANCE_LABEL = "app.kubernetes.io/instance";

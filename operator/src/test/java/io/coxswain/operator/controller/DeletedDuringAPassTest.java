@@ -10,6 +10,7 @@ import io.coxswain.operator.observe.MemberPoll;
 import io.coxswain.operator.observe.NodeWatch;
 import io.coxswain.operator.observe.Observer;
 import io.coxswain.operator.plan.Planner;
+import io.coxswain.operator.resource.Ownership;
 import io.coxswain.operator.storeclient.GrpcStoreAdmin;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.processing.event.source.inbound.SimpleInboundEventSource;
@@ -48,7 +49,7 @@ class DeletedDuringAPassTest {
                     client,
                     new NodeWatch(client, () -> 0),
                     new MemberPoll(store, Runnable::run),
-                    StoreClusterController.WORDS,
+                    Ownership.WORDS,
                     Clock.systemUTC(),
                     () -> 0),
                 new Planner(ModelWorld.SETTINGS),

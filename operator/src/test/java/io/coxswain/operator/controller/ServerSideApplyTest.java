@@ -25,6 +25,7 @@ import io.coxswain.operator.observe.Recollection;
 import io.coxswain.operator.observe.StatefulSetView;
 import io.coxswain.operator.observe.UserAnnotations;
 import io.coxswain.operator.resource.DesiredObjects;
+import io.coxswain.operator.resource.Ownership;
 import io.coxswain.operator.resource.StatefulSets;
 import io.coxswain.operator.status.Outcome;
 import io.coxswain.operator.status.StatusAssembler;
@@ -365,7 +366,7 @@ class ServerSideApplyTest {
             client,
             new NodeWatch(client, () -> 0),
             new MemberPoll(store, Runnable::run),
-            StoreClusterController.WORDS,
+            Ownership.WORDS,
             Clock.systemUTC(),
             () -> 0);
     ClusterView seen = observer.observe(NAMES, _ -> memory).orElseThrow();
