@@ -2,7 +2,7 @@
 # Says what has to be built and how long that takes, builds the tools, and tells the time that is left.
 
 # Seconds on 2 cores, each by itself. A tool that is not named takes a few.
-declare -A seconds_of=([kubernetes]=400 [coredns]=90 [helm]=95 [etcd]=25 [crane]=10 [java]=200 [cluster]=80)
+declare -A seconds_of=([kubernetes]=280 [coredns]=10 [helm]=15 [etcd]=15 [crane]=10 [java]=200 [cluster]=60)
 declare -A source_of=()
 if command -v micromamba >/dev/null; then seconds_of[kubernetes]=10 source_of[kubernetes]=conda-forge; fi
 
@@ -20,6 +20,12 @@ announce_plan() {
   read -ra needed <<<"$(needed_tools)"
   missing=$("$tools" --quick --missing "${needed[@]}")
   read -ra missing_tools <<<"${missing//$'\n'/ }"
+  # Who comes first compiles the client libraries of Kubernetes.
+  if [[ $missing != *kubernetes* || -n ${source_of[kubernetes]:-} ]]; then
+    for family in coredns helm; do
+      if [[ $missing == *$family* ]]; then seconds_of[$family]=80 && break; fi
+    done
+  fi
   java_began=''
   artifacts_are_current || java_began=$EPOCHSECONDS
   [ -n "$missing$java_began" ] || return 0
