@@ -29,4 +29,11 @@ wait_until() {
   done
 }
 
+# Under sudo, runs a command as the user whose clone this is: with their Maven cache, and leaving files that they can replace.
+as_owner() { # COMMAND...
+  if is_borrowed; then runuser --user "$SUDO_USER" -- "$@"; else "$@"; fi
+}
+
+is_borrowed() { [ "$(id -u)" = 0 ] && [ "${SUDO_USER:-root}" != root ] && [ "$(stat --format %U "$repo")" = "$SUDO_USER" ]; }
+
 kubectl() { "$bin/kubectl" --kubeconfig "$kubeconfig" "$@"; }

@@ -19,7 +19,7 @@ artifacts_are_current() { [ "$(cat "$images/built-from" 2>/dev/null)" = "$(sourc
 package() {
   local first=()
   [ -d "$repo/store-node/server/target" ] || first=(-Dcoxswain.checks=-proc:none -Dcoxswain.aot=false)
-  cd "$repo" && MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC ${MAVEN_OPTS:-}" ./mvnw --quiet --batch-mode \
+  cd "$repo" && MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC ${MAVEN_OPTS:-}" as_owner ./mvnw --quiet --batch-mode \
     -Dmaven.test.skip=true -Dspotless.check.skip=true "${first[@]}" package --projects store-node/server,operator,cli --also-make
 }
 
@@ -34,7 +34,7 @@ build_artifacts() {
   step "building the store node, the operator and the plugin for kubectl"
   (package) >&2 || die "the build failed" "Its messages are above; ./mvnw verify says more."
   step "making their images"
-  "$repo/deploy/image/build" >/dev/null || die "the images could not be made" "The messages are above."
-  echo "$fingerprint" >"$images/built-from"
+  as_owner "$repo/deploy/image/build" >/dev/null || die "the images could not be made" "The messages are above."
+  as_owner tee "$images/built-from" <<<"$fingerprint" >/dev/null
   step "the images are made"
 }

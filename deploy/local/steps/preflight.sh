@@ -4,11 +4,11 @@
 check_machine() {
   [ "$(uname -s)" = Linux ] || die "Coxswain runs on Linux, this is $(uname -s)" "Use a Linux virtual machine."
   if [ -z "$foreign_kubeconfig" ]; then
-    [ "$(id -u)" = 0 ] || die "starting a Kubernetes here needs root" "sudo -E $0; or give it one of yours: --kubeconfig FILE --registry REGISTRY"
+    [ "$(id -u)" = 0 ] || die "starting a Kubernetes here needs root" "Type sudo -s, and then $0 again. Or give it a cluster of yours: --kubeconfig FILE --registry HOST/PATH"
   fi
   local free
-  mkdir -p "$state" "$repo/deploy/image/target"
-  for directory in "$state" "$repo/deploy/image/target"; do
+  mkdir -p "$state"
+  for directory in "$state" "$repo"; do
     free=$(df --output=avail -B1G "$directory" | awk 'NR == 2 { print $1 }')
     [ "$free" -ge 10 ] || die "only $free GiB are free under $directory" "Builds, images and volumes take up to 10 GiB."
   done
