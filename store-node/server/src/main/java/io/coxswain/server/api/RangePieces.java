@@ -9,6 +9,7 @@ import com.google.protobuf.CodedOutputStream;
 import io.coxswain.api.etcd.RangeResponse;
 import io.coxswain.api.etcd.ResponseHeader;
 import io.coxswain.api.mvcc.KeyValue;
+import io.coxswain.server.contract.Faults;
 import io.coxswain.server.mvcc.RangeScan;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -76,7 +77,11 @@ final class RangePieces implements PiecewiseCall.Pieces {
     try {
       piece = nextPiece();
     } catch (RuntimeException failed) {
-      LOG.atWarn().addKeyValue("reason", failed.toString()).log("a large answer broke off");
+      if (failed instanceof RangeScan.StateReplaced) {
+        LOG.atWarn().addKeyValue("reason", failed.getMessage()).log("a large answer broke off");
+      } else {
+        Faults.logUnforeseen(failed);
+      }
       present.release();
       over.done(false);
       return;

@@ -3,6 +3,7 @@ package io.coxswain.server.contract;
 import io.coxswain.api.error.WireError;
 import io.coxswain.server.mvcc.KvReads.RevisionCompacted;
 import io.coxswain.server.mvcc.KvReads.RevisionInFuture;
+import io.coxswain.server.mvcc.RangeScan.StateReplaced;
 import io.coxswain.server.watch.TooManyWatchCommands;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -24,15 +25,20 @@ public final class Faults {
       case RequestFailed answered -> answered.status();
       case RevisionCompacted _ -> WireError.COMPACTED.status();
       case RevisionInFuture _ -> WireError.FUTURE_REV.status();
+      case StateReplaced replaced -> Status.UNAVAILABLE.withDescription(replaced.getMessage());
       case StatusRuntimeException status -> status.getStatus();
       case TooManyWatchCommands asked ->
           Status.RESOURCE_EXHAUSTED.withDescription(asked.getMessage());
       case CancellationException _ -> WireError.CANCELED.status();
       default -> {
-        LOG.error(
-            "A client's request failed in an unforeseen way; this is a bug of the store", cause);
+        logUnforeseen(cause);
         yield Status.UNKNOWN.withDescription(String.valueOf(cause.getMessage()));
       }
     };
+  }
+
+  /// With its stack trace; for where no status can be sent any more.
+  public static void logUnforeseen(Throwable cause) {
+    LOG.error("a client's request failed in an unforeseen way; this is a bug of the store", cause);
   }
 }

@@ -1,11 +1,13 @@
 package io.coxswain.server.gateway;
 
 import com.google.protobuf.ByteString;
+import io.coxswain.server.contract.Faults;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.socket.DuplexChannel;
+import io.netty.handler.codec.CodecException;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.DefaultHttpContent;
 import io.netty.handler.codec.http.DefaultHttpRequest;
@@ -197,10 +199,12 @@ final class Http1Handler extends SimpleChannelInboundHandler<HttpObject> {
 
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-    if (!(cause instanceof IOException)) {
+    if (cause instanceof CodecException) {
       LOG.atWarn()
           .addKeyValue("reason", cause.toString())
           .log("an HTTP connection failed and is closed");
+    } else if (!(cause instanceof IOException)) {
+      Faults.logUnforeseen(cause);
     }
     var _ = context.close();
   }

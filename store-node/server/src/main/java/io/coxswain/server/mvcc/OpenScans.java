@@ -9,11 +9,11 @@ final class OpenScans {
   private final List<Scan> open = new ArrayList<>();
   private boolean ended;
 
-  /// @throws IllegalStateException if they have been ended; the scan is closed then
+  /// @throws RangeScan.StateReplaced if they have been ended; the scan is closed then
   synchronized <S extends Scan> S add(S scan) {
     if (ended) {
       scan.close();
-      throw RangeScan.replaced();
+      throw new RangeScan.StateReplaced();
     }
     open.removeIf(Scan::isClosed);
     open.add(scan);

@@ -38,10 +38,10 @@ public final class RangeScan implements Scan {
   ///
   /// @return whether it is known; if not, this has to be called again
   /// @throws KvReads.AnswerTooLarge if sorting takes more memory than it may
-  /// @throws IllegalStateException if it has been closed
+  /// @throws StateReplaced if it has been closed
   public synchronized boolean prepare() {
     if (closed) {
-      throw replaced();
+      throw new StateReplaced();
     }
     if (found == null) {
       found = search.get();
@@ -64,10 +64,10 @@ public final class RangeScan implements Scan {
 
   /// Reads the next key and value; null after the last one.
   ///
-  /// @throws IllegalStateException if it has been closed
+  /// @throws StateReplaced if it has been closed
   public synchronized @Nullable KeyValue next() {
     if (closed) {
-      throw replaced();
+      throw new StateReplaced();
     }
     Iterator<KeyValue> keyValues = found().keyValues();
     return keyValues.hasNext() ? keyValues.next() : null;
@@ -87,7 +87,12 @@ public final class RangeScan implements Scan {
     return closed;
   }
 
-  static IllegalStateException replaced() {
-    return new IllegalStateException("the state that was read from has been replaced");
+  /// The store has ended the scan: the member has taken a leader's snapshot, or stops. Asking again helps.
+  public static final class StateReplaced extends IllegalStateException {
+    private static final long serialVersionUID = 1L;
+
+    public StateReplaced() {
+      super("the state that was read from has been replaced");
+    }
   }
 }

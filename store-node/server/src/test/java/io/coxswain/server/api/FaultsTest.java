@@ -1,8 +1,10 @@
 package io.coxswain.server.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.coxswain.server.contract.Faults;
+import io.coxswain.server.mvcc.RangeScan;
 import io.coxswain.server.watch.TooManyWatchCommands;
 import io.grpc.Status;
 import org.junit.jupiter.api.Test;
@@ -12,5 +14,13 @@ class FaultsTest {
   void whoAsksForMoreWatchesThanItReadsAnswersIsRefusedAndNotTakenForABug() {
     assertThat(Faults.toStatus(new TooManyWatchCommands()).getCode())
         .isEqualTo(Status.Code.RESOURCE_EXHAUSTED);
+  }
+
+  @Test
+  void whoseRangeIsEndedByASnapshotIsToldToAskAgain() {
+    RangeScan scan = new RangeScan(() -> null, () -> {});
+    scan.close();
+    assertThat(Faults.toStatus(catchThrowable(scan::next)).getCode())
+        .isEqualTo(Status.Code.UNAVAILABLE);
   }
 }
