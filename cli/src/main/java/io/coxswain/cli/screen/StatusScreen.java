@@ -155,9 +155,11 @@ public final class StatusScreen {
     String newest =
         backup.newestAt() == null
             ? "no snapshot yet"
-            : "the newest of %d snapshots is %s old, in %s"
+            : "%s is %s old, in %s"
                 .formatted(
-                    backup.snapshots(),
+                    backup.snapshots() == 1
+                        ? "the only snapshot"
+                        : "the newest of %d snapshots".formatted(backup.snapshots()),
                     Units.span(backup.newestAt(), report.at()),
                     backup.location());
     Tone tone = backup.state().equals("BackupCurrent") ? Tone.PLAIN : Tone.WARNING;
