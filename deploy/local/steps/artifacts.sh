@@ -15,13 +15,15 @@ sources_fingerprint() {
 artifacts_are_current() { [ "$(cat "$images/built-from" 2>/dev/null)" = "$(sources_fingerprint)" ]; }
 
 # Neither tests nor the format: they are for ./mvnw verify. A compiler that runs once is not worth the JVM's optimizing compiler.
-# A first build also goes without Error Prone, and records the image's AOT cache only; a later one would compile everything anew for that.
-package() {
-  local first=()
-  [ -d "$repo/store-node/server/target" ] || first=(-Dcoxswain.checks=-proc:none -Dcoxswain.aot=false)
-  cd "$repo" && MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC ${MAVEN_OPTS:-}" as_owner ./mvnw --quiet --batch-mode \
-    -Dmaven.test.skip=true -Dspotless.check.skip=true "${first[@]}" package --projects store-node/server,operator,cli --also-make
-}
+# Error Prone and the AOT cache are left out, too, unless the last build was a full one: then everything would be compiled anew.
+package() (
+  local quick=()
+  cd "$repo" || exit
+  [ -e store-node/server/target/coxswain-store/lib/coxswain-store.aot ] || quick=(-Dcoxswain.checks=-proc:none -Dcoxswain.aot=false)
+  MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC ${MAVEN_OPTS:-}" as_owner ./mvnw --quiet --batch-mode \
+    -Dmaven.test.skip=true -Dspotless.check.skip=true "${quick[@]}" package --projects store-node/server,operator,cli --also-make >&2 ||
+    die "the build failed" "Its messages are above; ./mvnw verify says more."
+)
 
 build_artifacts() {
   local fingerprint
@@ -32,7 +34,7 @@ build_artifacts() {
   fi
   rm -f "$images/built-from"
   step "building the store node, the operator and the plugin for kubectl"
-  (package) >&2 || die "the build failed" "Its messages are above; ./mvnw verify says more."
+  package
   step "making their images"
   as_owner "$repo/deploy/image/build" >/dev/null || die "the images could not be made" "The messages are above."
   as_owner tee "$images/built-from" <<<"$fingerprint" >/dev/null
