@@ -2,7 +2,7 @@
 # Says what has to be built and how long that takes, builds the tools, and tells the time that is left.
 
 # Seconds on 2 cores, each by itself. A tool that is not named takes a few.
-declare -A seconds_of=([kubernetes]=280 [coredns]=10 [helm]=15 [etcd]=15 [crane]=10 [java]=200 [cluster]=60)
+declare -A seconds_of=([kubernetes]=340 [coredns]=10 [helm]=15 [etcd]=15 [crane]=10 [java]=130 [cluster]=60)
 declare -A source_of=()
 if command -v micromamba >/dev/null; then seconds_of[kubernetes]=10 source_of[kubernetes]=conda-forge; fi
 
