@@ -2150,9 +2150,9 @@ metadata:
   labels:
     app.kubernetes.io/name: coxswain-operator
     app.kubernetes.io/instance: coxswain
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
+    app.kubernetes.io/version: "0.2.0-SNAPSHOT"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: coxswain-0.1.0-SNAPSHOT
+    helm.sh/chart: coxswain-0.2.0-SNAPSHOT
 ---
 # Source: coxswain/templates/rbac.yaml
 apiVersion: rbac.authorization.k8s.io/v1
@@ -2162,9 +2162,9 @@ metadata:
   labels:
     app.kubernetes.io/name: coxswain-operator
     app.kubernetes.io/instance: coxswain
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
+    app.kubernetes.io/version: "0.2.0-SNAPSHOT"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: coxswain-0.1.0-SNAPSHOT
+    helm.sh/chart: coxswain-0.2.0-SNAPSHOT
 rules:
   - apiGroups: [coxswain.dev]
     resources: [storeclusters]
@@ -2229,9 +2229,9 @@ metadata:
     rbac.authorization.k8s.io/aggregate-to-edit: "true"
     app.kubernetes.io/name: coxswain-operator
     app.kubernetes.io/instance: coxswain
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
+    app.kubernetes.io/version: "0.2.0-SNAPSHOT"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: coxswain-0.1.0-SNAPSHOT
+    helm.sh/chart: coxswain-0.2.0-SNAPSHOT
 rules:
   - apiGroups: [coxswain.dev]
     resources: [storeclusters, storeclusters/scale, storetasks, storebackups]
@@ -2246,9 +2246,9 @@ metadata:
     rbac.authorization.k8s.io/aggregate-to-view: "true"
     app.kubernetes.io/name: coxswain-operator
     app.kubernetes.io/instance: coxswain
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
+    app.kubernetes.io/version: "0.2.0-SNAPSHOT"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: coxswain-0.1.0-SNAPSHOT
+    helm.sh/chart: coxswain-0.2.0-SNAPSHOT
 rules:
   - apiGroups: [coxswain.dev]
     resources: [storeclusters, storetasks, storebackups]
@@ -2263,9 +2263,9 @@ metadata:
   labels:
     app.kubernetes.io/name: coxswain-operator
     app.kubernetes.io/instance: coxswain
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
+    app.kubernetes.io/version: "0.2.0-SNAPSHOT"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: coxswain-0.1.0-SNAPSHOT
+    helm.sh/chart: coxswain-0.2.0-SNAPSHOT
 rules:
   - apiGroups: [""]
     resources: [nodes]
@@ -2282,9 +2282,9 @@ metadata:
   labels:
     app.kubernetes.io/name: coxswain-operator
     app.kubernetes.io/instance: coxswain
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
+    app.kubernetes.io/version: "0.2.0-SNAPSHOT"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: coxswain-0.1.0-SNAPSHOT
+    helm.sh/chart: coxswain-0.2.0-SNAPSHOT
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -2302,9 +2302,9 @@ metadata:
   labels:
     app.kubernetes.io/name: coxswain-operator
     app.kubernetes.io/instance: coxswain
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
+    app.kubernetes.io/version: "0.2.0-SNAPSHOT"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: coxswain-0.1.0-SNAPSHOT
+    helm.sh/chart: coxswain-0.2.0-SNAPSHOT
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -2324,9 +2324,9 @@ metadata:
   labels:
     app.kubernetes.io/name: coxswain-operator
     app.kubernetes.io/instance: coxswain
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
+    app.kubernetes.io/version: "0.2.0-SNAPSHOT"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: coxswain-0.1.0-SNAPSHOT
+    helm.sh/chart: coxswain-0.2.0-SNAPSHOT
 rules:
   - apiGroups: [coordination.k8s.io]
     resources: [leases]
@@ -2345,9 +2345,9 @@ metadata:
   labels:
     app.kubernetes.io/name: coxswain-operator
     app.kubernetes.io/instance: coxswain
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
+    app.kubernetes.io/version: "0.2.0-SNAPSHOT"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: coxswain-0.1.0-SNAPSHOT
+    helm.sh/chart: coxswain-0.2.0-SNAPSHOT
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -2366,9 +2366,9 @@ metadata:
   labels:
     app.kubernetes.io/name: coxswain-operator
     app.kubernetes.io/instance: coxswain
-    app.kubernetes.io/version: "0.1.0-SNAPSHOT"
+    app.kubernetes.io/version: "0.2.0-SNAPSHOT"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: coxswain-0.1.0-SNAPSHOT
+    helm.sh/chart: coxswain-0.2.0-SNAPSHOT
 spec:
   replicas: 1
   selector:
@@ -2380,9 +2380,9 @@ spec:
       labels:
         app.kubernetes.io/name: coxswain-operator
         app.kubernetes.io/instance: coxswain
-        app.kubernetes.io/version: "0.1.0-SNAPSHOT"
+        app.kubernetes.io/version: "0.2.0-SNAPSHOT"
         app.kubernetes.io/managed-by: Helm
-        helm.sh/chart: coxswain-0.1.0-SNAPSHOT
+        helm.sh/chart: coxswain-0.2.0-SNAPSHOT
     spec:
       serviceAccountName: coxswain
       # It ends at once when told to.
@@ -2396,7 +2396,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: operator
-          image: coxswain/operator:0.1.0-SNAPSHOT
+          image: coxswain/operator:0.2.0-SNAPSHOT
           imagePullPolicy: IfNotPresent
           env:
             - name: POD_NAME
@@ -2417,7 +2417,7 @@ spec:
             - name: COXSWAIN_STORE_IMAGE
               value: "coxswain/store-node"
             - name: COXSWAIN_STORE_VERSION
-              value: "0.1.0-SNAPSHOT"
+              value: "0.2.0-SNAPSHOT"
           ports:
             - name: http
               containerPort: 8080

@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.coxswain</groupId>
     <artifactId>coxswain</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.2.0-SNAPSHOT</version>
   </parent>
   <artifactId>coxswain-e2e-tests</artifactId>
   <name>Coxswain: house rules and end-to-end stories</name>
