@@ -24,11 +24,7 @@ check_standing() {
 check_tools() {
   # shellcheck source=../../../.mvn/find-jdk.sh
   . "$repo/.mvn/find-jdk.sh"
-  PATH=$PATH:/usr/local/go/bin # where its installer puts it; sudo has a PATH of its own
-  command -v go >/dev/null ||
-    die "Go is not on the PATH" "The tools are built from Go modules: install Go 1.26 or newer.${SUDO_USER:+ If you have it, let sudo see it: sudo env \"PATH=\$PATH\" $0}"
-  local said
-  said=$(cd "$repo/e2e-tests/tools/etcd" && go list -m 2>&1) || die "this Go can't build the tools: $said" "Install Go 1.26 or newer."
+  "$tools" --missing pause >/dev/null # builds nothing, and refuses a Go that won't do
 }
 
 # Without root no Kubernetes can be started from its parts, but a Docker engine, where one answers, can start K3s.
