@@ -9,6 +9,8 @@ import io.coxswain.api.admin.DescribeAuthRequest;
 import io.coxswain.api.admin.DescribeAuthResponse;
 import io.coxswain.api.admin.DescribeRequest;
 import io.coxswain.api.admin.DescribeResponse;
+import io.coxswain.api.admin.DescribeTimingHistoryRequest;
+import io.coxswain.api.admin.DescribeTimingHistoryResponse;
 import io.coxswain.api.admin.SetTimingPolicyRequest;
 import io.coxswain.api.admin.SetTimingPolicyResponse;
 import io.coxswain.api.admin.SetTimingRequest;
@@ -59,6 +61,12 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
     Answers.send(
         client,
         CompletableFuture.completedFuture(backend.auth().get()).thenApply(AuthDescription::of));
+  }
+
+  @Override
+  public void describeTimingHistory(
+      DescribeTimingHistoryRequest request, StreamObserver<DescribeTimingHistoryResponse> client) {
+    Answers.send(client, CompletableFuture.completedFuture(backend.timings().history()));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.coxswain.server.admin;
 
+import io.coxswain.api.admin.DescribeTimingHistoryResponse;
 import io.coxswain.api.admin.SetTimingResponse;
 import io.coxswain.api.telemetry.Assessment;
 import io.coxswain.api.telemetry.Telemetry;
@@ -29,4 +30,7 @@ public interface Timings {
 
   /// The newest that this member has made or heard.
   Assessment assessment();
+
+  /// This member's last hour of measurements and timeouts.
+  DescribeTimingHistoryResponse history();
 }

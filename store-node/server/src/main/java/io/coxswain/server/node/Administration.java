@@ -1,5 +1,6 @@
 package io.coxswain.server.node;
 
+import io.coxswain.api.admin.DescribeTimingHistoryResponse;
 import io.coxswain.api.admin.Link;
 import io.coxswain.api.admin.SetTimingResponse;
 import io.coxswain.api.backup.ReadLogResponse;
@@ -115,6 +116,11 @@ final class Administration {
     @Override
     public Assessment assessment() {
       return core.tuner().assessment();
+    }
+
+    @Override
+    public DescribeTimingHistoryResponse history() {
+      return core.tuner().history().describe();
     }
 
     @Override

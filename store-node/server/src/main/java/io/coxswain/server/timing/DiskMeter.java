@@ -5,6 +5,7 @@ import io.coxswain.diagnosis.Fitness;
 import io.coxswain.server.world.Clock;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.concurrent.atomic.AtomicLong;
 
 /// Measures the disk of the log: the duration of each sync, and the age of the oldest entry that waits for one.
 /// Thread-safe.
@@ -19,6 +20,7 @@ public final class DiskMeter {
   private final Clock clock;
   private final SlidingHistogram syncs;
   private final SlidingHistogram lastMinute;
+  private final AtomicLong longestSyncNanos = new AtomicLong();
   private final PeakLog stalls =
       new PeakLog(Duration.ofMillis(Fitness.STALL_MILLIS), Duration.ofHours(1));
 
@@ -38,6 +40,12 @@ public final class DiskMeter {
   public void synced(long nanos) {
     syncs.record(nanos);
     lastMinute.record(nanos);
+    longestSyncNanos.accumulateAndGet(nanos, Math::max);
+  }
+
+  /// The longest fsync since the last call, so it serves one caller; 0 if there was none.
+  public long takeLongestSyncNanos() {
+    return longestSyncNanos.getAndSet(0);
   }
 
   /// A batch was handed to the log writer.

@@ -4,6 +4,7 @@ import io.coxswain.api.telemetry.Peaks;
 import io.coxswain.server.lane.Lane;
 import io.coxswain.server.world.Clock;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
 
 /// Measures pauses of this process by a thread that wakes every 10 ms: garbage collection, throttling, a
 /// run queue, a frozen machine.
@@ -18,6 +19,7 @@ public final class PauseMonitor implements Lane<Void> {
   private final Clock clock;
   private final SlidingHistogram pauses;
   private final PeakLog peaks = new PeakLog(PeakLog.NOISE, Duration.ofHours(1));
+  private final AtomicLong longestNanos = new AtomicLong();
   private volatile long wakeAtNanos;
 
   /// The last pause, less the time that has passed since.
@@ -54,6 +56,7 @@ public final class PauseMonitor implements Lane<Void> {
     started = true;
     pauses.record(late, 1 + late / PERIOD_NANOS);
     peaks.record(now, late);
+    longestNanos.accumulateAndGet(late, Math::max);
     long before = fadingNanos;
     fadingNanos = Math.max(late, before - PERIOD_NANOS);
     wakeAtNanos = now + PERIOD_NANOS;
@@ -63,6 +66,11 @@ public final class PauseMonitor implements Lane<Void> {
   /// Pauses of the last hour. Thread-safe.
   public Figures figures() {
     return pauses.figures();
+  }
+
+  /// The longest pause since the last call, so it serves one caller. Thread-safe.
+  public long takeLongestNanos() {
+    return longestNanos.getAndSet(0);
   }
 
   /// The long ones of the last hour. Thread-safe.

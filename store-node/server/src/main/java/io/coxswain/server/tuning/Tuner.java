@@ -39,6 +39,7 @@ public final class Tuner implements Lane<Tuner.Event> {
   private final Context member;
   private final Clock clock;
   private final Actions actions;
+  private final TuningHistory history;
   private final PeerTelemetry others = new PeerTelemetry();
   private volatile Telemetry telemetry = Telemetry.getDefaultInstance();
   private volatile Assessment assessment;
@@ -75,6 +76,7 @@ public final class Tuner implements Lane<Tuner.Event> {
     this.clock = clock;
     this.roundNanos = clock.nanoTime();
     this.lookAtNanos = roundNanos + ROUND_NANOS;
+    this.history = new TuningHistory(member.measured().meters(), clock);
     this.actions = new Actions(member.consensus(), roundNanos);
     this.assessment = Assessment.newBuilder().setPolicy(member.configured()).build();
   }
@@ -87,6 +89,11 @@ public final class Tuner implements Lane<Tuner.Event> {
   /// The newest that this member has made or heard. Any thread.
   public Assessment assessment() {
     return assessment;
+  }
+
+  /// Any thread.
+  public TuningHistory history() {
+    return history;
   }
 
   /// Another member shows its assessment, and gets this one's telemetry. Any thread.
@@ -164,6 +171,7 @@ public final class Tuner implements Lane<Tuner.Event> {
             .read(status, now - askedNanos, now)
             .setPolicy(assessment.getPolicy())
             .build();
+    history.record(status, telemetry, assessment.getChange());
     if (!status.conf().isVoter(status.id())) {
       return;
     }

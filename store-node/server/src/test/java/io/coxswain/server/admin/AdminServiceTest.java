@@ -9,6 +9,7 @@ import io.coxswain.api.admin.ChangeMembershipResponse;
 import io.coxswain.api.admin.ConfigureSpaceRequest;
 import io.coxswain.api.admin.DescribeRequest;
 import io.coxswain.api.admin.DescribeResponse;
+import io.coxswain.api.admin.DescribeTimingHistoryResponse;
 import io.coxswain.api.admin.Remove;
 import io.coxswain.api.admin.SetTimingRequest;
 import io.coxswain.api.admin.SetTimingResponse;
@@ -298,6 +299,11 @@ class AdminServiceTest {
     @Override
     public Assessment assessment() {
       return Assessment.getDefaultInstance();
+    }
+
+    @Override
+    public DescribeTimingHistoryResponse history() {
+      return DescribeTimingHistoryResponse.getDefaultInstance();
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.coxswain.api.admin.AdminGrpc;
 import io.coxswain.api.admin.DescribeAuthRequest;
 import io.coxswain.api.admin.DescribeAuthResponse;
 import io.coxswain.api.admin.DescribeRequest;
+import io.coxswain.api.admin.DescribeTimingHistoryRequest;
 import io.coxswain.api.admin.MeasureKeysRequest;
 import io.coxswain.api.admin.SampleTrafficRequest;
 import io.coxswain.api.admin.TransferLeadershipRequest;
@@ -135,7 +136,7 @@ class AuthClusterIT {
   }
 
   @Test
-  void onlyRootChangesTheClusterThroughOurOwnService() {
+  void onlyRootChangesTheClusterThroughOurOwnService() throws InterruptedException {
     AdminGrpc.AdminBlockingStub admin = AdminGrpc.newBlockingStub(channels.get(0));
     TransferLeadershipRequest transfer = TransferLeadershipRequest.getDefaultInstance();
     assertThatThrownBy(() -> admin.describe(DescribeRequest.getDefaultInstance()))
@@ -145,6 +146,14 @@ class AuthClusterIT {
     Metadata ann = logIn(0, "ann");
     assertThat(as(ann, admin).describe(DescribeRequest.getDefaultInstance()).hasMembership())
         .isTrue();
+    DescribeTimingHistoryRequest history = DescribeTimingHistoryRequest.getDefaultInstance();
+    assertThatThrownBy(() -> admin.describeTimingHistory(history))
+        .hasMessageContaining("user name is empty");
+    cluster
+        .member("a")
+        .await(
+            "to show its timing history to any user",
+            () -> as(ann, admin).describeTimingHistory(history).getSamplesCount() > 0);
     assertThatThrownBy(() -> as(ann, admin).transferLeadership(transfer))
         .hasMessageContaining("permission denied");
   }

@@ -43,6 +43,7 @@ public enum MethodAccess {
           MaintenanceGrpc.getStatusMethod().getFullMethodName(), SOMEBODY,
           MaintenanceGrpc.getAlarmMethod().getFullMethodName(), BY_REQUEST,
           AdminGrpc.getDescribeMethod().getFullMethodName(), SOMEBODY,
+          AdminGrpc.getDescribeTimingHistoryMethod().getFullMethodName(), SOMEBODY,
           AdminGrpc.getWatchLeaderMethod().getFullMethodName(), SOMEBODY);
 
   public static MethodAccess of(MethodDescriptor<?, ?> method) {
