@@ -2,7 +2,6 @@ package io.coxswain.diagnosis;
 
 import io.coxswain.api.telemetry.Assessment;
 import io.coxswain.api.telemetry.Campaign;
-import io.coxswain.api.telemetry.Finding;
 import io.coxswain.api.telemetry.PlannerMemory;
 import io.coxswain.api.telemetry.TimingPolicy;
 import io.coxswain.api.telemetry.TimingProposal;
@@ -15,9 +14,7 @@ import io.coxswain.tempo.TempoMemory;
 import io.coxswain.tempo.TempoPlan;
 import io.coxswain.tempo.TempoPlanner;
 import io.coxswain.tempo.Timing;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -35,9 +32,6 @@ public record Assessor(
     boolean changing,
     long elapsedMillis,
     long unixMillis) {
-  /// A finding lasts until its measurement is below this share of the limit.
-  private static final double LASTING_SCALE = 0.8;
-
   /// @param change to be proposed; only on a leader with an automatic policy
   public record Result(Assessment assessment, Optional<Timing> change) {}
 
@@ -88,32 +82,8 @@ public record Assessor(
     if (automatic) {
       plan.settlesInMillis().ifPresent(next::setSettlesInMillis);
     }
-    diagnose(before, next, bounds.profile());
+    new Findings(cluster, timing, bounds.profile(), elapsedMillis, unixMillis).addTo(next, before);
     return new Result(next.build(), change.map(Target::timing));
-  }
-
-  private void diagnose(Assessment before, Assessment.Builder next, Profile profile) {
-    Diagnosis diagnosis = new Diagnosis(cluster, next.build());
-    long heartbeat = Math.min(timing.heartbeatMillis(), next.getTarget().getHeartbeatMillis());
-    Map<Cause, Finding> beyond =
-        diagnosis.findings(new Limits(heartbeat, timing.electionMillis(), profile, 1));
-    Map<Cause, Finding> near =
-        before.getFindingsCount() == 0
-            ? beyond
-            : diagnosis.findings(
-                new Limits(heartbeat, timing.electionMillis(), profile, LASTING_SCALE));
-    Debounce debounce = new Debounce(before, next, elapsedMillis, unixMillis);
-    for (Cause cause : Cause.values()) {
-      debounce.track(
-          cause,
-          Optional.ofNullable(beyond.get(cause)),
-          Optional.ofNullable(near.getOrDefault(cause, beyond.get(cause))));
-    }
-    List<Finding> byHarm =
-        next.getFindingsList().stream()
-            .sorted(Comparator.comparing(finding -> !finding.getHarmful()))
-            .toList();
-    next.clearFindings().addAllFindings(byHarm);
   }
 
   private TimingProposal proposal(Target target) {

@@ -7,6 +7,7 @@ import io.coxswain.tempo.LinkMeasurement;
 import io.coxswain.tempo.Measurements;
 import io.coxswain.tempo.MemberMeasurement;
 import io.coxswain.tempo.Tail;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,9 @@ public record ClusterTelemetry(
     List<Long> voters,
     Map<Long, String> names,
     SortedMap<Long, Telemetry> members) {
+  /// A member counts as starting for this long, while the JIT compiler warms up.
+  public static final Duration WARM_UP = Duration.ofSeconds(60);
+
   /// A delay this little above a pause or a retransmission is put down to that.
   static final double EXPLAINED_MARGIN = 1.25;
 
@@ -43,6 +47,13 @@ public record ClusterTelemetry(
   /// All zeros of one that has not answered.
   Telemetry of(long id) {
     return members.getOrDefault(id, Telemetry.getDefaultInstance());
+  }
+
+  /// Whether the member is starting or catching up. For an older member, which does not say so, only its uptime tells. A member that has not
+  /// reported is not known to be settling.
+  public boolean isSettling(long id) {
+    return members.containsKey(id)
+        && (of(id).getSettling() || of(id).getUptimeMillis() < WARM_UP.toMillis());
   }
 
   List<Link> links() {

@@ -151,6 +151,7 @@ final class LaneFactory {
         new OwnTelemetry(
             outside.measured(),
             outside.peers()::figures,
+            outside.peers()::settling,
             found.pending().requests(),
             () -> report.alarmOf(found.memberId()),
             world.clock().nanoTime());

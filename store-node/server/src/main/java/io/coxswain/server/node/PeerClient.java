@@ -118,7 +118,12 @@ public final class PeerClient implements PeerLinks {
     return transport.figures();
   }
 
-  /// The same, for the administration.
+  @Override
+  public void settling(boolean settling) {
+    transport.settling(settling);
+  }
+
+  /// The figures of the links, for the administration.
   List<Link> links() {
     return transport.figures().entrySet().stream()
         .map(entry -> link(entry.getKey(), entry.getValue()))

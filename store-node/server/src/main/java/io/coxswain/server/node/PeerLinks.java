@@ -31,6 +31,9 @@ interface PeerLinks {
   /// The measured ways to the others, by member id.
   Map<Long, LinkFigures> figures();
 
+  /// Tells the meters at both ends of each link whether this member is starting or catching up.
+  void settling(boolean settling);
+
   /// Those of them whom this member asks something.
   PeerCalls asked();
 }

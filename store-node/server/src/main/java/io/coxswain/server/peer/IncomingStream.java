@@ -24,6 +24,7 @@ final class IncomingStream implements StreamObserver<Envelope> {
   private final LinkObserver witness;
   private final ServerCallStreamObserver<Envelope> replies;
   private final RateLimitedLog log;
+  private final int callerPort = CallerPort.current();
   private long peer = MemberId.NONE;
   private boolean ended;
 
@@ -87,7 +88,8 @@ final class IncomingStream implements StreamObserver<Envelope> {
   }
 
   private void echo(Probe probe, long arrivedNanos) {
-    service.meter(peer).ifPresent(meter -> meter.heard(arrivedNanos));
+    Optional<LinkMeter> meter = service.meter(peer);
+    meter.ifPresent(known -> known.heard(arrivedNanos));
     // An echo that can't leave now would measure the queue: the next probe will do.
     if (replies.isReady()) {
       replies.onNext(
@@ -96,6 +98,7 @@ final class IncomingStream implements StreamObserver<Envelope> {
                   .setProbe(
                       Probe.newBuilder()
                           .setEchoNanos(probe.getSentNanos())
+                          .setSettling(meter.isEmpty() || meter.get().isSettling())
                           .setEchoHeldNanos(clock.nanoTime() - arrivedNanos))));
     }
   }
@@ -107,7 +110,10 @@ final class IncomingStream implements StreamObserver<Envelope> {
       return false;
     }
     peer = first.getRoute().getFromId();
-    replies.onNext(Checksums.sealed(Envelope.newBuilder().setRoute(self.routeTo(peer))));
+    replies.onNext(
+        Checksums.sealed(
+            Envelope.newBuilder()
+                .setRoute(self.routeTo(peer).toBuilder().setCallerPort(callerPort))));
     service.greeted(first.getRoute());
     return true;
   }

@@ -167,7 +167,7 @@ final class Link {
     }
     successor = null;
     connection = next;
-    next.greeted(now);
+    next.greeted(route, now);
     retire(before);
     drain();
   }
@@ -250,7 +250,10 @@ final class Link {
     if (envelope.hasProbe()) {
       long roundTrip = from.answered(envelope.getProbe(), now);
       if (purpose == Purpose.CONTROL) {
-        meter.answered(now, roundTrip);
+        if (meter.isLate(roundTrip)) {
+          from.inspectLateEcho(meter, now);
+        }
+        meter.answered(now, roundTrip, envelope.getProbe().getSettling());
       }
     }
   }
@@ -285,7 +288,7 @@ final class Link {
       listener.onGone();
     }
     bootId = route.getBootId();
-    from.greeted(now);
+    from.greeted(route, now);
     backoff.succeeded();
     waiting.clear();
     wasUp = true;

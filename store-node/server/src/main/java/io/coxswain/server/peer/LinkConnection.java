@@ -11,6 +11,7 @@ import io.grpc.Status;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
 import io.netty.channel.Channel;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -45,7 +46,11 @@ final class LinkConnection implements ClientResponseObserver<Envelope, Envelope>
   /// How long the last answer took.
   private long roundTripNanos;
 
-  private TcpInfo inspected = new TcpInfo(0, 0, false, 0);
+  private TcpInfo inspected = TcpInfo.NONE;
+
+  /// Whether the connection ends at the other member, and not at a proxy.
+  private boolean direct;
+
   private long lostCounted;
 
   LinkConnection(Link link, LinkContext context, Purpose purpose, URI address) {
@@ -115,7 +120,13 @@ final class LinkConnection implements ClientResponseObserver<Envelope, Envelope>
     // Word that the newest retransmissions were needless may still be on its way.
     long more = Math.max(0, Math.min(before.lost(), inspected.lost()) - lostCounted);
     lostCounted += more;
-    meter.inspected(nowNanos, more, inspected.roundTripMicros(), inspected.rtoMicros());
+    meter.retransmitted(nowNanos, more);
+    meter.inspected(nowNanos, inspected, direct);
+  }
+
+  /// Reports the kernel's round trip at once, before further acknowledgements smooth away the delay of a late echo.
+  void inspectLateEcho(LinkMeter meter, long nowNanos) {
+    TcpInfo.of(socket).ifPresent(info -> meter.inspected(nowNanos, info, direct));
   }
 
   /// Whether a message that leaves now is to measure the link.
@@ -130,7 +141,12 @@ final class LinkConnection implements ClientResponseObserver<Envelope, Envelope>
   }
 
   /// The other side has said who it is.
-  void greeted(long nowNanos) {
+  void greeted(Route route, long nowNanos) {
+    Channel dialled = socket;
+    direct =
+        dialled != null
+            && dialled.localAddress() instanceof InetSocketAddress own
+            && own.getPort() == route.getCallerPort();
     heard = true;
     roundTripNanos = nowNanos - dialledAtNanos;
     lastHeardNanos = nowNanos;

@@ -1,5 +1,6 @@
 package io.coxswain.server.peer;
 
+import io.coxswain.server.platform.TcpInfo;
 import io.coxswain.server.timing.Figures;
 import io.coxswain.server.timing.PeakLog;
 import io.coxswain.server.world.Clock;
@@ -22,6 +23,7 @@ public final class LinkMeter {
   private final AtomicLong connections = new AtomicLong();
   private volatile OptionalLong upSinceNanos = OptionalLong.empty();
   private volatile long bootId;
+  private volatile boolean settling;
   private volatile OptionalLong heardNanos = OptionalLong.empty();
   private volatile long tcpRoundTripMicros;
   private volatile long tcpRtoMicros;
@@ -60,11 +62,32 @@ public final class LinkMeter {
     witness.dropped(peer, messages);
   }
 
-  /// The kernel's figures; `retransmissions` since the last time.
-  void inspected(long nowNanos, long retransmissions, long roundTripMicros, long rtoMicros) {
-    roundTrips.lost(nowNanos, retransmissions);
-    tcpRoundTripMicros = roundTripMicros;
-    tcpRtoMicros = rtoMicros;
+  /// Records segments that TCP has retransmitted since the previous call.
+  public void retransmitted(long nowNanos, long segments) {
+    roundTrips.lost(nowNanos, segments);
+  }
+
+  /// Records the kernel's figures.
+  ///
+  /// @param direct whether the connection ends at the other member, and not at a proxy
+  public void inspected(long nowNanos, TcpInfo kernel, boolean direct) {
+    roundTrips.inspected(nowNanos, kernel, direct);
+    tcpRoundTripMicros = kernel.roundTripMicros();
+    tcpRtoMicros = kernel.rtoMicros();
+  }
+
+  /// Sets whether this member is starting or catching up.
+  public void settling(boolean now) {
+    settling = now;
+  }
+
+  boolean isSettling() {
+    return settling;
+  }
+
+  /// Whether an echo took so much longer than the distance that the kernel should be asked about it.
+  public boolean isLate(long roundTripNanos) {
+    return roundTrips.isLate(roundTripNanos);
   }
 
   /// A probe has come on a connection that the other member has dialled.
@@ -78,8 +101,9 @@ public final class LinkMeter {
     witness.unreadable(peer);
   }
 
-  public void answered(long nowNanos, long roundTripNanos) {
-    roundTrips.answered(nowNanos, roundTripNanos);
+  /// @param peerSettling whether the other member says that it is starting or catching up
+  public void answered(long nowNanos, long roundTripNanos, boolean peerSettling) {
+    roundTrips.answered(nowNanos, roundTripNanos, settling || peerSettling);
     witness.roundTrip(peer, roundTripNanos);
   }
 

@@ -46,6 +46,9 @@ public interface MemberNetwork extends Network<Message>, AutoCloseable {
   /// How the links to the other members fare, by member id.
   Map<Long, LinkFigures> figures();
 
+  /// Tells the meters at both ends of each link whether this member is starting or catching up.
+  void settling(boolean settling);
+
   /// Ends all connections.
   @Override
   void close();

@@ -19,6 +19,7 @@ import io.coxswain.server.world.Disk;
 import io.coxswain.server.world.Network.Purpose;
 import io.coxswain.server.world.Randomness;
 import io.grpc.Server;
+import io.grpc.ServerInterceptors;
 import io.grpc.Status;
 import io.grpc.netty.NettyServerBuilder;
 import io.netty.channel.ChannelOption;
@@ -132,7 +133,9 @@ public final class PeerTransport implements MemberNetwork {
             .maxInboundMessageSize(settings.messageBytesMax())
             .handshakeTimeout(HANDSHAKE_MAX.toMillis(), TimeUnit.MILLISECONDS)
             .addTransportFilter(readBarrier)
-            .addService(MalformedMessages.refusedBy(service.bindService()))
+            .addService(
+                MalformedMessages.refusedBy(
+                    ServerInterceptors.intercept(service.bindService(), new CallerPort())))
             .build()
             .start();
     servers.add(server);
@@ -294,6 +297,11 @@ public final class PeerTransport implements MemberNetwork {
     Map<Long, LinkFigures> figures = new ConcurrentHashMap<>();
     peers.forEach((id, peer) -> figures.put(id, peer.meter.figures()));
     return Map.copyOf(figures);
+  }
+
+  @Override
+  public void settling(boolean settling) {
+    peers.values().forEach(peer -> peer.meter.settling(settling));
   }
 
   /// Ends all connections and gives the ports free. The lanes are closed by who opened them.

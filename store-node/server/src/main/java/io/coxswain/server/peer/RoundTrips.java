@@ -1,8 +1,9 @@
 package io.coxswain.server.peer;
 
 import io.coxswain.api.telemetry.LinkTelemetry;
+import io.coxswain.server.platform.TcpInfo;
+import io.coxswain.server.timing.Distance;
 import io.coxswain.server.timing.Figures;
-import io.coxswain.server.timing.MovingMedian;
 import io.coxswain.server.timing.PeakLog;
 import io.coxswain.server.timing.SlidingHistogram;
 import io.coxswain.server.world.Clock;
@@ -14,10 +15,8 @@ import java.time.Duration;
 /// probe is answered on the connection it came on, and TCP repeats what is lost, so that no answer can be
 /// ambiguous (Karn's problem doesn't arise); a loss shows as a late answer.
 ///
-/// A process that has just started answers late: its code is cold, and on a small host all that starts with
-/// it wants the processor. Mean and variation forget that within some answers; a percentile would remember it
-/// for the whole window, and the timing would be raised for what is over already. So percentiles begin when
-/// both ends are warm.
+/// A member that is starting or catching up responds late for reasons of its own. The mean forgets that within a few echoes, but a window of
+/// minutes would not, so delays and losses are recorded only while both ends are settled.
 final class RoundTrips {
   static final Duration WINDOW = Duration.ofMinutes(5);
 
@@ -26,7 +25,11 @@ final class RoundTrips {
   /// One or two may be TCP's mistake.
   private static final int RETRANSMISSIONS_MIN = 3;
 
-  private final MovingMedian usual = new MovingMedian();
+  private static final long LATE_NANOS = 50_000_000;
+  private static final long NANOS_PER_MICRO = 1000;
+
+  private final Distance distance = new Distance();
+  private final PeakLog kernelDelays = new PeakLog(PeakLog.NOISE, WINDOW);
   private final PeakLog delays = new PeakLog(PeakLog.NOISE, WINDOW);
   private final PeakLog losses = new PeakLog(Duration.ZERO, WINDOW);
 
@@ -36,6 +39,14 @@ final class RoundTrips {
   private double variationNanos;
   private boolean measured;
   private long warmAtNanos;
+  private boolean settled = true;
+
+  /// The longest echo, and the kernel's longest estimate, of a delay that has not ended yet.
+  private long pendingNanos;
+
+  private long pendingKernelNanos;
+  private long kernelTailNanos;
+  private long previousDistanceNanos;
 
   RoundTrips(Clock clock) {
     histogram = new SlidingHistogram(clock, WINDOW.toNanos() / SLOTS, SLOTS + 1);
@@ -48,11 +59,19 @@ final class RoundTrips {
     warmAtNanos = nanos;
   }
 
-  synchronized void answered(long nowNanos, long roundTripNanos) {
-    usual.add(nowNanos, roundTripNanos);
-    if (nowNanos - warmAtNanos >= 0) {
-      delays.record(nowNanos, roundTripNanos - usual.nanos().orElse(roundTripNanos));
+  /// @param settling whether either member is starting or catching up
+  synchronized void answered(long nowNanos, long roundTripNanos, boolean settling) {
+    distance.echoed(nowNanos, roundTripNanos);
+    boolean warm = nowNanos - warmAtNanos >= 0;
+    if (warm) {
       histogram.record(roundTripNanos);
+    }
+    settled = warm && !settling;
+    if (settled) {
+      recordDelay(nowNanos, roundTripNanos, distance.nanos().orElse(roundTripNanos));
+    } else {
+      pendingNanos = 0;
+      pendingKernelNanos = 0;
     }
     lost.record(nowNanos, false);
     if (measured) {
@@ -65,8 +84,42 @@ final class RoundTrips {
     }
   }
 
+  /// Records a delay when it has ended. A delay that lasts becomes the distance instead, so a step is not mistaken for jitter.
+  private void recordDelay(long nowNanos, long roundTripNanos, long distanceNanos) {
+    long floor = Math.max(distanceNanos, previousDistanceNanos);
+    previousDistanceNanos = distanceNanos;
+    if (2 * (roundTripNanos - floor) <= pendingNanos - floor) {
+      delays.record(nowNanos, pendingNanos - floor);
+      kernelDelays.record(nowNanos, Math.min(pendingKernelNanos, pendingNanos) - floor);
+      pendingNanos = 0;
+      pendingKernelNanos = 0;
+    }
+    pendingNanos = Math.max(pendingNanos, roundTripNanos);
+    pendingKernelNanos = Math.max(pendingKernelNanos, kernelTailNanos);
+  }
+
+  synchronized boolean isLate(long roundTripNanos) {
+    return roundTripNanos - distance.nanos().orElse(roundTripNanos) > LATE_NANOS;
+  }
+
+  /// @param direct whether the connection ends at the other member
+  synchronized void inspected(long nowNanos, TcpInfo kernel, boolean direct) {
+    if (direct && kernel.minimumMicros() > 0) {
+      long smoothed = kernel.roundTripMicros() * NANOS_PER_MICRO;
+      distance.inspected(nowNanos, kernel.minimumMicros() * NANOS_PER_MICRO, smoothed);
+      // One late acknowledgement raises this by five eighths of its delay.
+      kernelTailNanos = smoothed + 2 * kernel.variationMicros() * NANOS_PER_MICRO;
+    } else {
+      distance.opaque();
+      kernelTailNanos = 0;
+    }
+  }
+
   /// TCP has sent so many segments again.
   synchronized void lost(long nowNanos, long count) {
+    if (!settled) {
+      return;
+    }
     losses.record(nowNanos, count);
     for (long i = 0; i < count; i++) {
       lost.record(nowNanos, true);
@@ -84,10 +137,12 @@ final class RoundTrips {
   synchronized LinkTelemetry.Builder telemetry(long nowNanos) {
     LinkTelemetry.Builder link =
         LinkTelemetry.newBuilder()
+            .setPath(distance.isDirect() ? LinkTelemetry.Path.DIRECT : LinkTelemetry.Path.OPAQUE)
             .setDelays(delays.summary(nowNanos))
+            .setTcpDelays(kernelDelays.summary(nowNanos))
             .setLoss(lost.share(nowNanos))
             .setLosing(losses.summary(nowNanos).getRecurringMillis() > 0);
-    usual.nanos().ifPresent(nanos -> link.setRoundTripMillis(nanos / 1e6));
+    distance.nanos().ifPresent(nanos -> link.setRoundTripMillis(nanos / 1e6));
     return link;
   }
 

@@ -11,10 +11,22 @@ import org.jspecify.annotations.Nullable;
 
 /// Linux's figures of one connection (`struct tcp_info` in `linux/tcp.h`).
 ///
+/// @param roundTripMicros the smoothed round trip
+/// @param variationMicros its mean deviation
+/// @param minimumMicros the shortest round trip of about five minutes, or 0 if unknown
 /// @param backsOff whether a retransmission has timed out, and nothing was acknowledged since
 /// @param lost segments that were sent again, less those of which the receiver said that it had them (RFC 2883). A receiver that is only slow to read
 ///     draws many of those.
-public record TcpInfo(long roundTripMicros, long rtoMicros, boolean backsOff, long lost) {
+public record TcpInfo(
+    long roundTripMicros,
+    long variationMicros,
+    long minimumMicros,
+    long rtoMicros,
+    boolean backsOff,
+    long lost) {
+  /// The figures of a connection that the kernel has not reported on.
+  public static final TcpInfo NONE = new TcpInfo(0, 0, 0, 0, false, 0);
+
   private static final int SOL_TCP = 6;
   private static final int TCP_INFO = 11;
 
@@ -22,7 +34,9 @@ public record TcpInfo(long roundTripMicros, long rtoMicros, boolean backsOff, lo
   private static final int BACKOFF = 4;
   private static final int RTO = 8;
   private static final int RTT = 68;
+  private static final int RTT_VARIATION = 72;
   private static final int TOTAL_RETRANS = 100;
+  private static final int MIN_RTT = 148;
   private static final int DSACK_DUPS = 216;
 
   private static final RawUnixChannelOption OPTION =
@@ -38,6 +52,8 @@ public record TcpInfo(long roundTripMicros, long rtoMicros, boolean backsOff, lo
       return Optional.of(
           new TcpInfo(
               info.getInt(RTT),
+              info.getInt(RTT_VARIATION),
+              Math.max(0, info.getInt(MIN_RTT)),
               info.getInt(RTO),
               info.get(BACKOFF) != 0,
               (long) info.getInt(TOTAL_RETRANS) - info.getInt(DSACK_DUPS)));

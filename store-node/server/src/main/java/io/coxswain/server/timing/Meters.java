@@ -13,6 +13,7 @@ public record Meters(
   /// @param files where the kernel tells of the host
   public static Meters of(Clock clock, HostFiles files) {
     PauseMonitor pauses = new PauseMonitor(clock);
+    pauses.settling(true);
     return new Meters(
         new DiskMeter(clock),
         pauses,

@@ -5,6 +5,8 @@ import io.coxswain.server.lane.Lane;
 import io.coxswain.server.world.Clock;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /// Measures pauses of this process by a thread that wakes every 10 ms: garbage collection, throttling, a
 /// run queue, a frozen machine.
@@ -20,6 +22,10 @@ public final class PauseMonitor implements Lane<Void> {
   private final SlidingHistogram pauses;
   private final PeakLog peaks = new PeakLog(PeakLog.NOISE, Duration.ofHours(1));
   private final AtomicLong longestNanos = new AtomicLong();
+
+  /// Takes the pauses instead while the member is settling, and is dropped afterwards.
+  private volatile @Nullable PeakLog whileSettling;
+
   private volatile long wakeAtNanos;
 
   /// The last pause, less the time that has passed since.
@@ -55,8 +61,8 @@ public final class PauseMonitor implements Lane<Void> {
     long late = started ? Math.max(0, now - wakeAtNanos) : 0;
     started = true;
     pauses.record(late, 1 + late / PERIOD_NANOS);
-    peaks.record(now, late);
     longestNanos.accumulateAndGet(late, Math::max);
+    Objects.requireNonNullElse(whileSettling, peaks).record(now, late);
     long before = fadingNanos;
     fadingNanos = Math.max(late, before - PERIOD_NANOS);
     wakeAtNanos = now + PERIOD_NANOS;
@@ -74,8 +80,19 @@ public final class PauseMonitor implements Lane<Void> {
   }
 
   /// The long ones of the last hour. Thread-safe.
+  /// Sets whether the member is starting or catching up. The pauses of that time are forgotten when it ends. For one thread.
+  public void settling(boolean settling) {
+    if (settling != (whileSettling != null)) {
+      whileSettling = settling ? new PeakLog(PeakLog.NOISE, Duration.ofHours(1)) : null;
+    }
+  }
+
+  /// The long pauses of the last hour. While the member is settling, the pauses of that time instead if they are worse. Thread-safe.
   public Peaks peaks(long nowNanos) {
-    return peaks.summary(nowNanos);
+    Peaks settled = peaks.summary(nowNanos);
+    PeakLog passing = whileSettling;
+    Peaks recent = passing == null ? settled : passing.summary(nowNanos);
+    return recent.getRecentMillis() > settled.getRecentMillis() ? recent : settled;
   }
 
   /// The length of a pause that has just ended, whichever thread wakes first.

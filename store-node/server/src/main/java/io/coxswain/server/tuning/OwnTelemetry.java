@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /// Reads the meters of this member. For the [Tuner]'s lane.
@@ -25,6 +26,8 @@ public final class OwnTelemetry {
 
   private final Meters meters;
   private final Supplier<Map<Long, LinkFigures>> links;
+  private final Consumer<Boolean> onSettling;
+  private final Settling settling;
   private final PendingRequests<?> writes;
   private final Supplier<Optional<SpaceAlarm>> spaceAlarm;
   private final long startNanos;
@@ -35,14 +38,18 @@ public final class OwnTelemetry {
 
   private long dueNanos;
 
+  /// @param onSettling is told in each round whether the member is starting or catching up
   public OwnTelemetry(
       Meters meters,
       Supplier<Map<Long, LinkFigures>> links,
+      Consumer<Boolean> onSettling,
       PendingRequests<?> writes,
       Supplier<Optional<SpaceAlarm>> spaceAlarm,
       long startNanos) {
     this.meters = meters;
     this.links = links;
+    this.onSettling = onSettling;
+    this.settling = new Settling(startNanos);
     this.writes = writes;
     this.spaceAlarm = spaceAlarm;
     this.startNanos = startNanos;
@@ -54,8 +61,18 @@ public final class OwnTelemetry {
 
   /// @param queuedNanos how long the question for `status` had waited
   Telemetry.Builder read(RaftStatus status, long queuedNanos, long nowNanos) {
+    long applyNanos = applyNanos(status, nowNanos);
+    boolean isSettling =
+        settling.update(
+            nowNanos,
+            status.leader() != MemberId.NONE,
+            status.installingSnapshot(),
+            applyNanos > 0);
+    onSettling.accept(isSettling);
+    meters.pauses().settling(isSettling);
     Telemetry.Builder own =
         Telemetry.newBuilder()
+            .setSettling(isSettling)
             .setUptimeMillis(TimeUnit.NANOSECONDS.toMillis(nowNanos - startNanos))
             .setDisk(meters.disk().telemetry(nowNanos))
             .setHost(meters.host().telemetry(nowNanos))
@@ -63,21 +80,27 @@ public final class OwnTelemetry {
             .setContactDelays(meters.contact().delays(nowNanos))
             .setTimerShare(meters.campaigns().timerShare(nowNanos))
             .addAllCampaigns(meters.campaigns().campaigns(nowNanos))
-            .setQueues(queues(status, queuedNanos, nowNanos));
+            .setQueues(queues(status, queuedNanos, applyNanos, isSettling, nowNanos));
     new TreeMap<>(links.get()).values().forEach(link -> own.addLinks(link.telemetry()));
     spaceAlarm.get().ifPresent(own::setSpaceAlarm);
     return own;
   }
 
-  private QueueTelemetry queues(RaftStatus status, long queuedNanos, long nowNanos) {
+  private long applyNanos(RaftStatus status, long nowNanos) {
     if (status.applied() >= dueIndex || status.installingSnapshot()) {
       dueIndex = Math.min(status.commit(), status.persisted());
       dueNanos = nowNanos;
     }
-    long applyNanos = nowNanos - dueNanos;
+    return nowNanos - dueNanos;
+  }
+
+  private QueueTelemetry queues(
+      RaftStatus status, long queuedNanos, long applyNanos, boolean isSettling, long nowNanos) {
     long writeNanos = writes.oldestNanos(nowNanos);
     boolean many = writes.size() >= MANY_WRITES && status.leader() != MemberId.NONE;
-    backlog.record(nowNanos, Math.max(Math.max(queuedNanos, applyNanos), many ? writeNanos : 0));
+    if (!isSettling) {
+      backlog.record(nowNanos, Math.max(Math.max(queuedNanos, applyNanos), many ? writeNanos : 0));
+    }
     return QueueTelemetry.newBuilder()
         .setConsensusMillis(queuedNanos / NANOS_PER_MILLI)
         .setApplyMillis(applyNanos / NANOS_PER_MILLI)

@@ -62,6 +62,9 @@ class ApplyListenerTest {
   /// A member that is alone.
   private static final class NoPeers implements PeerLinks {
     @Override
+    public void settling(boolean settling) {}
+
+    @Override
     public Map<Long, LinkFigures> figures() {
       return Map.of();
     }

@@ -55,10 +55,10 @@ class LinkPartsTest {
   @Test
   void roundTripsAreSmoothedAsInRfc6298() {
     RoundTrips trips = new RoundTrips(new StillClock());
-    trips.answered(0, 8000);
+    trips.answered(0, 8000, false);
     assertThat(trips.meanNanos()).isEqualTo(8000);
     assertThat(trips.variationNanos()).isEqualTo(4000);
-    trips.answered(0, 16_000);
+    trips.answered(0, 16_000, false);
     assertThat(trips.meanNanos()).isEqualTo(9000);
     assertThat(trips.variationNanos()).isEqualTo(5000);
     trips.lost(0, 2);
@@ -73,22 +73,41 @@ class LinkPartsTest {
     Duration warmUp = Duration.ofSeconds(15);
     LinkMeter meter = new LinkMeter(2, new StillClock(), LinkObserver.NONE, warmUp);
     meter.up(0, 71);
-    meter.answered(warmUp.toNanos() - 1, 900_000_000);
+    meter.answered(warmUp.toNanos() - 1, 900_000_000, false);
     assertThat(meter.figures().samples()).isZero();
     assertThat(meter.figures().rttMeanNanos()).isEqualTo(900_000_000);
 
     for (int i = 0; i < 40; i++) {
-      meter.answered(warmUp.toNanos() + i, 1_000_000);
+      meter.answered(warmUp.toNanos() + i, 1_000_000, false);
     }
     meter.up(warmUp.toNanos() + 40, 71);
-    meter.answered(warmUp.toNanos() + 40, 1_000_000);
+    meter.answered(warmUp.toNanos() + 40, 1_000_000, false);
     assertThat(meter.figures().samples()).as("a reconnect makes nobody cold").isEqualTo(41);
     assertThat(meter.figures().rttP999Nanos()).isBetween(900_000L, 1_100_000L);
     assertThat(meter.figures().rttMeanNanos()).isLessThan(5_000_000);
 
     meter.up(warmUp.toNanos() + 41, 72);
-    meter.answered(warmUp.toNanos() + 42, 900_000_000);
+    meter.answered(warmUp.toNanos() + 42, 900_000_000, false);
     assertThat(meter.figures().samples()).as("a new process does").isEqualTo(41);
+  }
+
+  @Test
+  void neitherAStepNorASettlingMemberLeavesDelays() {
+    LinkMeter meter = new LinkMeter(2, new StillClock(), LinkObserver.NONE, Duration.ZERO);
+    long now = 0;
+    for (int i = 0; i < 200; i++) {
+      now += 500_000_000;
+      boolean settling = i < 40;
+      long path = i >= 80 && i < 140 ? 230_000_000 : 1_000_000;
+      meter.answered(now, settling && i % 2 == 0 ? 1_700_000_000 : path, settling);
+      meter.retransmitted(now, settling ? 1 : 0);
+    }
+    assertThat(meter.figures().telemetry().getDelays().getCount()).isZero();
+    assertThat(meter.figures().loss()).isZero();
+
+    meter.answered(now, 601_000_000, false);
+    meter.answered(now, 1_000_000, false);
+    assertThat(meter.figures().telemetry().getDelays().getLongestMillis()).isEqualTo(600);
   }
 
   private static final class StillClock implements Clock {

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.coxswain.api.peer.ForwardRequest;
 import io.coxswain.api.peer.RecallReply;
 import io.coxswain.api.peer.RecallRequest;
+import io.coxswain.api.telemetry.LinkTelemetry;
 import io.coxswain.raft.Bytes;
 import io.coxswain.raft.Entry;
 import io.coxswain.raft.Message;
@@ -154,6 +155,9 @@ class PeerTransportTest {
     assertThat(one.witness.roundTrips).hasValueGreaterThanOrEqualTo(5);
     assertThat(one.witness.sentBytes).hasPositiveValue();
     assertThat(two.witness.receivedBytes).hasPositiveValue();
+    assertThat(one.awaitFigures(2, link -> link.telemetry().hasRoundTripMillis()).telemetry())
+        .satisfies(link -> assertThat(link.getPath()).isEqualTo(LinkTelemetry.Path.DIRECT))
+        .satisfies(link -> assertThat(link.getRoundTripMillis()).isStrictlyBetween(0.0, 1.0));
   }
 
   @Test

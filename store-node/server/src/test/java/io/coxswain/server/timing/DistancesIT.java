@@ -23,14 +23,14 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// A week of round trips with 20 % of jitter, through the real median and the real planner.
+/// A week of round trips with 20 % of jitter, through the real distance meter and the real planner.
 class DistancesIT {
   private static final long ROUND_MILLIS = 4000;
   private static final long PROBE_MILLIS = 500;
   private static final List<String> NAMES = List.of("a", "b", "c");
 
   private final Random random = new Random(17);
-  private final List<MovingMedian> links = Stream.generate(MovingMedian::new).limit(6).toList();
+  private final List<Distance> links = Stream.generate(Distance::new).limit(6).toList();
 
   @ParameterizedTest
   @CsvSource({"20, 300", "43, 500", "115, 1300", "350, 4000"})
@@ -63,7 +63,7 @@ class DistancesIT {
     List<LinkMeasurement> measured = new ArrayList<>();
     for (int i = 0; i < links.size(); i++) {
       for (long at = nowMillis; at < nowMillis + ROUND_MILLIS; at += PROBE_MILLIS) {
-        links.get(i).add(at * 1_000_000, (long) (roundTrip * 1e6 * random.nextDouble(0.8, 1.2)));
+        links.get(i).echoed(at * 1_000_000, (long) (roundTrip * 1e6 * random.nextDouble(0.8, 1.2)));
       }
       measured.add(
           new LinkMeasurement(

@@ -32,6 +32,7 @@ final class SimulatedConnections {
   private final TreeMap<Long, Long> boots = new TreeMap<>();
   private final TreeMap<Long, LinkMeter> meters = new TreeMap<>();
   private @Nullable SimulatedLife life;
+  private boolean settling = true;
 
   /// One that stands.
   private final class Connection {
@@ -121,6 +122,15 @@ final class SimulatedConnections {
     return figures;
   }
 
+  boolean isSettling() {
+    return settling;
+  }
+
+  void settling(boolean now) {
+    settling = now;
+    meters.values().forEach(meter -> meter.settling(now));
+  }
+
   private LinkMeter meter(long id) {
     LinkMeter known = meters.get(id);
     if (known == null) {
@@ -164,11 +174,14 @@ final class SimulatedConnections {
       connection.broke();
     } else if (connection != null && cluster.canTalk(host.name(), connection.name)) {
       long roundTrip = roundTripNanos(connection.name);
+      boolean peerSettling = lifeOf(id).filter(other -> other.links.isSettling()).isPresent();
       cluster
           .world()
           .after(
               roundTrip,
-              () -> outside(() -> meter(id).answered(alive().clock.showing(), roundTrip)));
+              () ->
+                  outside(
+                      () -> meter(id).answered(alive().clock.showing(), roundTrip, peerSettling)));
     }
     dial(id);
   }

@@ -254,5 +254,14 @@ final class SimulatedLinks implements MemberNetwork {
   }
 
   @Override
+  public void settling(boolean settling) {
+    connections.settling(settling);
+  }
+
+  boolean isSettling() {
+    return connections.isSettling();
+  }
+
+  @Override
   public void close() {}
 }

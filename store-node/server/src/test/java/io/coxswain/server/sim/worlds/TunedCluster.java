@@ -5,6 +5,7 @@ import io.coxswain.api.etcd.PutRequest;
 import io.coxswain.api.telemetry.Assessment;
 import io.coxswain.api.telemetry.Campaign;
 import io.coxswain.api.telemetry.Finding;
+import io.coxswain.diagnosis.ClusterTelemetry;
 import io.coxswain.server.contract.Proposals;
 import io.coxswain.server.contract.RequestKind;
 import io.coxswain.server.node.MemberCore;
@@ -26,7 +27,7 @@ final class TunedCluster {
     all.add("--initial-cluster=a=http://a:2380,b=http://b:2380,c=http://c:2380");
     List.of("a", "b", "c").forEach(name -> cluster.add(name, all).start());
     cluster.await("a cluster", cluster::converged);
-    seconds(40);
+    seconds(ClusterTelemetry.WARM_UP.toSeconds() + 10);
   }
 
   void seconds(long count) {

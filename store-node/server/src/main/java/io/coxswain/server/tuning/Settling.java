@@ -1,0 +1,58 @@
+package io.coxswain.server.tuning;
+
+import io.coxswain.diagnosis.ClusterTelemetry;
+import java.time.Duration;
+
+/// Decides whether this member is starting or catching up. Its delays in that time say nothing about the network or the load.
+///
+/// A member catches up after a start, a snapshot or a time without a leader, until it applies entries as fast as they arrive. Falling behind
+/// at any other time is overload, and so is catching up without end.
+final class Settling {
+  private static final long WARM_UP_NANOS = ClusterTelemetry.WARM_UP.toNanos();
+
+  /// Longer than an ordinary election.
+  private static final long CUT_OFF_NANOS = Duration.ofSeconds(5).toNanos();
+
+  /// The leader may need several seconds to find where a follower's log ends.
+  private static final long KEPT_PACE_NANOS = Duration.ofSeconds(10).toNanos();
+
+  private static final long CATCH_UP_NANOS_MAX = Duration.ofMinutes(5).toNanos();
+
+  private final long startNanos;
+  private long ledNanos;
+  private long rejoinedNanos;
+  private long keptPaceSinceNanos;
+  private boolean rejoining = true;
+  private boolean lagged;
+
+  Settling(long startNanos) {
+    this.startNanos = startNanos;
+    this.ledNanos = startNanos;
+    this.rejoinedNanos = startNanos;
+    this.keptPaceSinceNanos = startNanos;
+  }
+
+  /// Takes the state of one round, and returns whether the member is settling.
+  ///
+  /// @param behind whether entries that were committed in the previous round still wait to be applied
+  boolean update(long nowNanos, boolean hasLeader, boolean installingSnapshot, boolean behind) {
+    if (hasLeader) {
+      ledNanos = nowNanos;
+    }
+    if (installingSnapshot || nowNanos - ledNanos > CUT_OFF_NANOS) {
+      rejoining = true;
+      rejoinedNanos = nowNanos;
+      keptPaceSinceNanos = nowNanos;
+    }
+    if (rejoining && (behind || installingSnapshot)) {
+      lagged = true;
+      keptPaceSinceNanos = nowNanos;
+    }
+    if (nowNanos - keptPaceSinceNanos > KEPT_PACE_NANOS
+        || nowNanos - rejoinedNanos > CATCH_UP_NANOS_MAX) {
+      rejoining = false;
+      lagged = false;
+    }
+    return lagged || nowNanos - startNanos < WARM_UP_NANOS;
+  }
+}
