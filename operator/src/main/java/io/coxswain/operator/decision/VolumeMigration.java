@@ -81,13 +81,13 @@ public final class VolumeMigration {
   /// Whether the changed spec keeps a pod away from all nodes that reach its volume. One that was made from the present spec has a node that is
   /// allowed, or had one when it came there.
   public static boolean isLeftBehind(ClusterView view, String pod) {
-    boolean outdated =
-        Rollout.of(view).outdated().stream().anyMatch(found -> found.name().equals(pod));
-    return outdated
-        && Optional.ofNullable(view.volumes().get(view.names().volume(pod)))
+    boolean excluded =
+        Optional.ofNullable(view.volumes().get(view.names().volume(pod)))
             .flatMap(VolumeView::place)
             .filter(place -> OutOfReach.excludes(view, place))
             .isPresent();
+    return excluded
+        && Rollout.of(view).outdated().stream().anyMatch(found -> found.name().equals(pod));
   }
 
   private static boolean cannotGrow(ClusterView view, VolumeView volume) {

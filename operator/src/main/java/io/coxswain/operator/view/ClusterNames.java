@@ -3,6 +3,7 @@ package io.coxswain.operator.view;
 import io.coxswain.crd.v1alpha1.UserSpec;
 import java.net.URI;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,6 +54,10 @@ public record ClusterNames(String namespace, String name) {
 
   /// By which the first member hears of a restore. A template that has it has the one above, too.
   public static final String STAGED_VARIABLE = "ETCD_TAKE_STAGED";
+
+  /// Orders the pods of one cluster. An ordinal has no leading zeros, so a longer name has a higher one.
+  static final Comparator<String> BY_ORDINAL =
+      Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder());
 
   private static final Pattern ORDINAL = Pattern.compile("0|[1-9][0-9]{0,3}");
 

@@ -132,9 +132,7 @@ public record ClusterView(
   /// The listed members by pod, in the order of their ordinals; a member whose peer URL isn't one of
   /// ours is left out. Empty if the list is unknown.
   public Map<String, MemberReport.Listed> membersByPod() {
-    SortedMap<String, MemberReport.Listed> byPod =
-        new TreeMap<>(
-            java.util.Comparator.comparing((String pod) -> names.ordinal(pod).orElseThrow()));
+    SortedMap<String, MemberReport.Listed> byPod = new TreeMap<>(ClusterNames.BY_ORDINAL);
     membership()
         .ifPresent(list ->
             list.members()
@@ -144,7 +142,13 @@ public record ClusterView(
 
   /// The pod of a member; empty if its peer URL isn't one of ours.
   public Optional<String> podOf(MemberReport.Listed member) {
-    return member.peerUrls().stream().flatMap(url -> names.podOfPeerUrl(url).stream()).findFirst();
+    for (String url : member.peerUrls()) {
+      Optional<String> pod = names.podOfPeerUrl(url);
+      if (pod.isPresent()) {
+        return pod;
+      }
+    }
+    return Optional.empty();
   }
 
   /// The members whose peer URL is none of ours: added by hand, or moved. They count, and the operator
@@ -248,12 +252,15 @@ public record ClusterView(
   /// Whether all first members have joined, now or before. A volume that a member has joined from is
   /// proof of it where status was lost.
   public boolean hasFormed() {
+    if (bootstrapped()) {
+      return true;
+    }
     boolean proof =
         volumes.values().stream().anyMatch(volume -> owns(volume) && volume.memberId().isPresent());
     List<MemberReport.Listed> founders =
         membersByPod().values().stream().filter(member -> !member.learner()).toList();
     boolean joined =
         !founders.isEmpty() && founders.stream().allMatch(MemberReport.Listed::started);
-    return bootstrapped() || proof || joined;
+    return proof || joined;
   }
 }

@@ -3,22 +3,24 @@ package io.coxswain.operator.model;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coxswain.operator.model.ModelWire.Break;
+import java.util.Set;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// One life of a cluster with one write gone wrong, drawn by the seed: the cluster becomes what it becomes without.
 public final class CrashingOperator implements LongConsumer {
   /// The life in which nothing goes wrong.
-  private record Undisturbed(String end, int writes) {
+  private record Undisturbed(String end, int writes, Set<Class<?>> steps) {
     static Undisturbed live() {
       ModelWire sound = ModelWire.sound();
-      return new Undisturbed(new ModelLife(sound).end(), sound.writes());
+      ModelLife life = new ModelLife(sound);
+      return new Undisturbed(life.end(), sound.writes(), life.steps());
     }
   }
 
   private @Nullable Undisturbed undisturbed;
 
-  private Undisturbed undisturbed() {
+  private synchronized Undisturbed undisturbed() {
     if (undisturbed == null) {
       undisturbed = Undisturbed.live();
     }
@@ -28,6 +30,11 @@ public final class CrashingOperator implements LongConsumer {
   /// How many writes there are in it.
   public int writes() {
     return undisturbed().writes();
+  }
+
+  /// The kinds of steps that the undisturbed life takes.
+  public Set<Class<?>> steps() {
+    return undisturbed().steps();
   }
 
   @Override

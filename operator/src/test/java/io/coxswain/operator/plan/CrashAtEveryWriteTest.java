@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coxswain.operator.decision.Step;
 import io.coxswain.operator.model.CrashingOperator;
 import io.coxswain.operator.model.ModelHelpers;
-import io.coxswain.operator.model.ModelLife;
 import io.coxswain.operator.model.ModelWire;
 import io.coxswain.operator.model.ModelWire.Break;
 import io.coxswain.operator.model.Tier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,7 +22,7 @@ class CrashAtEveryWriteTest {
   /// But those of an import, whose life is broken at every write by `RestoresIT`.
   @Test
   void theStoryTakesEveryKindOfStep() {
-    assertThat(new ModelLife(ModelWire.sound()).steps())
+    assertThat(OPERATOR.steps())
         .containsExactlyInAnyOrderElementsOf(
             Stream.of(Step.class.getPermittedSubclasses())
                 .filter(step -> !ModelHelpers.STEPS.contains(step))
@@ -35,10 +35,9 @@ class CrashAtEveryWriteTest {
 
     assertThat(OPERATOR.writes()).as("writes in one life").isGreaterThan(50);
     int stride = Tier.choose(OPERATOR.writes() / 2 + 1, 1);
-    for (int write = ModelWire.firstWrite(how, stride);
-        write < OPERATOR.writes();
-        write += stride) {
-      OPERATOR.breakAt(write, how);
-    }
+    IntStream.range(0, OPERATOR.writes())
+        .filter(write -> write % stride == ModelWire.firstWrite(how, stride))
+        .parallel()
+        .forEach(write -> OPERATOR.breakAt(write, how));
   }
 }
