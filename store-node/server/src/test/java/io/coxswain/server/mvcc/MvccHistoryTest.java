@@ -19,6 +19,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.Function;
 import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -243,12 +244,14 @@ class MvccHistoryTest {
       return ByteString.copyFrom(key);
     }
 
-    private static String ask(
-        RangeQuery query, java.util.function.Function<RangeQuery, RangeAnswer> store) {
+    /// @param result a [RangeAnswer], or the text of the rejection
+    private record Outcome(RangeQuery query, Object result) {}
+
+    private static Outcome ask(RangeQuery query, Function<RangeQuery, RangeAnswer> store) {
       try {
-        return query + " -> " + store.apply(query);
+        return new Outcome(query, store.apply(query));
       } catch (KvReads.RevisionCompacted | KvReads.RevisionInFuture e) {
-        return query + " -> " + e;
+        return new Outcome(query, e.toString());
       }
     }
   }
