@@ -5,6 +5,7 @@ import io.coxswain.api.admin.DescribeRequest;
 import io.coxswain.api.admin.DescribeResponse;
 import io.coxswain.client.ClientCredentials;
 import io.coxswain.client.Endpoints;
+import io.coxswain.client.Failures;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
@@ -24,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +37,7 @@ public final class Members implements AutoCloseable {
   private final ClientCredentials credentials;
   private final @Nullable String serverName;
   private final Map<URI, ManagedChannel> channels = new ConcurrentHashMap<>();
+  private final AtomicBoolean described = new AtomicBoolean();
 
   /// Where a member is.
   ///
@@ -65,7 +68,18 @@ public final class Members implements AutoCloseable {
     return credentials;
   }
 
+  /// Asks again if the first requests of this process time out and no member responds. Their deadline includes loading gRPC, which can
+  /// use all of it on a busy machine.
   public List<Reply<DescribeResponse>> describe(List<Address> addresses) {
+    boolean first = !described.getAndSet(true);
+    List<Reply<DescribeResponse>> replies = describeOnce(addresses);
+    boolean timedOut =
+        replies.stream().allMatch(reply -> reply.answer().isEmpty())
+            && replies.stream().anyMatch(reply -> reply.silence().equals(Failures.TIMED_OUT));
+    return first && timedOut ? describeOnce(addresses) : replies;
+  }
+
+  private List<Reply<DescribeResponse>> describeOnce(List<Address> addresses) {
     return ask(
         addresses,
         member ->

@@ -10,6 +10,9 @@ import java.util.Objects;
 
 /// Exceptions in words for people.
 public final class Failures {
+  /// The description of a call whose deadline has passed.
+  public static final String TIMED_OUT = "the request timed out";
+
   private Failures() {}
 
   /// The same from attempt to attempt, as far as can be.
@@ -17,7 +20,7 @@ public final class Failures {
     return switch (failed) {
       case StatusRuntimeException late
           when late.getStatus().getCode() == Status.Code.DEADLINE_EXCEEDED ->
-          "the request timed out";
+          TIMED_OUT;
       case StatusRuntimeException call when call.getCause() != null -> words(call.getCause());
       case ClosedChannelException _ -> "the connection was closed before a response arrived";
       case NoSuchFileException missing -> "file not found: " + missing.getFile();
