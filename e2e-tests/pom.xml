@@ -28,6 +28,11 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>io.coxswain</groupId>
+      <artifactId>coxswain-harness</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <!-- The script "run" starts the tests with it. -->
       <groupId>org.junit.platform</groupId>
       <artifactId>junit-platform-console</artifactId>

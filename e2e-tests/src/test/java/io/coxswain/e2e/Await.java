@@ -1,30 +1,33 @@
 package io.coxswain.e2e;
 
+import io.coxswain.harness.Poller;
+import io.coxswain.harness.Poller.Seen;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
+import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/// Waits until something observed has become true.
+/// The harness's [Poller] for use in lambdas, at a rate that suits the Kubernetes API server.
 final class Await {
-  private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+  private static final Duration PAUSE = Duration.ofMillis(100);
 
   private Await() {}
 
-  /// Observes until `enough` holds and answers that observation; fails with what was seen last.
-  static <T> T until(String what, Duration patience, Supplier<T> observe, Predicate<T> enough) {
-    long deadline = System.nanoTime() + patience.toNanos();
-    while (true) {
-      T seen = observe.get();
-      if (enough.test(seen)) {
-        return seen;
-      }
-      if (System.nanoTime() - deadline >= 0) {
-        throw new AssertionError(
-            "%s: not within %d s; last seen: %s".formatted(what, patience.toSeconds(), seen));
-      }
-      LockSupport.parkNanos(POLL_NANOS);
+  /// Returns the first observation for which `enough` holds. A timeout quotes the last one.
+  static <T> T until(String what, Duration timeout, Supplier<T> observe, Predicate<T> enough) {
+    try {
+      return new Poller(List.of(), timeout, PAUSE)
+          .await(
+              what,
+              () -> {
+                T seen = observe.get();
+                return enough.test(seen)
+                    ? new Seen.Found<>(seen)
+                    : new Seen.NotYet<>("last seen: " + seen);
+              });
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+      throw new AssertionError("Interrupted while waiting for " + what, interrupted);
     }
   }
 }

@@ -9,11 +9,12 @@ import java.util.stream.Collectors;
 /// Waits for a condition by checking it repeatedly. A failed gRPC call counts as "not yet".
 ///
 /// @param processes the wait fails at once if one of them exits unexpectedly, and a timeout quotes their logs
-public record Poller(List<? extends StoreProcess> processes, Duration timeout) {
+/// @param pause the time between two checks
+public record Poller(List<? extends StoreProcess> processes, Duration timeout, Duration pause) {
   /// For anything that takes a few seconds: long enough that a slow machine does not fail a test.
   public static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(2);
 
-  private static final long PAUSE_MILLIS = 20;
+  private static final Duration DEFAULT_PAUSE = Duration.ofMillis(20);
 
   /// A condition to wait for.
   public interface Condition {
@@ -38,6 +39,10 @@ public record Poller(List<? extends StoreProcess> processes, Duration timeout) {
     this(processes, DEFAULT_TIMEOUT);
   }
 
+  public Poller(List<? extends StoreProcess> processes, Duration timeout) {
+    this(processes, timeout, DEFAULT_PAUSE);
+  }
+
   /// Checks at least once.
   ///
   /// @param what completes "Waited 120 s for"
@@ -57,7 +62,7 @@ public record Poller(List<? extends StoreProcess> processes, Duration timeout) {
           }
         }
       }
-      TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
+      TimeUnit.NANOSECONDS.sleep(pause.toNanos());
     }
   }
 
