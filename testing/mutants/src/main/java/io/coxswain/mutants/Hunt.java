@@ -10,13 +10,13 @@ import java.util.List;
 ///
 /// @param fromSeed first world
 /// @param seconds of processor time for which worlds are run
-record Hunt(Checkout checkout, long fromSeed, long seconds) {
+record Hunt(HuntFiles paths, long fromSeed, long seconds) {
   Outcome run(Mutant mutant, MutantCompiler compiler) throws IOException, InterruptedException {
-    Path workshop = checkout.workshop(mutant.name());
+    Path workshop = paths.workshop(mutant.name());
     Path classes = workshop.resolve("classes");
     clear(classes);
     compiler.compile(List.of(mutant), classes);
-    String mutated = classes + File.pathSeparator + checkout.classPath();
+    String mutated = classes + File.pathSeparator + paths.classPath();
     Outcome outcome =
         new WorldProcess(mutant.world(), mutated, workshop.resolve("log"))
             .run(fromSeed, Long.MAX_VALUE, seconds);
@@ -29,8 +29,8 @@ record Hunt(Checkout checkout, long fromSeed, long seconds) {
   /// A world that fails without the mutant too says nothing about the mutant, and much about what is mutated.
   private void requireMutantsDoing(Mutant mutant, long seed)
       throws IOException, InterruptedException {
-    Path log = checkout.workshop(mutant.name()).resolve("control.log");
-    if (new WorldProcess(mutant.world(), checkout.classPath(), log).run(seed, 1, 0).found()) {
+    Path log = paths.workshop(mutant.name()).resolve("control.log");
+    if (new WorldProcess(mutant.world(), paths.classPath(), log).run(seed, 1, 0).found()) {
       throw new IllegalStateException(
           "the %s world of seed %d, which was to show %s, fails without it too: mend that first; see %s"
               .formatted(mutant.world(), seed, mutant.name(), log));

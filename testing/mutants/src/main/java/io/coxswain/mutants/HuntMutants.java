@@ -14,15 +14,15 @@ import java.util.concurrent.Future;
 /// Arguments: `--seconds N` of processor time for each (600), `--from SEED` (drawn from the date), `--jobs N` (2), and names; none = all.
 /// Or `--unmutated WORLD` and `--worlds N` (10000): that simulation is run without a mutant, and fails if a world does.
 public final class HuntMutants {
-  private final Checkout checkout = Checkout.found();
+  private final HuntFiles paths = HuntFiles.found();
   private final Options options;
   private final List<Mutant> catalogue;
   private final Results results;
 
   private HuntMutants(Options options) throws IOException {
     this.options = options;
-    this.catalogue = checkout.catalogue();
-    this.results = Results.read(checkout.results());
+    this.catalogue = paths.catalogue();
+    this.results = Results.read(paths.results());
   }
 
   /// Hunts.
@@ -37,11 +37,11 @@ public final class HuntMutants {
 
   private boolean runUnmutated() throws IOException, InterruptedException {
     World world = World.named(options.unmutated);
-    Outcome outcome = new Unmutated(checkout, world, options.fromSeed, options.worlds).run();
-    Results unmutated = Results.read(checkout.unmutated());
+    Outcome outcome = new Unmutated(paths, world, options.fromSeed, options.worlds).run();
+    Results unmutated = Results.read(paths.unmutated());
     unmutated.put(world.toString(), outcome);
     unmutated.write();
-    Files.writeString(checkout.trackRecord(), TrackRecord.page(checkout, results));
+    Files.writeString(paths.trackRecord(), TrackRecord.page(paths, results));
     return !outcome.found();
   }
 
@@ -51,9 +51,9 @@ public final class HuntMutants {
         "%d mutants, %d s each at most, worlds from %d on%n",
         wanted.size(), options.seconds, options.fromSeed);
     List<String> survivors = new ArrayList<>();
-    try (MutantCompiler compiler = new MutantCompiler(checkout);
+    try (MutantCompiler compiler = new MutantCompiler(paths);
         ExecutorService hunters = Executors.newFixedThreadPool(options.jobs)) {
-      Hunt hunt = new Hunt(checkout, options.fromSeed, options.seconds);
+      Hunt hunt = new Hunt(paths, options.fromSeed, options.seconds);
       List<Future<Boolean>> hunts =
           wanted.stream()
               .map(mutant -> hunters.submit(() -> found(hunt, mutant, compiler)))
@@ -90,7 +90,7 @@ public final class HuntMutants {
     results.put(mutant.name(), outcome);
     results.keepOnly(catalogue);
     results.write();
-    Files.writeString(checkout.trackRecord(), TrackRecord.page(checkout, results));
+    Files.writeString(paths.trackRecord(), TrackRecord.page(paths, results));
   }
 
   private static final class Options {

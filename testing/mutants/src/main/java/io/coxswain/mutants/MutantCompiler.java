@@ -18,12 +18,12 @@ import javax.tools.ToolProvider;
 /// Compiles the one changed file against all other classes as they are. One at a time: where the classes go is kept
 /// by the file manager that all compilations share.
 final class MutantCompiler implements AutoCloseable {
-  private final Checkout checkout;
+  private final HuntFiles paths;
   private final JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
   private final StandardJavaFileManager files = compiler.getStandardFileManager(null, null, null);
 
-  MutantCompiler(Checkout checkout) {
-    this.checkout = checkout;
+  MutantCompiler(HuntFiles paths) {
+    this.paths = paths;
   }
 
   /// Writes the mutated classes into a directory.
@@ -33,7 +33,7 @@ final class MutantCompiler implements AutoCloseable {
   synchronized void compile(List<Mutant> mutants, Path into) throws IOException {
     List<Text> texts = new ArrayList<>();
     for (Mutant mutant : mutants) {
-      String mutated = mutant.applyTo(Files.readString(checkout.source(mutant)));
+      String mutated = mutant.applyTo(Files.readString(paths.source(mutant)));
       texts.add(new Text(mutant.className(), mutated));
     }
     Files.createDirectories(into);
@@ -47,7 +47,7 @@ final class MutantCompiler implements AutoCloseable {
 
   private JavaCompiler.CompilationTask task(List<Text> texts, Path into, Writer complaints) {
     List<String> options =
-        List.of("-d", into.toString(), "-cp", checkout.classPath(), "-proc:none", "-nowarn", "-g");
+        List.of("-d", into.toString(), "-cp", paths.classPath(), "-proc:none", "-nowarn", "-g");
     return compiler.getTask(complaints, files, null, options, null, texts);
   }
 

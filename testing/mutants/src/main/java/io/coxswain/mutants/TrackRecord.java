@@ -43,20 +43,20 @@ final class TrackRecord {
 
   private TrackRecord() {}
 
-  static String page(Checkout checkout, Results results) throws IOException {
-    List<Mutant> catalogue = checkout.catalogue();
+  static String page(HuntFiles paths, Results results) throws IOException {
+    List<Mutant> catalogue = paths.catalogue();
     return INTRODUCTION
         + Stream.of(World.values())
             .filter(world -> catalogue.stream().anyMatch(one -> one.world() == world))
             .map(world -> summary(world, catalogue, results))
             .collect(Collectors.joining())
         + undetected(catalogue, results)
-        + unmutated(Results.read(checkout.unmutated()))
+        + unmutated(Results.read(paths.unmutated()))
         + KNOWN_BUGS
-        + knownBugs("From etcd's robustness tests", checkout.etcdRecord())
-        + knownBugs("From other stores", checkout.othersRecord())
-        + knownBugs("From other operators", checkout.operatorsRecord())
-        + Files.readString(checkout.harmless());
+        + knownBugs("From etcd's robustness tests", paths.etcdRecord())
+        + knownBugs("From other stores", paths.othersRecord())
+        + knownBugs("From other operators", paths.operatorsRecord())
+        + Files.readString(paths.harmless());
   }
 
   private static String summary(World world, List<Mutant> catalogue, Results results) {

@@ -8,19 +8,19 @@ import java.nio.file.Path;
 ///
 /// @param fromSeed first world
 /// @param worlds how many of them
-record Unmutated(Checkout checkout, World world, long fromSeed, long worlds) {
+record Unmutated(HuntFiles paths, World world, long fromSeed, long worlds) {
   /// After so many it says how it goes.
   private static final long WORLDS_AT_ONCE = 500;
 
   private static final long SECONDS_AT_ONCE_MAX = 3600;
 
   Outcome run() throws IOException, InterruptedException {
-    Path log = Files.createDirectories(checkout.workshop("unmutated-" + world)).resolve("log");
+    Path log = Files.createDirectories(paths.workshop("unmutated-" + world)).resolve("log");
     long done = 0;
     long millis = 0;
     while (done < worlds) {
       Outcome part =
-          new WorldProcess(world, checkout.classPath(), log)
+          new WorldProcess(world, paths.classPath(), log)
               .run(fromSeed + done, Math.min(worlds - done, WORLDS_AT_ONCE), SECONDS_AT_ONCE_MAX);
       done += part.worlds();
       millis += part.millis();

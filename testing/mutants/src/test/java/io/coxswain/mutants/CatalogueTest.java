@@ -11,32 +11,32 @@ import org.junit.jupiter.api.Test;
 
 /// The catalogue fits the sources of today, and what it promises can be hunted.
 class CatalogueTest {
-  private final Checkout checkout = Checkout.found();
+  private final HuntFiles paths = HuntFiles.found();
 
   /// [MutantsIT] also compiles them.
   @Test
   void everyMutantAppliesToItsSource() throws IOException {
-    assertThat(checkout.catalogue())
+    assertThat(paths.catalogue())
         .isNotEmpty()
         .allSatisfy(mutant -> {
-          String source = Files.readString(checkout.source(mutant));
+          String source = Files.readString(paths.source(mutant));
           assertThat(mutant.applyTo(source)).isNotEqualTo(source);
         });
   }
 
   @Test
   void thePageShowsTheCatalogueAndItsResults() throws IOException {
-    String page = TrackRecord.page(checkout, Results.read(checkout.results()));
+    String page = TrackRecord.page(paths, Results.read(paths.results()));
     if (Boolean.getBoolean("coxswain.rewrite")) {
-      Files.writeString(checkout.trackRecord(), page);
+      Files.writeString(paths.trackRecord(), page);
     }
-    assertThat(checkout.trackRecord()).hasContent(page);
+    assertThat(paths.trackRecord()).hasContent(page);
   }
 
   @Test
   void noMutantIsKnownToSurvive() throws IOException {
-    Results results = Results.read(checkout.results());
-    assertThat(checkout.catalogue())
+    Results results = Results.read(paths.results());
+    assertThat(paths.catalogue())
         .allSatisfy(mutant ->
             assertThat(results.of(mutant))
                 .as("the last hunt for %s", mutant.name())
@@ -45,7 +45,7 @@ class CatalogueTest {
 
   @Test
   void whatPastBugsAreSaidToBeShownByIsThere() throws IOException {
-    List<String> mutants = checkout.catalogue().stream().map(Mutant::name).toList();
+    List<String> mutants = paths.catalogue().stream().map(Mutant::name).toList();
     List<String> classes = testClasses();
     for (Path record : records()) {
       for (PastBug bug : PastBug.read(record)) {
@@ -57,13 +57,13 @@ class CatalogueTest {
   }
 
   private List<Path> records() {
-    return List.of(checkout.etcdRecord(), checkout.othersRecord(), checkout.operatorsRecord());
+    return List.of(paths.etcdRecord(), paths.othersRecord(), paths.operatorsRecord());
   }
 
   private List<String> testClasses() throws IOException {
-    try (Stream<Path> store = Files.walk(checkout.root().resolve("store-node"));
-        Stream<Path> testing = Files.walk(checkout.root().resolve("testing"));
-        Stream<Path> operator = Files.walk(checkout.root().resolve("operator"))) {
+    try (Stream<Path> store = Files.walk(paths.root().resolve("store-node"));
+        Stream<Path> testing = Files.walk(paths.root().resolve("testing"));
+        Stream<Path> operator = Files.walk(paths.root().resolve("operator"))) {
       return Stream.concat(store, Stream.concat(testing, operator))
           .filter(file -> file.toString().contains("src/test/java/"))
           .map(file -> String.valueOf(file.getFileName()))

@@ -20,15 +20,15 @@ class MutantsIT {
 
   private static final long SECONDS_MAX = 60;
 
-  private final Checkout checkout = Checkout.found();
+  private final HuntFiles paths = HuntFiles.found();
 
   @TempDir Path workshop;
 
   @Test
   void everyMutantFitsItsSourceAndCompiles() throws IOException {
     List<String> rotten = new ArrayList<>();
-    try (MutantCompiler compiler = new MutantCompiler(checkout)) {
-      for (List<Mutant> round : rounds(checkout.catalogue())) {
+    try (MutantCompiler compiler = new MutantCompiler(paths)) {
+      for (List<Mutant> round : rounds(paths.catalogue())) {
         try {
           compiler.compile(round, workshop);
         } catch (IllegalArgumentException misfit) {
@@ -57,12 +57,9 @@ class MutantsIT {
   @ValueSource(strings = {"follower-acks-before-disk", "leader-counts-itself-before-disk"})
   void aHuntFindsIt(String name) throws IOException, InterruptedException {
     Mutant mutant =
-        checkout.catalogue().stream()
-            .filter(one -> one.name().equals(name))
-            .findFirst()
-            .orElseThrow();
-    try (MutantCompiler compiler = new MutantCompiler(checkout)) {
-      Outcome outcome = new Hunt(checkout, FIRST_SEED, SECONDS_MAX).run(mutant, compiler);
+        paths.catalogue().stream().filter(one -> one.name().equals(name)).findFirst().orElseThrow();
+    try (MutantCompiler compiler = new MutantCompiler(paths)) {
+      Outcome outcome = new Hunt(paths, FIRST_SEED, SECONDS_MAX).run(mutant, compiler);
       assertThat(outcome.found()).as("%s was found: %s", name, outcome).isTrue();
     }
   }

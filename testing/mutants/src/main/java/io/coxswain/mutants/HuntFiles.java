@@ -7,8 +7,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Where things lie in the checkout whose top `coxswain.root` names.
-record Checkout(Path root) {
+/// The files that the mutation tests read and write, in the checkout that `coxswain.root` names.
+record HuntFiles(Path root) {
   private static final List<String> TEST_CLASSES =
       List.of(
           "store-node/raft/target/test-classes",
@@ -17,13 +17,13 @@ record Checkout(Path root) {
           "operator/target/test-classes");
   private static final String MUTANT = ".mutant";
 
-  static Checkout found() {
+  static HuntFiles found() {
     String root = System.getProperty("coxswain.root");
     if (root == null) {
       throw new IllegalStateException(
           "coxswain.root is not set; run testing/mutants/hunt or ./mvnw");
     }
-    return new Checkout(Path.of(root));
+    return new HuntFiles(Path.of(root));
   }
 
   /// All mutants, by name.
@@ -32,7 +32,7 @@ record Checkout(Path root) {
       return files
           .filter(file -> file.toString().endsWith(MUTANT))
           .sorted()
-          .map(Checkout::read)
+          .map(HuntFiles::read)
           .toList();
     }
   }
