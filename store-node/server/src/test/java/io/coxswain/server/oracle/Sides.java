@@ -21,6 +21,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -194,7 +195,9 @@ final class Sides implements AutoCloseable, RandomRequests.Asked {
 
   /// One stream.
   private static final class Conversation<R extends Message> implements StreamObserver<R> {
-    private final BlockingQueue<R> answers = new LinkedBlockingQueue<>();
+    /// An empty element marks the end of the stream, so that a reader does not wait for its timeout.
+    private final BlockingQueue<Optional<R>> answers = new LinkedBlockingQueue<>();
+
     private volatile String end = "open";
     private final io.grpc.Context.CancellableContext context =
         io.grpc.Context.ROOT.withCancellation();
@@ -247,7 +250,8 @@ final class Sides implements AutoCloseable, RandomRequests.Asked {
 
     private @org.jspecify.annotations.Nullable R poll(long millis) {
       try {
-        return end.equals("open") ? answers.poll(millis, TimeUnit.MILLISECONDS) : answers.poll();
+        Optional<R> next = answers.poll(end.equals("open") ? millis : 0, TimeUnit.MILLISECONDS);
+        return next == null ? null : next.orElse(null);
       } catch (InterruptedException stop) {
         throw new AssertionError(stop);
       }
@@ -255,17 +259,19 @@ final class Sides implements AutoCloseable, RandomRequests.Asked {
 
     @Override
     public void onNext(R answer) {
-      answers.add(answer);
+      answers.add(Optional.of(answer));
     }
 
     @Override
     public void onError(Throwable failure) {
       end = describe(Status.fromThrowable(failure));
+      answers.add(Optional.empty());
     }
 
     @Override
     public void onCompleted() {
       end = "completed";
+      answers.add(Optional.empty());
     }
   }
 }
