@@ -45,8 +45,14 @@ final class Contest {
   ///
   /// @param created revision at which his key came to be
   /// @param value as it is now
+  /// @param first whether no other key was before it when it joined
   record Contender(
-      ResponseHeader header, ByteString key, long lease, long created, ByteString value) {}
+      ResponseHeader header,
+      ByteString key,
+      long lease,
+      long created,
+      ByteString value,
+      boolean first) {}
 
   Contest(OwnServices services, ByteString name) {
     this.services = services;
@@ -91,6 +97,11 @@ final class Contest {
         RequestOp.newBuilder()
             .setRequestPut(PutRequest.newBuilder().setKey(key).setValue(value).setLease(own))
             .build();
+    // The same transaction finds the owner, so that a free lock takes a single write.
+    RequestOp owner =
+        RequestOp.newBuilder()
+            .setRequestRange(everybody().setSortOrder(SortOrder.ASCEND).setKeysOnly(true))
+            .build();
     TxnResponse entered =
         services
             .kv()
@@ -98,14 +109,18 @@ final class Contest {
                 TxnRequest.newBuilder()
                     .addCompare(createdAt(key, 0))
                     .addSuccess(create)
+                    .addSuccess(owner)
                     .addFailure(read)
+                    .addFailure(owner)
                     .build());
+    boolean first = entered.getResponses(1).getResponseRange().getKvs(0).getKey().equals(key);
     if (entered.getSucceeded()) {
-      return new Contender(entered.getHeader(), key, own, entered.getHeader().getRevision(), value);
+      return new Contender(
+          entered.getHeader(), key, own, entered.getHeader().getRevision(), value, first);
     }
     KeyValue before = entered.getResponses(0).getResponseRange().getKvs(0);
     return new Contender(
-        entered.getHeader(), key, own, before.getCreateRevision(), before.getValue());
+        entered.getHeader(), key, own, before.getCreateRevision(), before.getValue(), first);
   }
 
   static Compare createdAt(ByteString key, long revision) {

@@ -39,6 +39,9 @@ public final class LockService extends LockGrpc.LockImplBase {
 
   private static LockResponse await(OwnServices services, Contest contest, Contender mine)
       throws InterruptedException, StatusException {
+    if (mine.first()) {
+      return LockResponse.newBuilder().setHeader(mine.header()).setKey(mine.key()).build();
+    }
     contest.awaitTurn(mine);
     RangeResponse still = services.kv().range(RangeRequest.newBuilder().setKey(mine.key()).build());
     if (still.getKvsCount() == 0) {
