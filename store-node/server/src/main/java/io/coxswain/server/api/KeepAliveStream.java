@@ -12,10 +12,21 @@ import io.coxswain.server.contract.RequestFailed;
 import io.coxswain.server.lease.LeaseReads;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
-import org.jspecify.annotations.Nullable;
+import java.util.ArrayDeque;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
 
-/// One client's renewals, answered one at a time in the order they came. Called on the client's loop only.
+/// One client's renewals, answered in the order they came. Called on the client's loop only.
+///
+/// etcd's clients renew all their leases on one stream, and each renewal takes a round trip to a quorum. So renewals overlap: one after the other,
+/// fifty leases at a round trip of 400 ms would take 20 s. A stream always has room for one renewal, and borrows room for more from a pool that all
+/// streams share. The pool bounds the memory of clients that do not read their responses.
 final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
+  static final int POOL_SIZE = 4096;
+  static final int BORROWED_MAX = 1024;
+
+  private final Semaphore pool;
+
   private final LeaseReads leases;
   private final Access access;
   private final CallerIdentity caller = CallerIdentity.current();
@@ -26,16 +37,24 @@ final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
   /// Whether gRPC was asked for a renewal that has not come.
   private boolean asked;
 
-  private boolean renewing;
+  /// Renewals whose response has not been sent, oldest first.
+  private final ArrayDeque<Renewal> renewals = new ArrayDeque<>();
+
+  private int borrowed;
   private boolean clientDone;
   private boolean closed;
 
+  private record Renewal(long leaseId, ResponseHeader header, CompletableFuture<Long> seconds) {}
+
+  /// @param pool has [#POOL_SIZE] permits and is shared by all streams of the member
   KeepAliveStream(
+      Semaphore pool,
       LeaseReads leases,
       Access access,
       Headers headers,
       Replies replies,
       ServerCallStreamObserver<LeaseKeepAliveResponse> client) {
+    this.pool = pool;
     this.leases = leases;
     this.access = access;
     this.headers = headers;
@@ -43,71 +62,90 @@ final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
     this.client = client;
     client.disableAutoRequest();
     client.setOnReadyThreshold(1);
-    client.setOnReadyHandler(this::takeNext);
-    client.setOnCancelHandler(() -> closed = true);
-    client.setOnCloseHandler(() -> closed = true);
-    takeNext();
+    client.setOnReadyHandler(this::proceed);
+    client.setOnCancelHandler(this::close);
+    client.setOnCloseHandler(this::close);
+    proceed();
   }
 
   @Override
   public void onNext(LeaseKeepAliveRequest request) {
     asked = false;
-    renewing = true;
+    if (closed) {
+      return;
+    }
     // Taken before renewing: a renewal must not carry a revision at which the lease is already gone
     // (etcd lease.go).
     ResponseHeader header = headers.now();
-    replies.onLoop(
+    CompletableFuture<Long> seconds =
         RequestFailed.attempt(
-            () -> access.ifAllowed(caller, request, () -> leases.keepAlive(request.getID()))),
-        (seconds, failure) -> renewed(request.getID(), header, seconds, failure));
+            () -> access.ifAllowed(caller, request, () -> leases.keepAlive(request.getID())));
+    renewals.add(new Renewal(request.getID(), header, seconds));
+    if (!seconds.isDone()) {
+      replies.onLoop(seconds, (_, _) -> proceed());
+    }
+    proceed();
   }
 
   @Override
   public void onError(Throwable gone) {
-    closed = true;
+    close();
   }
 
   @Override
   public void onCompleted() {
     clientDone = true;
-    closeIfIdle();
+    proceed();
   }
 
-  private void renewed(
-      long leaseId, ResponseHeader header, @Nullable Long seconds, @Nullable Throwable failure) {
-    renewing = false;
+  private void proceed() {
+    while (!renewals.isEmpty() && renewals.element().seconds().isDone()) {
+      respond(renewals.remove());
+    }
     if (closed) {
       return;
     }
-    if (failure != null || seconds == null) {
-      closed = true;
-      client.onError(
-          Faults.toStatus(failure != null ? failure : new IllegalStateException("no TTL"))
-              .asRuntimeException());
+    if (clientDone && renewals.isEmpty()) {
+      close();
+      client.onCompleted();
+    } else if (client.isReady()) {
+      takeNext();
+    }
+  }
+
+  private void respond(Renewal renewal) {
+    if (renewal.seconds().isCompletedExceptionally()) {
+      close();
+      client.onError(Faults.toStatus(renewal.seconds().exceptionNow()).asRuntimeException());
       return;
     }
     client.onNext(
         LeaseKeepAliveResponse.newBuilder()
-            .setHeader(header)
-            .setID(leaseId)
-            .setTTL(seconds)
+            .setHeader(renewal.header())
+            .setID(renewal.leaseId())
+            .setTTL(renewal.seconds().resultNow())
             .build());
-    closeIfIdle();
-    takeNext();
   }
 
-  /// The next renewal is read when the client has read the answer to the last.
+  /// The client has read all responses, so their room is free. Asks for another renewal if there is room for it.
   private void takeNext() {
-    if (!asked && !renewing && !closed && client.isReady()) {
+    int needed = renewals.size();
+    if (borrowed > needed) {
+      pool.release(borrowed - needed);
+      borrowed = needed;
+    } else if (!asked && borrowed < needed && borrowed < BORROWED_MAX && pool.tryAcquire()) {
+      borrowed++;
+    }
+    if (!asked && borrowed == needed) {
       asked = true;
       client.request(1);
     }
   }
 
-  private void closeIfIdle() {
-    if (clientDone && !renewing && !closed) {
-      closed = true;
-      client.onCompleted();
-    }
+  private void close() {
+    closed = true;
+    renewals.clear();
+    pool.release(borrowed);
+    borrowed = 0;
   }
 }

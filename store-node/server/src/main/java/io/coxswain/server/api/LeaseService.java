@@ -28,6 +28,7 @@ import io.coxswain.server.world.Randomness;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
 
 /// Granting, renewing and ending leases.
 final class LeaseService extends LeaseGrpc.LeaseImplBase {
@@ -40,6 +41,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
   private final Replies replies;
   private final LeaseAnswers answers;
   private final Randomness randomness;
+  private final Semaphore renewalPool = new Semaphore(KeepAliveStream.POOL_SIZE);
 
   LeaseService(
       ApiBackend backend,
@@ -86,6 +88,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
   public StreamObserver<LeaseKeepAliveRequest> leaseKeepAlive(
       StreamObserver<LeaseKeepAliveResponse> client) {
     return new KeepAliveStream(
+        renewalPool,
         leases,
         access,
         headers,

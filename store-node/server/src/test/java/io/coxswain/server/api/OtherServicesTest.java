@@ -45,6 +45,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
 import org.bouncycastle.crypto.generators.OpenBSDBCrypt;
 import org.junit.jupiter.api.AfterEach;
@@ -136,16 +137,56 @@ class OtherServicesTest {
     Caught<LeaseKeepAliveRequest, LeaseKeepAliveResponse> client = Caught.all();
     StreamObserver<LeaseKeepAliveRequest> requests = leases.leaseKeepAlive(client);
     requests.onNext(LeaseKeepAliveRequest.newBuilder().setID(1).build());
+    server.member.revision = 50;
     requests.onNext(LeaseKeepAliveRequest.newBuilder().setID(2).build());
     requests.onCompleted();
     assertThat(client.messages).isEmpty();
-    server.member.revision = 50;
+    server.member.revision = 51;
     first.complete(60L);
     server.runLoop();
     assertThat(client.messages).extracting(LeaseKeepAliveResponse::getID).containsExactly(1L, 2L);
     assertThat(client.messages.getFirst().getHeader().getRevision()).isEqualTo(1);
     assertThat(client.messages.getLast().getHeader().getRevision()).isEqualTo(50);
     assertThat(client.end).contains(Status.OK);
+  }
+
+  @Test
+  void renewalsOfOneStreamOverlapWithinAPoolThatAllStreamsShare() {
+    CompletableFuture<Long> confirmed = new CompletableFuture<>();
+    AtomicInteger begun = new AtomicInteger();
+    server.member.renewing =
+        _ -> {
+          begun.incrementAndGet();
+          return confirmed;
+        };
+    int perStream = 1 + KeepAliveStream.BORROWED_MAX;
+    int streams = KeepAliveStream.POOL_SIZE / KeepAliveStream.BORROWED_MAX;
+    StreamObserver<LeaseKeepAliveRequest> first = renew(Caught.all(), perStream + 5);
+    assertThat(begun).hasValue(perStream);
+    for (int i = 1; i < streams; i++) {
+      renew(Caught.all(), perStream);
+    }
+
+    begun.set(0);
+    Caught<LeaseKeepAliveRequest, LeaseKeepAliveResponse> late = Caught.all();
+    renew(late, 10);
+    assertThat(begun).as("the pool is empty").hasValue(1);
+    first.onError(Status.CANCELLED.asException());
+    renew(Caught.all(), 10);
+    assertThat(begun).as("a cancelled stream returns its room").hasValue(11);
+
+    confirmed.complete(60L);
+    server.runLoop();
+    assertThat(late.messages).hasSize(10);
+  }
+
+  private StreamObserver<LeaseKeepAliveRequest> renew(
+      Caught<LeaseKeepAliveRequest, LeaseKeepAliveResponse> client, int count) {
+    StreamObserver<LeaseKeepAliveRequest> requests = leases.leaseKeepAlive(client);
+    for (int id = 1; id <= count; id++) {
+      requests.onNext(LeaseKeepAliveRequest.newBuilder().setID(id).build());
+    }
+    return requests;
   }
 
   @Test
