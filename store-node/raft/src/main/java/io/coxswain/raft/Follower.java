@@ -114,7 +114,7 @@ final class Follower implements Role {
 
   @Override
   public void tick() {
-    reads.expire();
+    reads.repeatIfDue(leader);
     if (!hearsLeader()) {
       answerHeldPreVotes();
     }

@@ -1,15 +1,19 @@
 package io.coxswain.raft;
 
-import java.util.Iterator;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.LinkedHashSet;
+import java.util.SequencedSet;
 
-/// Reads a follower has passed to the leader and waits for; each is answered or dropped, once.
+/// Reads that a follower has forwarded to the leader. Each is answered or dropped once.
+///
+/// No read is abandoned because its response is late, so reads work at any distance. A response also answers every older read: its request left
+/// after those reads had arrived. For the same reason it is enough to repeat the newest request in case messages were lost.
 final class ForwardedReads {
   private final Core core;
 
-  /// Request to the time its answer is given up, oldest first.
-  private final Map<Long, Long> waiting = new LinkedHashMap<>();
+  /// Request IDs, oldest first.
+  private final SequencedSet<Long> waiting = new LinkedHashSet<>();
+
+  private long repeatAtNanos;
 
   ForwardedReads(Core core) {
     this.core = core;
@@ -20,35 +24,34 @@ final class ForwardedReads {
       core.outbox.dropRead(requestId);
       return;
     }
-    waiting.put(requestId, core.now() + core.timing.electionNanos());
-    core.outbox.now(new Message.ReadRequest(core.id(), leader, core.term(), requestId));
+    waiting.addLast(requestId);
+    requestNewest(leader);
   }
 
   void answered(Message.ReadReply reply) {
-    if (waiting.remove(reply.requestId()) != null) {
-      core.outbox.read(reply.requestId(), reply.index());
+    while (waiting.contains(reply.requestId())) {
+      core.outbox.read(waiting.removeFirst(), reply.index());
     }
   }
 
-  /// Request or answer may have been lost; the caller asks again under a fresh id.
-  void expire() {
-    Iterator<Map.Entry<Long, Long>> oldestFirst = waiting.entrySet().iterator();
-    while (oldestFirst.hasNext()) {
-      Map.Entry<Long, Long> read = oldestFirst.next();
-      if (!Deadline.due(core.now(), read.getValue())) {
-        return;
-      }
-      core.outbox.dropRead(read.getKey());
-      oldestFirst.remove();
+  void repeatIfDue(long leader) {
+    if (Deadline.due(core.now(), deadlineNanos())) {
+      requestNewest(leader);
     }
+  }
+
+  private void requestNewest(long leader) {
+    repeatAtNanos =
+        core.now() + Timing.HEARTBEATS_PER_ELECTION_MIN * core.timing.current().heartbeatNanos();
+    core.outbox.now(new Message.ReadRequest(core.id(), leader, core.term(), waiting.getLast()));
   }
 
   long deadlineNanos() {
-    return waiting.isEmpty() ? Deadline.NEVER : waiting.values().iterator().next();
+    return waiting.isEmpty() ? Deadline.NEVER : repeatAtNanos;
   }
 
   void dropAll() {
-    waiting.keySet().forEach(core.outbox::dropRead);
+    waiting.forEach(core.outbox::dropRead);
     waiting.clear();
   }
 }

@@ -64,7 +64,8 @@ final class Leader implements Role {
 
   @Override
   public long deadlineNanos() {
-    long heartbeat = heartbeatNanos + tempo.heartbeatNanos();
+    long heartbeat =
+        Deadline.earlier(heartbeatNanos + tempo.heartbeatNanos(), reads.deadlineNanos());
     return Deadline.earlier(
         Deadline.earlier(heartbeat, quorumDeadlineNanos()), transfer.deadlineNanos());
   }
@@ -78,6 +79,7 @@ final class Leader implements Role {
   @Override
   public void tick() {
     transfer.expire();
+    dirty |= reads.wantsRound();
     if (Deadline.due(core.now(), quorumDeadlineNanos())) {
       core.follow(core.term(), MemberId.NONE);
     } else if (Deadline.due(core.now(), heartbeatNanos + tempo.heartbeatNanos())) {

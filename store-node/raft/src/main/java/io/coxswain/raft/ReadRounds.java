@@ -10,10 +10,16 @@ import java.util.List;
 /// Reads that wait share a round. A read joins only a round that begins after it arrived, so that an
 /// answer to the round proves this leader was still the leader after the read began.
 final class ReadRounds {
+  /// Rounds that overlap begin at least this far apart. On a LAN a round ends sooner, so one round at a time gathers many reads.
+  private static final long SPACING_NANOS_MIN = 5_000_000;
+
+  /// Over a long distance a read waits for at most this fraction of a round trip before its round begins.
+  private static final int ROUNDS_PER_ROUND_TRIP = 16;
+
   /// A read of this member (`from` is itself) or one a follower passed on.
   private record Read(long from, long requestId) {}
 
-  private record Round(long number, long index, List<Read> reads) {}
+  private record Round(long number, long index, long beganNanos, List<Read> reads) {}
 
   private final Core core;
   private List<Read> waiting = new ArrayList<>();
@@ -33,16 +39,25 @@ final class ReadRounds {
     }
   }
 
-  /// Whether a heartbeat round should begin for the sake of reads; while one is under way the next is
-  /// put off, to gather more of them.
+  /// Whether a heartbeat round should begin for the reads that wait.
   boolean wantsRound() {
-    return !waiting.isEmpty() && underWay.isEmpty();
+    return !waiting.isEmpty() && (underWay.isEmpty() || Deadline.due(core.now(), deadlineNanos()));
+  }
+
+  /// When the reads that wait get a round although earlier rounds are still unanswered.
+  long deadlineNanos() {
+    if (waiting.isEmpty() || underWay.isEmpty()) {
+      return Deadline.NEVER;
+    }
+    long newest = underWay.getLast().beganNanos();
+    long unanswered = newest - underWay.getFirst().beganNanos();
+    return newest + Math.max(SPACING_NANOS_MIN, unanswered / ROUNDS_PER_ROUND_TRIP);
   }
 
   /// A heartbeat round begins; all who wait join it.
   void begin(long round) {
     if (!waiting.isEmpty()) {
-      underWay.addLast(new Round(round, core.log.commit(), waiting));
+      underWay.addLast(new Round(round, core.log.commit(), core.now(), waiting));
       waiting = new ArrayList<>();
     }
   }
