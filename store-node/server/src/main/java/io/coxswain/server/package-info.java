@@ -7,9 +7,9 @@
 /// | `launch` | the launcher for images without a shell | memory |
 /// | `tuning` | timeout tuning, diagnosis and leader placement | forward consensus peer contract timing lane metrics world |
 /// | `monitor` | periodic checks: disk space, corruption, cluster version, compaction | forward consensus state apply lease membership contract mvcc disk lane config fault world |
-/// | `forward` | requests that are forwarded to another member | consensus lease membership peer contract mvcc |
+/// | `forward` | requests that are forwarded to another member | consensus lease membership peer contract timing mvcc |
 /// | `consensus` | the only caller of `RaftNode`; proposals, reads and leader transfers in flight | state apply lease membership contract timing wal disk lane world |
-/// | `bootstrap` | bootstrap, join, restart, quorum recovery and restore | backup state apply auth membership peer contract wal disk config memory fault world |
+/// | `bootstrap` | bootstrap, join, restart, quorum recovery and restore | backup state apply auth membership peer contract timing wal disk config memory fault world |
 /// | `backup` | export and import of etcd's snapshot file | apply lease auth membership contract watch mvcc bbolt lane memory fault wire world |
 /// | `state` | the applied state: apply lane, flushes, sending and installing snapshots | apply lease auth membership peer contract watch wal mvcc disk lane memory fault wire world |
 /// | `gateway` | one port for gRPC, HTTP/1.1 and JSON | gateway.health gateway.json gateway.http gateway.limits concurrency api api.response api.backend auth contract tls grpc platform config metrics world |
@@ -35,7 +35,7 @@
 /// | `contract` | interfaces between the client API and the member | watch mvcc |
 /// | `usage` | traffic by user and size by prefix |  |
 /// | `watch` | watchers and their events | mvcc mvcc.index keys lane memory world |
-/// | `timing` | measurements of round trips, fsync and pauses | lane world |
+/// | `timing` | measurements of round trips, fsync and pauses, and the deadlines that follow them | lane world |
 /// | `wal` | the write-ahead log | lane fault wire world |
 /// | `mvcc` | the multi-version key-value store | mvcc.index keys memory fault world |
 /// | `mvcc.index` | the in-memory key index | keys memory |

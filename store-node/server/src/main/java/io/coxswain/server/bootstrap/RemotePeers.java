@@ -8,21 +8,14 @@ import io.coxswain.server.fault.FaultCode;
 import io.coxswain.server.fault.StoreFault;
 import io.coxswain.server.membership.MemberList;
 import io.coxswain.server.peer.MemberNetwork;
-import io.grpc.Status;
+import io.coxswain.server.timing.Deadlines;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,7 +23,7 @@ import org.slf4j.LoggerFactory;
 /// few seconds whom it waits for.
 public final class RemotePeers implements Bootstrap.Census {
   private static final Logger LOG = LoggerFactory.getLogger(RemotePeers.class);
-  private static final Duration PATIENCE = Duration.ofSeconds(2);
+
   private static final long PAUSE_MILLIS = 100;
 
   /// Members that miss another one dial it at least this often (`PeerSettings#redialMax()` and the dial).
@@ -40,22 +33,19 @@ public final class RemotePeers implements Bootstrap.Census {
 
   private final MemberNetwork transport;
 
-  /// Why addresses gave no answer the last time, one line each.
-  private final List<String> silent = new ArrayList<>();
-
   public RemotePeers(MemberNetwork transport) {
     this.transport = transport;
   }
 
   @Override
   public Cluster find(List<List<URI>> addresses) throws InterruptedException {
-    RecallRequest anybody = RecallRequest.getDefaultInstance();
+    RepeatedRecall recall = recall(addresses, RecallRequest.getDefaultInstance());
     for (int round = 0; ; round++) {
-      Optional<Cluster> newest = newest(askAll(addresses, anybody));
+      Optional<Cluster> newest = newest(recall.round());
       if (newest.isPresent()) {
         return newest.get();
       }
-      pause(round, "no cluster member has responded yet; trying " + addresses + why());
+      pause(round, "no cluster member has responded yet; trying " + addresses + recall.failures());
     }
   }
 
@@ -103,8 +93,9 @@ public final class RemotePeers implements Bootstrap.Census {
   }
 
   private void ask(Bootstrap.Plan plan, RecallRequest request) throws InterruptedException {
+    RepeatedRecall recall = recall(plan.others(), request);
     for (int round = 0; ; round++) {
-      List<RecallReply> answers = askAll(plan.others(), request);
+      List<RecallReply> answers = recall.round();
       int counted = requireUnknown(answers, request.getMemberId());
       if (counted >= plan.answersNeeded()) {
         return;
@@ -112,7 +103,7 @@ public final class RemotePeers implements Bootstrap.Census {
       pause(
           round,
           "the data directory is empty, so %d of %s must confirm that this member has not run before; %d confirmed%s"
-              .formatted(plan.answersNeeded(), plan.others(), counted, why()));
+              .formatted(plan.answersNeeded(), plan.others(), counted, recall.failures()));
     }
   }
 
@@ -146,29 +137,8 @@ public final class RemotePeers implements Bootstrap.Census {
     }
   }
 
-  private List<RecallReply> askAll(List<List<URI>> addresses, RecallRequest request)
-      throws InterruptedException {
-    Map<URI, CompletableFuture<RecallReply>> asked = new LinkedHashMap<>();
-    for (List<URI> urls : addresses) {
-      asked.put(urls.getFirst(), transport.recall(urls.getFirst(), request, PATIENCE));
-    }
-    silent.clear();
-    List<RecallReply> replies = new ArrayList<>();
-    for (Map.Entry<URI, CompletableFuture<RecallReply>> answer : asked.entrySet()) {
-      try {
-        replies.add(answer.getValue().get(2 * PATIENCE.toMillis(), TimeUnit.MILLISECONDS));
-      } catch (ExecutionException refused) {
-        silent.add(
-            "%s: %s".formatted(answer.getKey(), Status.fromThrowable(refused).getDescription()));
-      } catch (TimeoutException notYet) {
-        LOG.debug("a member did not respond", notYet);
-      }
-    }
-    return replies;
-  }
-
-  private String why() {
-    return silent.isEmpty() ? "" : " (%s)".formatted(String.join("; ", silent));
+  private RepeatedRecall recall(List<List<URI>> addresses, RecallRequest request) {
+    return new RepeatedRecall(transport, addresses, request, Deadlines.BOOTSTRAP_RETRY);
   }
 
   private static void pause(int round, String waitingFor) throws InterruptedException {

@@ -61,7 +61,7 @@ final class ClientRequests {
     return reads.failed();
   }
 
-  /// Rounds of linearizable reads that had to be asked again, since the start. Any thread.
+  /// Rounds of linearizable reads that had no response in the usual time, since the start. Any thread.
   long slowReadRounds() {
     return reads.slow();
   }
@@ -168,12 +168,15 @@ final class ClientRequests {
     }
   }
 
-  /// Fails calls that began before `oldestNanos`, and asks lost rounds again.
-  void expire(ConsensusView view, long oldestNanos, long nowNanos) {
+  /// Fails calls that began before `oldestNanos`.
+  void expire(ConsensusView view, long oldestNanos) {
     pending.requests().expire(oldestNanos, view::timeoutError);
     pending.changes().expire(oldestNanos, view::timeoutError);
     inFlight.forgetAnswered();
     reads.fail(read -> read.startNanos() - oldestNanos <= 0, WireError.TIMEOUT);
-    reads.retryOverdue(nowNanos);
+  }
+
+  void countSlowReads(long nowNanos, long slowNanos) {
+    reads.countSlow(nowNanos, slowNanos);
   }
 }

@@ -8,6 +8,7 @@ import io.coxswain.raft.Ready;
 import io.coxswain.raft.SnapshotMeta;
 import io.coxswain.server.lane.Lane;
 import io.coxswain.server.state.ApplierEvent;
+import io.coxswain.server.timing.Deadlines;
 import io.coxswain.server.world.Clock;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
@@ -22,13 +23,14 @@ import org.slf4j.LoggerFactory;
 public final class ConsensusLoop implements Lane<ConsensusEvent> {
   private static final Logger LOG = LoggerFactory.getLogger(ConsensusLoop.class);
 
-  /// How often waiting calls are looked through for those whose time is up, and lost rounds asked again.
+  /// How often waiting calls are looked through for those whose time is up.
   private static final long SWEEP_NANOS = 500_000_000L;
 
   private final RaftNode raft;
   private final Clock clock;
   private final Outlets outlets;
   private final ConsensusViews views;
+  private final Deadlines deadlines;
   private final ClientRequests calls;
   private final HeartbeatDelays heartbeatDelays = new HeartbeatDelays();
   private final DeferredMessages deferred;
@@ -84,15 +86,17 @@ public final class ConsensusLoop implements Lane<ConsensusEvent> {
       Clock clock,
       Outlets outlets,
       ConsensusViews views,
+      Deadlines deadlines,
       PendingCalls pending,
       RequestIds ids) {
     this.raft = raft;
     this.clock = clock;
     this.outlets = outlets;
     this.views = views;
+    this.deadlines = deadlines;
+    deadlines.follow(views.view().electionNanos());
     this.calls =
-        new ClientRequests(
-            this::step, outlets::apply, pending, new ReadIndexBatches(ids::next, SWEEP_NANOS));
+        new ClientRequests(this::step, outlets::apply, pending, new ReadIndexBatches(ids::next));
     this.deferred = new DeferredMessages(outlets::send);
     this.timerGuard = new ElectionTimerGuard(outlets::readPeers);
     this.steppedAtNanos = clock.nanoTime();
@@ -119,7 +123,7 @@ public final class ConsensusLoop implements Lane<ConsensusEvent> {
     return calls.failedReads();
   }
 
-  /// Rounds of linearizable reads that had to be asked again, since the start. Any thread.
+  /// Rounds of linearizable reads that had no response in the usual time, since the start. Any thread.
   public long slowReadRounds() {
     return calls.slowReadRounds();
   }
@@ -191,8 +195,9 @@ public final class ConsensusLoop implements Lane<ConsensusEvent> {
     }
     if (now - sweepAtNanos >= 0) {
       sweepAtNanos = now + SWEEP_NANOS;
-      long oldest = now - view().requestTimeoutNanos();
-      calls.expire(view(), oldest, now);
+      long oldest = now - deadlines.request().toNanos();
+      calls.expire(view(), oldest);
+      calls.countSlowReads(now, deadlines.slowRead().toNanos());
       transfers.expire(oldest);
     }
   }
@@ -238,6 +243,7 @@ public final class ConsensusLoop implements Lane<ConsensusEvent> {
     calls.take(ready);
     // 5. Show the others how things stand now.
     boolean leader = views.show(ready, steppedAtNanos);
+    ready.timing().ifPresent(timing -> deadlines.follow(timing.current().electionNanos()));
     ready.roleChange().ifPresent(change -> outlets.onRole(change, steppedAtNanos));
     if (leader) {
       leaderChanged = true;

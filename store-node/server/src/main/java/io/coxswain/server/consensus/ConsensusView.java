@@ -21,11 +21,6 @@ public record ConsensusView(
     long electionNanos,
     boolean learner) {
 
-  /// etcd's time-out of a request: 5 s for queues and disks, and two elections.
-  long requestTimeoutNanos() {
-    return 5_000_000_000L + 2 * electionNanos;
-  }
-
   /// Which of etcd's time-outs a call that began at `startNanos` gets: whether it waited while one leader
   /// was lost and the next one found. As in etcd, a cluster that finds none just times out
   /// (`server/etcdserver/server.go`, `parseProposeCtxErr`).

@@ -14,24 +14,22 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /// Linearizable reads that wait for their index. All that arrive in one turn of the lane share a round; a
-/// round takes nobody in after it was asked, and is asked again only under a fresh id: a late answer to a
-/// reused id would be a stale read (etcd #20418). Confined to the consensus lane.
+/// round takes nobody in after it was asked, because its response could then be older than the read (etcd #20418). The core repeats lost
+/// requests, so a round is asked again, under a fresh ID, only when the core drops it. Confined to the consensus lane.
 public final class ReadIndexBatches {
   /// Reads that may wait at this member; more are turned away.
   private static final int WAITING_MAX = 100_000;
 
   private final LongSupplier freshId;
-  private final long retryNanos;
+
   private final Map<Long, Round> asked = new HashMap<>();
   private List<ConsensusEvent.Read> arriving = new ArrayList<>();
   private int waiting;
   private final AtomicLong failed = new AtomicLong();
   private final LongAdder slow = new LongAdder();
 
-  /// @param retryNanos after which an unanswered round is asked again
-  public ReadIndexBatches(LongSupplier freshId, long retryNanos) {
+  public ReadIndexBatches(LongSupplier freshId) {
     this.freshId = freshId;
-    this.retryNanos = retryNanos;
   }
 
   public void add(ConsensusEvent.Read read) {
@@ -72,16 +70,14 @@ public final class ReadIndexBatches {
     }
   }
 
-  /// Rounds that were lost on the way go into the next one.
-  public void retryOverdue(long nowNanos) {
-    List<Long> overdue = new ArrayList<>();
-    asked.forEach((id, round) -> {
-      if (nowNanos - round.askedNanos >= retryNanos) {
-        overdue.add(id);
+  /// Counts each round once that has waited for `slowNanos`. Its readers keep waiting for the response.
+  public void countSlow(long nowNanos, long slowNanos) {
+    for (Round round : asked.values()) {
+      if (!round.counted && nowNanos - round.askedNanos >= slowNanos) {
+        round.counted = true;
+        slow.increment();
       }
-    });
-    slow.add(overdue.size());
-    overdue.forEach(this::dropped);
+    }
   }
 
   /// Fails the readers that `chosen` picks.
@@ -95,7 +91,7 @@ public final class ReadIndexBatches {
     return failed.get();
   }
 
-  /// Rounds that had no answer in time and were asked again, since the start. Any thread.
+  /// Rounds that had no response in the usual time, since the start. Any thread.
   public long slow() {
     return slow.sum();
   }
@@ -118,5 +114,14 @@ public final class ReadIndexBatches {
     }
   }
 
-  private record Round(List<ConsensusEvent.Read> readers, long askedNanos) {}
+  private static final class Round {
+    private final List<ConsensusEvent.Read> readers;
+    private final long askedNanos;
+    private boolean counted;
+
+    Round(List<ConsensusEvent.Read> readers, long askedNanos) {
+      this.readers = readers;
+      this.askedNanos = askedNanos;
+    }
+  }
 }

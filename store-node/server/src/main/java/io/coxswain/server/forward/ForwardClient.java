@@ -12,7 +12,7 @@ import io.coxswain.server.contract.RequestFailed;
 import io.coxswain.server.lease.LeaseReads.TimeToLive;
 import io.coxswain.server.mvcc.HashAnswer;
 import io.coxswain.server.peer.MemberNetwork;
-import java.time.Duration;
+import io.coxswain.server.timing.Deadlines;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -20,14 +20,12 @@ import java.util.function.Consumer;
 
 /// Asks the other members over the network, in the words of [ForwardCodec].
 public final class ForwardClient implements PeerCalls {
-  private static final Duration PATIENCE = Duration.ofSeconds(5);
-
-  /// For a new connection to a member that is seconds away.
-  private static final Duration TELEMETRY_PATIENCE = Duration.ofSeconds(25);
 
   private final MemberNetwork transport;
+  private final Deadlines deadlines;
 
-  public ForwardClient(MemberNetwork transport) {
+  public ForwardClient(MemberNetwork transport, Deadlines deadlines) {
+    this.deadlines = deadlines;
     this.transport = transport;
   }
 
@@ -53,7 +51,7 @@ public final class ForwardClient implements PeerCalls {
             transport.forward(
                 member,
                 ForwardRequest.newBuilder().setAssessment(assessment).build(),
-                TELEMETRY_PATIENCE))
+                Deadlines.FIRST_RESPONSE))
         .thenApply(ForwardReply::getTelemetry);
   }
 
@@ -80,6 +78,6 @@ public final class ForwardClient implements PeerCalls {
   }
 
   private CompletableFuture<ForwardReply> answer(long member, ForwardRequest question) {
-    return ForwardCodec.orFailure(transport.forward(member, question, PATIENCE));
+    return ForwardCodec.orFailure(transport.forward(member, question, deadlines.call(member)));
   }
 }

@@ -1,6 +1,7 @@
 package io.coxswain.server.lease;
 
 import io.coxswain.server.world.Clock;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
 /// The leader's watch over deadlines. Keeps nothing and expires nothing between [#end()] and
@@ -22,9 +24,6 @@ final class Expiry {
   /// lease may hold more.
   static final int IN_FLIGHT_MAX = 1000;
 
-  /// A proposal may get lost; then it is made again.
-  static final long RETRY_NANOS = 3_000_000_000L;
-
   /// About 90 years: TTLs beyond it never end, and sums don't overflow.
   static final long TTL_SECONDS_KEPT_MAX = 3_000_000_000L;
 
@@ -32,6 +31,9 @@ final class Expiry {
 
   private final LeaseStore book;
   private final Clock clock;
+
+  /// A proposal may get lost; it is made again after this time.
+  private final Supplier<Duration> retry;
 
   private final Map<Long, Lease> kept = new HashMap<>();
 
@@ -46,9 +48,10 @@ final class Expiry {
   private final LongAdder found = new LongAdder();
   private boolean keeping;
 
-  Expiry(LeaseStore book, Clock clock) {
+  Expiry(LeaseStore book, Clock clock, Supplier<Duration> retry) {
     this.book = book;
     this.clock = clock;
+    this.retry = retry;
   }
 
   /// This member leads now: every lease gets its seconds and the extension.
@@ -160,7 +163,7 @@ final class Expiry {
   }
 
   private void revoke(Lease lease, long now, List<Long> expired) {
-    Revocation proposed = new Revocation(now + RETRY_NANOS, 1 + lease.keys().size());
+    Revocation proposed = new Revocation(now + retry.get().toNanos(), 1 + lease.keys().size());
     revoking.putLast(lease, proposed);
     inFlight += proposed.weight();
     expired.add(lease.id());

@@ -6,6 +6,8 @@ import io.coxswain.server.lane.Lane;
 import io.coxswain.server.lane.Mailbox;
 import io.coxswain.server.lease.LeaseReads.TimeToLive;
 import io.coxswain.server.world.Clock;
+import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -14,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /// The lane that keeps time for leases: on the leader it renews, answers how much is left, and proposes
@@ -56,29 +59,37 @@ public final class Lessor implements Lane<Lessor.Event> {
   /// 0 while this member does not lead.
   private long term;
 
-  /// Answered after the round that runs now; then those that came meanwhile get a round of their own.
-  private List<Question> inRound = List.of();
+  /// Questions that arrived in one turn, and the confirmation of leadership that began after them.
+  private record Round(List<Question> questions, CompletableFuture<Void> confirmed) {}
 
-  private CompletableFuture<Void> round = CompletableFuture.completedFuture(null);
+  /// Oldest first. Rounds overlap, so that a question waits for one round trip only. They end in order, because a round relies on the
+  /// checkpoints that earlier rounds clear.
+  private final ArrayDeque<Round> rounds = new ArrayDeque<>();
+
   private List<Question> waiting = new ArrayList<>();
+
+  /// Questions in `rounds` and `waiting`.
+  private int unconfirmed;
 
   /// Renewals that came when the revocation was proposed already: answered when it is applied.
   private final Map<Long, List<Question.Renew>> revoked = new HashMap<>();
 
   private int late;
 
+  /// @param revocationRetry how long to wait for a revocation before it is proposed again
   /// @param checkpointing see [Checkpoints]
   public Lessor(
       Mailbox<Event> own,
       LeaseStore book,
       LeaseAuthority authority,
       Clock clock,
+      Supplier<Duration> revocationRetry,
       boolean checkpointing) {
     this.own = own;
     this.book = book;
     this.authority = authority;
     this.clock = clock;
-    this.expiry = new Expiry(book, clock);
+    this.expiry = new Expiry(book, clock, revocationRetry);
     this.checkpoints = new Checkpoints(book, authority, clock, checkpointing);
   }
 
@@ -136,19 +147,33 @@ public final class Lessor implements Lane<Lessor.Event> {
   @Override
   public void endOfTurn() {
     lookAtChanges();
-    if (round.isDone() && !inRound.isEmpty()) {
-      List<Question> answered = inRound;
-      inRound = List.of();
-      Optional<WireError> failure = failureOfRound();
-      failure.ifPresent(_ -> checkpoints.keep(renewed(answered)));
-      answered.forEach(question -> failure.ifPresentOrElse(question::fail, () -> answer(question)));
+    while (!rounds.isEmpty() && rounds.element().confirmed().isDone()) {
+      failureOf(rounds.element().confirmed())
+          .ifPresentOrElse(this::failRounds, () -> takeOldestRound().forEach(this::answer));
     }
-    if (inRound.isEmpty() && !waiting.isEmpty()) {
-      inRound = waiting;
+    if (!waiting.isEmpty()) {
+      List<Question> inRound = waiting;
       waiting = new ArrayList<>();
-      round = checkpoints.clear(renewed(inRound)).thenCompose(_ -> authority.confirmLead());
+      CompletableFuture<Void> round =
+          checkpoints.clear(renewed(inRound)).thenCompose(_ -> authority.confirmLead());
+      rounds.add(new Round(inRound, round));
       // What whenComplete answers is done only after its action: the lane could look before that.
       var _ = round.whenComplete((_, _) -> look());
+    }
+  }
+
+  private List<Question> takeOldestRound() {
+    List<Question> questions = rounds.remove().questions();
+    unconfirmed -= questions.size();
+    return questions;
+  }
+
+  /// The oldest round has failed. Later rounds fail with it, because the checkpoints that it should have cleared may remain.
+  private void failRounds(WireError error) {
+    while (!rounds.isEmpty()) {
+      List<Question> failed = takeOldestRound();
+      checkpoints.keep(renewed(failed));
+      failed.forEach(question -> question.fail(error));
     }
   }
 
@@ -179,7 +204,7 @@ public final class Lessor implements Lane<Lessor.Event> {
         .toList();
   }
 
-  private Optional<WireError> failureOfRound() {
+  private static Optional<WireError> failureOf(CompletableFuture<Void> round) {
     if (!round.isCompletedExceptionally()) {
       return Optional.empty();
     }
@@ -202,10 +227,11 @@ public final class Lessor implements Lane<Lessor.Event> {
   private void accept(Question question) {
     if (term == 0) {
       question.fail(WireError.NOT_LEADER);
-    } else if (waiting.size() >= QUESTIONS_MAX) {
+    } else if (unconfirmed >= QUESTIONS_MAX) {
       question.fail(WireError.TOO_MANY_REQUESTS);
     } else {
       waiting.add(question);
+      unconfirmed++;
       if (question instanceof Question.Renew renewal) {
         // At once, so that it doesn't expire while the round runs; more time is always safe.
         renewIfAlive(renewal);
@@ -267,14 +293,15 @@ public final class Lessor implements Lane<Lessor.Event> {
     term = 0;
     expiry.end();
     checkpoints.end();
-    List<Question> unanswered = new ArrayList<>(inRound);
+    List<Question> unanswered = new ArrayList<>();
+    rounds.forEach(round -> unanswered.addAll(round.questions()));
     unanswered.addAll(waiting);
     revoked.values().forEach(unanswered::addAll);
-    inRound = List.of();
+    rounds.clear();
+    unconfirmed = 0;
     waiting = new ArrayList<>();
     revoked.clear();
     late = 0;
-    round = CompletableFuture.completedFuture(null);
     unanswered.forEach(question -> question.fail(WireError.NOT_LEADER));
   }
 }

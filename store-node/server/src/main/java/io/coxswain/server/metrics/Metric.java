@@ -33,7 +33,7 @@ public enum Metric {
   SLOW_READ_INDEXES(
       COUNTER,
       "etcd_server_slow_read_indexes_total",
-      "Read index requests that were retried because no response arrived in time."),
+      "Read index requests without a response after 500 ms and three round trips."),
   HEARTBEATS_LATE(
       COUNTER,
       "etcd_server_heartbeat_send_failures_total",

@@ -15,18 +15,16 @@ import org.slf4j.LoggerFactory;
 public final class InitialCorruptionCheck {
   private static final Logger LOG = LoggerFactory.getLogger(InitialCorruptionCheck.class);
 
-  /// How long members are waited for: etcd's request timeout.
-  private static final Duration PATIENCE = Duration.ofSeconds(7);
-
   private InitialCorruptionCheck() {}
 
   /// Waits for the comparison.
   ///
   /// @throws StoreFault `STATE_DIFFERS`
-  public static void require(long memberId, CompletableFuture<HashComparison> compared)
+  public static void require(
+      long memberId, CompletableFuture<HashComparison> compared, Duration timeout)
       throws InterruptedException {
     try {
-      HashComparison comparison = compared.get(PATIENCE.toNanos(), TimeUnit.NANOSECONDS);
+      HashComparison comparison = compared.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
       if (comparison.differs(memberId)) {
         throw new StoreFault(
             FaultCode.STATE_DIFFERS,

@@ -81,6 +81,7 @@ final class LaneFactory {
         found.leases(),
         new LeaseProposer(requests, lanes.consensus(), found.ids()),
         world.clock(),
+        outside.peers().deadlines()::revocationRetry,
         config.features().leaseCheckpoints());
   }
 
@@ -163,6 +164,7 @@ final class LaneFactory {
             () -> state.standing().members().members(),
             measured,
             outside.peers().asked(),
+            outside.peers().deadlines(),
             TimingPolicy.newBuilder()
                 .setAutomatic(config.timing().automatic())
                 .setFast(config.timing().fast())
@@ -172,7 +174,13 @@ final class LaneFactory {
 
   ConsensusLoop consensusLoop(ReadyHandler outlets) {
     return new ConsensusLoop(
-        found.raft(), world.clock(), outlets, views, found.pending(), found.ids());
+        found.raft(),
+        world.clock(),
+        outlets,
+        views,
+        outside.peers().deadlines(),
+        found.pending(),
+        found.ids());
   }
 
   MembershipProposer membershipDesk() {

@@ -16,6 +16,7 @@ import io.coxswain.server.peer.LinkFigures;
 import io.coxswain.server.peer.MemberNetwork;
 import io.coxswain.server.state.DamagedSnapshots;
 import io.coxswain.server.state.OutgoingSnapshots;
+import io.coxswain.server.timing.Deadlines;
 import io.coxswain.server.world.Clock;
 import io.coxswain.server.world.Disk;
 import java.io.IOException;
@@ -32,6 +33,7 @@ import java.util.Set;
 public final class PeerClient implements PeerLinks {
   private final long memberId;
   private final MemberNetwork transport;
+  private final Deadlines deadlines;
   private final MemberList known;
   private final Clock clock;
   private final OutgoingSnapshots snapshots;
@@ -42,6 +44,7 @@ public final class PeerClient implements PeerLinks {
   public PeerClient(
       long memberId,
       MemberNetwork transport,
+      Deadlines deadlines,
       MemberList known,
       Disk disk,
       Clock clock,
@@ -50,6 +53,7 @@ public final class PeerClient implements PeerLinks {
       throws IOException {
     this.memberId = memberId;
     this.transport = transport;
+    this.deadlines = deadlines;
     this.known = known;
     this.clock = clock;
     this.consensus = lanes.consensus();
@@ -62,7 +66,7 @@ public final class PeerClient implements PeerLinks {
             clock,
             lanes.applier(),
             new StateReports(lanes.consensus()));
-    this.asked = new ForwardClient(transport);
+    this.asked = new ForwardClient(transport, deadlines);
   }
 
   @Override
@@ -154,6 +158,11 @@ public final class PeerClient implements PeerLinks {
   @Override
   public PeerCalls asked() {
     return asked;
+  }
+
+  @Override
+  public Deadlines deadlines() {
+    return deadlines;
   }
 
   void close() {

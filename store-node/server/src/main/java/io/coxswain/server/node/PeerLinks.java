@@ -5,6 +5,7 @@ import io.coxswain.raft.Ready;
 import io.coxswain.server.forward.PeerCalls;
 import io.coxswain.server.membership.MemberList;
 import io.coxswain.server.peer.LinkFigures;
+import io.coxswain.server.timing.Deadlines;
 import java.util.Map;
 import java.util.Set;
 
@@ -36,4 +37,7 @@ interface PeerLinks {
 
   /// Those of them whom this member asks something.
   PeerCalls asked();
+
+  /// How long this member waits for them.
+  Deadlines deadlines();
 }

@@ -16,9 +16,11 @@ import io.coxswain.server.platform.PassingThreads;
 import io.coxswain.server.state.IncomingSnapshots;
 import io.coxswain.server.state.SnapshotCheck;
 import io.coxswain.server.state.StateDirectory;
+import io.coxswain.server.timing.Deadlines;
 import io.coxswain.server.tls.TlsContexts;
 import java.io.IOException;
 import java.net.URI;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -33,6 +35,7 @@ final class PeerNetwork {
   private final ProcessWorld process;
   private final PeerTransport.World world;
   private final ThreadLanes.UncaughtFailure fatal;
+  private final Deadlines deadlines;
 
   /// @param tls for https URLs; empty: this member has no certificate for peers
   PeerNetwork(
@@ -52,6 +55,12 @@ final class PeerNetwork {
             process.memberMetrics().links(),
             tls);
     this.fatal = fatal;
+    this.deadlines = new Deadlines(Duration.ofMillis(config.timing().electionMillis()));
+  }
+
+  /// The member's only [Deadlines].
+  Deadlines deadlines() {
+    return deadlines;
   }
 
   private PeerIdentity identity(Bootstrap.Plan plan) {
@@ -126,6 +135,6 @@ final class PeerNetwork {
 
   private PeerSettings settings() {
     return PeerSettings.of(
-        config.limits().maxRequestBytes(), config.limits().snapshotBytesPerSecond());
+        config.limits().maxRequestBytes(), config.limits().snapshotBytesPerSecond(), deadlines);
   }
 }

@@ -27,11 +27,11 @@ import io.coxswain.server.platform.HostAddresses;
 import io.coxswain.server.platform.SecretRandomness;
 import io.coxswain.server.platform.SystemFiles;
 import io.coxswain.server.state.DamagedSnapshots;
+import io.coxswain.server.timing.Deadlines;
 import io.coxswain.server.world.Clock;
 import io.coxswain.server.world.Randomness;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -42,14 +42,6 @@ import org.slf4j.LoggerFactory;
 /// One member in the real world: its data directory, threads and ports around a [MemberCore].
 public final class StoreNode {
   private static final Logger LOG = LoggerFactory.getLogger(StoreNode.class);
-
-  /// Everything of a stop together stays below 1.5 s, which tools that start etcd wait for.
-  private static final Duration HAND_OVER_MAX = Duration.ofMillis(600);
-
-  private static final Duration DRAIN_MAX = Duration.ofMillis(300);
-
-  /// Nobody waits for a member that was removed, but perhaps for its answer to whoever asked for that.
-  private static final Duration DRAIN_REMOVED_MAX = Duration.ofSeconds(5);
 
   /// Passwords are hashed one after the other, some ten a second. Logins wait: a client gives up a watch whose login is refused.
   private static final Lanes.Bounds HASHING = new Lanes.Bounds(1000, 1, 1);
@@ -123,6 +115,7 @@ public final class StoreNode {
         new PeerClient(
             plan.identity().memberId(),
             transport,
+            network.deadlines(),
             plan.known(),
             around.disk(),
             around.clock(),
@@ -136,7 +129,7 @@ public final class StoreNode {
             config,
             plan.open(),
             outside(world, config, peers, clients, removed));
-    takePart(core, config, inbox);
+    takePart(core, config, inbox, peers.deadlines());
     world.memberMetrics().bind(core, config, world.meters(), peers::figures);
     NettyLoops loops = new NettyLoops(Runtime.getRuntime().availableProcessors(), "client");
     clients.set(clientServer(world, config, core, peers, loops));
@@ -162,11 +155,13 @@ public final class StoreNode {
         removed);
   }
 
-  private static void takePart(MemberCore.Running core, NodeConfig config, PeerRequests inbox)
+  private static void takePart(
+      MemberCore.Running core, NodeConfig config, PeerRequests inbox, Deadlines deadlines)
       throws InterruptedException {
     if (config.features().checks().initial()) {
       inbox.answerForwarded(core);
-      InitialCorruptionCheck.require(core.memberId(), core.corruption().compare(0));
+      InitialCorruptionCheck.require(
+          core.memberId(), core.corruption().compare(0), deadlines.request());
     }
     inbox.open(core);
   }
@@ -233,7 +228,7 @@ public final class StoreNode {
         config.byCertificate());
   }
 
-  private static ApiBackend backend(
+  static ApiBackend backend(
       MemberCore.Running core, Exports exports, Ledger memory, Authentication authentication) {
     return new ApiBackend(
         new NodeFacts(
@@ -267,14 +262,14 @@ public final class StoreNode {
     world.metrics().bindProcess();
   }
 
-  /// Transfers leadership, lets running calls end, stops. Returns within 1.5 s.
+  /// Transfers leadership, lets running calls end, stops. Returns within 1.5 s and six round trips.
   ///
   /// @param removed whether the cluster has removed it: then calls may take 5 s
   public void stop(boolean removed) {
     LOG.info("stopping; transferring leadership first if this member is the leader");
     handOver();
     core.requests().close();
-    clients.close(removed ? DRAIN_REMOVED_MAX : DRAIN_MAX);
+    clients.close(peers.deadlines().drain(removed));
     world.lanes().close();
     peers.close();
     loops.close();
@@ -286,7 +281,7 @@ public final class StoreNode {
     try {
       core.leadership()
           .stepDown(MemberId.NONE)
-          .get(HAND_OVER_MAX.toMillis(), TimeUnit.MILLISECONDS);
+          .get(peers.deadlines().leaderTransferAtStop().toMillis(), TimeUnit.MILLISECONDS);
     } catch (ExecutionException | TimeoutException notInTime) {
       LOG.warn("leader transfer timed out; the remaining members will elect a leader");
     } catch (InterruptedException stopNow) {

@@ -48,7 +48,8 @@ final class Dialer {
         .eventLoopGroup(group)
         .directExecutor()
         .withOption(
-            ChannelOption.CONNECT_TIMEOUT_MILLIS, Math.toIntExact(settings.connectMax().toMillis()))
+            ChannelOption.CONNECT_TIMEOUT_MILLIS,
+            Math.toIntExact(settings.deadlines().connect().toMillis()))
         .maxInboundMessageSize(settings.messageBytesMax())
         .proxyDetector(_ -> null)
         .disableRetry()

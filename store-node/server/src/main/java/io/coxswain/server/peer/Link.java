@@ -26,7 +26,6 @@ import org.jspecify.annotations.Nullable;
 /// After a break it dials at once: if the port then refuses, or another incarnation answers, the process is
 /// known to be gone after one round trip instead of a timeout. After that the pauses grow.
 final class Link {
-  private static final long FINISH_SECONDS_MAX = 1;
 
   private final long peer;
   private final Purpose purpose;
@@ -175,7 +174,8 @@ final class Link {
   /// Ends a connection once what was sent has left.
   private void retire(LinkConnection last) {
     last.finish();
-    var _ = loop.schedule(last::close, FINISH_SECONDS_MAX, TimeUnit.SECONDS);
+    long linger = context.settings().deadlines().linger(peer).toNanos();
+    var _ = loop.schedule(last::close, linger, TimeUnit.NANOSECONDS);
   }
 
   private void drain() {
@@ -216,7 +216,8 @@ final class Link {
     if (up && purpose == Purpose.CONTROL) {
       current.inspect(meter, now);
     }
-    if (current.silentNanos(now, waiting.isEmpty()) > context.settings().silenceMax().toNanos()) {
+    if (current.silentNanos(now, waiting.isEmpty())
+        > context.settings().deadlines().silence().toNanos()) {
       broken(current, Status.UNAVAILABLE.withDescription("it does not respond"));
     } else if (up && current.wantsProbe(now) && current.isReady()) {
       send(current, Envelope.newBuilder(), true);

@@ -5,6 +5,7 @@ import io.coxswain.api.peer.PeerGrpc;
 import io.coxswain.api.peer.Probe;
 import io.coxswain.api.peer.Route;
 import io.coxswain.server.platform.TcpInfo;
+import io.coxswain.server.timing.Deadlines;
 import io.coxswain.server.world.Network.Purpose;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
@@ -20,8 +21,6 @@ import org.jspecify.annotations.Nullable;
 /// One TCP connection with one stream on it, from dial to end. Used on its link's event loop; what gRPC
 /// calls is handed on to the link, which sorts out what comes late.
 final class LinkConnection implements ClientResponseObserver<Envelope, Envelope> {
-  /// The greeting takes up to four round trips, with TLS; and one may be about as long as a silence.
-  private static final int GREETING_SILENCES = 5;
 
   /// Each round of linearizable reads is a heartbeat, and an echo for each would double their messages. Tuned heartbeats are at least twice as far apart.
   private static final long PROBE_SPACING_NANOS = 10_000_000;
@@ -158,8 +157,8 @@ final class LinkConnection implements ClientResponseObserver<Envelope, Envelope>
       Channel dialled = socket;
       Duration allowed =
           dialled != null && dialled.isActive()
-              ? context.settings().silenceMax().multipliedBy(GREETING_SILENCES)
-              : context.settings().connectMax();
+              ? Deadlines.FIRST_RESPONSE
+              : context.settings().deadlines().connect();
       return nowNanos - dialledAtNanos - allowed.toNanos();
     }
     if (!unanswered.isEmpty()) {

@@ -12,6 +12,7 @@ import io.coxswain.server.grpc.GrpcConnection;
 import io.coxswain.server.lane.Lanes;
 import io.coxswain.server.lane.Mailbox;
 import io.coxswain.server.platform.Sockets;
+import io.coxswain.server.timing.Deadlines;
 import io.coxswain.server.tls.PortSecurity;
 import io.coxswain.server.tls.TlsContexts;
 import io.coxswain.server.world.Clock;
@@ -42,7 +43,6 @@ import java.util.concurrent.TimeUnit;
 /// what this member says; the other dials back for what it says), a connection for questions, and one per
 /// snapshot.
 public final class PeerTransport implements MemberNetwork {
-  private static final Duration HANDSHAKE_MAX = Duration.ofSeconds(10);
 
   /// One transfer at a time has a chunk under way; the rest is orders and ends.
   private static final Lanes.Bounds SNAPSHOT_BOUNDS = new Lanes.Bounds(256, 1024, 16);
@@ -90,9 +90,7 @@ public final class PeerTransport implements MemberNetwork {
     this.questions = new UnaryCalls(self, dialer, loops);
     this.snapshotSender =
         world.lanes.open(
-            "snapshot-out",
-            SNAPSHOT_BOUNDS,
-            own -> new SnapshotSender(own, world, self, settings.snapshotBytesPerSecond()));
+            "snapshot-out", SNAPSHOT_BOUNDS, own -> new SnapshotSender(own, world, self, settings));
     this.service =
         new PeerService(
             self,
@@ -131,7 +129,7 @@ public final class PeerTransport implements MemberNetwork {
             .workerEventLoopGroup(loops.accepted())
             .directExecutor()
             .maxInboundMessageSize(settings.messageBytesMax())
-            .handshakeTimeout(HANDSHAKE_MAX.toMillis(), TimeUnit.MILLISECONDS)
+            .handshakeTimeout(Deadlines.FIRST_RESPONSE.toMillis(), TimeUnit.MILLISECONDS)
             .addTransportFilter(readBarrier)
             .addService(
                 MalformedMessages.refusedBy(

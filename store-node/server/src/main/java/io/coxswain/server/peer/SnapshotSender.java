@@ -12,6 +12,7 @@ import io.coxswain.api.peer.SnapshotTail;
 import io.coxswain.raft.Message;
 import io.coxswain.server.lane.Lane;
 import io.coxswain.server.lane.Mailbox;
+import io.coxswain.server.timing.Deadlines;
 import io.coxswain.server.world.Clock;
 import io.coxswain.server.world.Disk;
 import io.grpc.ManagedChannel;
@@ -34,6 +35,7 @@ final class SnapshotSender implements Lane<SnapshotSender.Event> {
   private final Clock clock;
   private final PeerIdentity self;
   private final LinkObserver witness;
+  private final Deadlines deadlines;
   private final RateLimiter pace;
   private final ArrayDeque<Job> waiting = new ArrayDeque<>();
   private @Nullable Transfer running;
@@ -58,15 +60,15 @@ final class SnapshotSender implements Lane<SnapshotSender.Event> {
       String directory,
       CompletableFuture<Void> done) {}
 
-  /// @param bytesPerSecond see [PeerSettings]
   SnapshotSender(
-      Mailbox<Event> own, PeerTransport.World world, PeerIdentity self, long bytesPerSecond) {
+      Mailbox<Event> own, PeerTransport.World world, PeerIdentity self, PeerSettings settings) {
     this.own = own;
     this.disk = world.disk();
     this.clock = world.clock();
     this.witness = world.witness();
     this.self = self;
-    this.pace = new RateLimiter(bytesPerSecond, clock.nanoTime());
+    this.deadlines = settings.deadlines();
+    this.pace = new RateLimiter(settings.snapshotBytesPerSecond(), clock.nanoTime());
   }
 
   @Override
@@ -108,7 +110,7 @@ final class SnapshotSender implements Lane<SnapshotSender.Event> {
       end(
           running,
           Status.DEADLINE_EXCEEDED,
-          "the transfer made no progress for " + PeerSettings.SNAPSHOT_SILENCE_MAX);
+          "the transfer made no progress for " + deadlines.snapshotSilence());
     }
   }
 
@@ -201,7 +203,7 @@ final class SnapshotSender implements Lane<SnapshotSender.Event> {
 
     /// When it is given up, if nothing moves until then.
     long silentAtNanos() {
-      return movedAtNanos + PeerSettings.SNAPSHOT_SILENCE_MAX.toNanos();
+      return movedAtNanos + deadlines.snapshotSilence().toNanos();
     }
 
     void sendWhileReady() throws IOException {

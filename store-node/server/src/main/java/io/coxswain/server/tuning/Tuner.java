@@ -19,6 +19,7 @@ import io.coxswain.server.contract.RequestFailed;
 import io.coxswain.server.forward.PeerCalls;
 import io.coxswain.server.lane.Lane;
 import io.coxswain.server.lane.Mailbox;
+import io.coxswain.server.timing.Deadlines;
 import io.coxswain.server.timing.QuorumDistance;
 import io.coxswain.server.world.Clock;
 import io.coxswain.tempo.Timing;
@@ -68,6 +69,7 @@ public final class Tuner implements Lane<Tuner.Event> {
       Supplier<List<Membership.Member>> members,
       OwnTelemetry measured,
       PeerCalls peers,
+      Deadlines deadlines,
       TimingPolicy configured) {}
 
   public Tuner(Mailbox<Event> own, Context member, Clock clock) {
@@ -172,6 +174,7 @@ public final class Tuner implements Lane<Tuner.Event> {
             .setPolicy(assessment.getPolicy())
             .build();
     history.record(status, telemetry, assessment.getChange());
+    member.deadlines().measured(status, telemetry.getLinksList());
     if (!status.conf().isVoter(status.id())) {
       return;
     }

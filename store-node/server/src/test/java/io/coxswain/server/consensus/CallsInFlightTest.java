@@ -159,7 +159,7 @@ class CallsInFlightTest {
 
   @Test
   void readsShareARoundAndAreNeverServedByAnOldOne() {
-    ReadIndexBatches rounds = new ReadIndexBatches(() -> ++lastId, 500);
+    ReadIndexBatches rounds = new ReadIndexBatches(() -> ++lastId);
     ConsensusEvent.Read a = new ConsensusEvent.Read(new CompletableFuture<>(), 0);
     ConsensusEvent.Read b = new ConsensusEvent.Read(new CompletableFuture<>(), 1);
     rounds.add(a);
@@ -168,7 +168,9 @@ class CallsInFlightTest {
     assertThat(rounds.answered(1)).containsExactly(a);
     assertThat(rounds.close(20)).isEqualTo(OptionalLong.of(2));
 
-    rounds.retryOverdue(520);
+    rounds.countSlow(520, 500);
+    assertThat(rounds.close(520)).as("a slow round keeps its readers").isEmpty();
+    rounds.dropped(2);
     assertThat(rounds.close(520)).isEqualTo(OptionalLong.of(3));
     assertThat(rounds.answered(2)).as("its readers were asked again under a fresh id").isEmpty();
     rounds.dropped(3);

@@ -18,7 +18,9 @@ import io.coxswain.raft.Timing;
 import io.coxswain.raft.TimingHistory;
 import io.coxswain.server.lane.Crank;
 import io.coxswain.server.state.ApplierEvent;
+import io.coxswain.server.timing.Deadlines;
 import io.coxswain.server.world.Clock;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -73,6 +75,7 @@ final class LoopUnderTest {
             clock,
             new RecordingOutlets(),
             new ConsensusViews(raft.status(), clock.now),
+            new Deadlines(Duration.ofSeconds(1)),
             pending,
             ids);
     lane.run(loop);

@@ -12,6 +12,7 @@ import io.coxswain.server.lease.LeaseReads.TimeToLive;
 import io.coxswain.server.memory.MemoryPlan;
 import io.coxswain.server.world.FakeClock;
 import io.coxswain.server.world.StateStore;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -23,13 +24,14 @@ import org.junit.jupiter.api.Test;
 /// A leader's lessor, its clock, and a log that applies what the test lets it apply.
 class LessorTest {
   private static final long ELECTION_SECONDS = 1;
+  private static final Duration RETRY = Duration.ofSeconds(3);
 
   private final FakeClock clock = new FakeClock();
   private final Crank<Lessor.Event> crank = new Crank<>(clock, 100_000);
   private final FakeMember member = new FakeMember();
   private final LeaseStore book =
       new LeaseStore(() -> crank.offer(new Lessor.Event.Look()), MemoryPlan.DEFAULT);
-  private final Lessor lessor = new Lessor(crank, book, member, clock, true);
+  private final Lessor lessor = new Lessor(crank, book, member, clock, () -> RETRY, true);
   private final StateStore.Batch batch = new DiscardedBatch();
 
   LessorTest() {
@@ -79,7 +81,7 @@ class LessorTest {
   /// The lane's thread may run while the one that ended the round has not returned yet.
   @Test
   void theEndOfARoundIsNoticedHoweverFastTheLaneIs() {
-    Lessor fast = new Lessor(new RunningMailbox(), book, member, clock, false);
+    Lessor fast = new Lessor(new RunningMailbox(), book, member, clock, () -> RETRY, false);
     crank.run(fast);
     crank.offer(new Lessor.Event.Led(5, 0));
     CompletableFuture<Long> renewal = fast.renew(1);
@@ -97,9 +99,9 @@ class LessorTest {
     CompletableFuture<Long> second = lessor.renew(1);
     CompletableFuture<Long> third = lessor.renew(1);
     settle();
-    assertThat(member.rounds).hasSize(1);
+    assertThat(member.rounds).as("the second round does not wait for the first").hasSize(2);
 
-    member.confirm();
+    member.rounds.getFirst().complete(null);
     settle();
     assertThat(first).isDone();
     assertThat(second).isNotDone();
@@ -109,6 +111,24 @@ class LessorTest {
     settle();
     assertThat(second).isCompletedWithValue(10L);
     assertThat(third).isCompletedWithValue(10L);
+  }
+
+  /// The earlier round may be clearing a checkpoint of the same lease.
+  @Test
+  void aRoundEndsAfterEarlierRoundsAndFailsWithThem() {
+    lead(5);
+    grant(1, 10);
+    var _ = lessor.renew(1);
+    settle();
+    CompletableFuture<Long> second = lessor.renew(1);
+    settle();
+    member.confirm();
+    settle();
+    assertThat(second).isNotDone();
+
+    member.rounds.getFirst().completeExceptionally(new RequestFailed(WireError.TIMEOUT));
+    settle();
+    assertThat(failure(second)).isEqualTo(WireError.TIMEOUT);
   }
 
   @Test
@@ -311,7 +331,7 @@ class LessorTest {
   void aLeaderWithoutTheGateGivesTheWholeTimeAndStillClears() {
     grant(1, 3600);
     book.checkpoint(batch, 1, 5);
-    Lessor without = new Lessor(crank, book, member, clock, false);
+    Lessor without = new Lessor(crank, book, member, clock, () -> RETRY, false);
     crank.run(without);
     lead(5);
     pass(3000);

@@ -14,6 +14,8 @@ import io.coxswain.server.membership.MemberList;
 import io.coxswain.server.monitor.LeadershipNotifier;
 import io.coxswain.server.peer.LinkFigures;
 import io.coxswain.server.state.StateFlusher;
+import io.coxswain.server.timing.Deadlines;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -84,6 +86,11 @@ class ApplyListenerTest {
     @Override
     public Set<Long> longConnected() {
       return Set.of();
+    }
+
+    @Override
+    public Deadlines deadlines() {
+      return new Deadlines(Duration.ofSeconds(1));
     }
 
     @Override

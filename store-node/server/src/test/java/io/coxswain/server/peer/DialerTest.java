@@ -8,6 +8,7 @@ import io.coxswain.server.config.TlsSettings;
 import io.coxswain.server.config.TlsSettings.KeyPair;
 import io.coxswain.server.platform.SystemClock;
 import io.coxswain.server.platform.SystemFiles;
+import io.coxswain.server.timing.Deadlines;
 import io.coxswain.server.tls.PlaintextCallers;
 import io.coxswain.server.tls.TestAuthority;
 import io.coxswain.server.tls.TlsContexts;
@@ -19,6 +20,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -60,7 +62,10 @@ class DialerTest {
             new SystemFiles(),
             new SystemClock(),
             new PlaintextCallers(new SystemClock()));
-    dialer = new Dialer(PeerSettings.of(MESSAGE_BYTES_MAX, 0), Optional.of(contexts));
+    dialer =
+        new Dialer(
+            PeerSettings.of(MESSAGE_BYTES_MAX, 0, new Deadlines(Duration.ofSeconds(1))),
+            Optional.of(contexts));
     server =
         NettyServerBuilder.forAddress(new InetSocketAddress("0.0.0.0", 0))
             .sslContext(contexts.accepting())

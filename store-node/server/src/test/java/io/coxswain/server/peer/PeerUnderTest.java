@@ -11,6 +11,7 @@ import io.coxswain.server.lane.ThreadLanes;
 import io.coxswain.server.platform.FileDisk;
 import io.coxswain.server.platform.SystemClock;
 import io.coxswain.server.platform.SystemRandomness;
+import io.coxswain.server.timing.Deadlines;
 import io.coxswain.server.tls.PortSecurity;
 import io.coxswain.server.world.Network.Purpose;
 import java.io.IOException;
@@ -43,8 +44,7 @@ final class PeerUnderTest implements PeerHandler, AutoCloseable {
         64,
         8 << 20,
         Duration.ofMillis(20),
-        Duration.ofSeconds(20),
-        Duration.ofSeconds(20),
+        new Deadlines(Duration.ofSeconds(40)),
         Duration.ofMillis(5),
         Duration.ofMillis(50),
         Duration.ZERO,

@@ -58,8 +58,9 @@ public final class MemberHealth {
   }
 
   /// Whether the cluster can agree on a read; ends with the time-out of a request at the latest. A member that
-  /// is cut off is probed more often than that, so all who ask meanwhile share one read.
-  CompletableFuture<Optional<String>> linearizableRead() {
+  /// is cut off is probed more often than that, so all who ask meanwhile share one read. A read that
+  /// outlasts the timeout of one probe, as at a round trip of seconds, thus answers the next probe.
+  public CompletableFuture<Optional<String>> linearizableRead() {
     CompletableFuture<Optional<String>> answer = new CompletableFuture<>();
     CompletableFuture<Optional<String>> underWay = asking.compareAndExchange(null, answer);
     if (underWay != null) {

@@ -25,12 +25,14 @@ import io.coxswain.server.sim.SimulatedLanes;
 import io.coxswain.server.state.DamagedSnapshots;
 import io.coxswain.server.state.IncomingSnapshots;
 import io.coxswain.server.state.StateDirectory;
+import io.coxswain.server.timing.Deadlines;
 import io.coxswain.server.timing.Meters;
 import io.coxswain.server.wal.LogIdentity;
 import io.coxswain.server.wal.WriteAheadLog;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -84,6 +86,7 @@ final class SimulatedBootstrap {
         new PeerClient(
             identity.memberId(),
             links,
+            new Deadlines(Duration.ofSeconds(1)),
             plan.known(),
             guarded,
             clock,

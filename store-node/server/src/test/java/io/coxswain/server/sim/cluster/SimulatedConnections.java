@@ -3,7 +3,6 @@ package io.coxswain.server.sim.cluster;
 import io.coxswain.server.peer.LinkFigures;
 import io.coxswain.server.peer.LinkMeter;
 import io.coxswain.server.peer.LinkObserver;
-import io.coxswain.server.peer.PeerSettings;
 import io.coxswain.server.sim.SeededRandomness;
 import io.coxswain.server.sim.SimulatedNetwork;
 import java.net.URI;
@@ -20,7 +19,6 @@ import org.jspecify.annotations.Nullable;
 final class SimulatedConnections {
   private static final long LOOK_NANOS = 300_000_000L;
   private static final long LATE_NANOS_MAX = 5_000_000L;
-  private static final long SILENCE_NANOS_MAX = PeerSettings.of(0, 0).silenceMax().toNanos();
 
   private final SimulatedCluster cluster;
   private final SimulatedNetwork network;
@@ -203,7 +201,8 @@ final class SimulatedConnections {
     long now = cluster.world().nowNanos();
     if (connection.silentUntilNanos == Long.MAX_VALUE) {
       boolean isSaid = network.isCut(host.name(), name) && random.chance(0.5);
-      connection.silentUntilNanos = isSaid ? now : now + SILENCE_NANOS_MAX;
+      connection.silentUntilNanos =
+          isSaid ? now : now + alive().peers.deadlines().silence().toNanos();
     }
     boolean over = connection.silentUntilNanos <= now;
     if (over && !network.isCut(host.name(), name)) {

@@ -1,7 +1,6 @@
 package io.coxswain.server.sim.cluster;
 
 import io.coxswain.raft.Message;
-import io.coxswain.server.peer.PeerSettings;
 import io.coxswain.server.peer.SteppedTransfer;
 import io.coxswain.server.sim.SeededRandomness;
 import io.coxswain.server.sim.SimulatedNetwork;
@@ -17,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 final class SimulatedTransfer {
   private static final long STEP_NANOS_MAX = 30_000_000L;
   private static final long RETRY_NANOS_MAX = 500_000_000L;
-  private static final Duration DIAL_MAX = PeerSettings.of(0, 0).connectMax();
 
   private final SimulatedCluster cluster;
   private final SimulatedNetwork network;
@@ -61,7 +59,7 @@ final class SimulatedTransfer {
   CompletableFuture<Void> begin(Message.InstallSnapshot message, String directory, String target) {
     Runnable ended = network.connect(sender.name(), receiver.name(), this::wasReset);
     var _ = done.whenComplete((_, _) -> ended.run());
-    moved(DIAL_MAX);
+    moved(from.peers.deadlines().connect());
     carry(() -> open(message, directory, target));
     return done;
   }
@@ -116,7 +114,7 @@ final class SimulatedTransfer {
     } else if (receiver.life().filter(to::equals).isEmpty()) {
       failAtSender("the connection broke");
     } else {
-      moved(PeerSettings.SNAPSHOT_SILENCE_MAX);
+      moved(from.peers.deadlines().snapshotSilence());
       receiver.outside(
           to,
           () -> {

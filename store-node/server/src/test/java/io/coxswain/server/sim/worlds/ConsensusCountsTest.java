@@ -67,12 +67,13 @@ class ConsensusCountsTest {
 
   @Test
   void aReadRoundWithoutAnAnswerIsSlow() {
-    ReadIndexBatches rounds = new ReadIndexBatches(() -> 1, 500);
+    ReadIndexBatches rounds = new ReadIndexBatches(() -> 1);
     rounds.add(new ConsensusEvent.Read(new CompletableFuture<>(), 0));
     assertThat(rounds.close(0)).hasValue(1);
-    rounds.retryOverdue(499);
+    rounds.countSlow(499, 500);
     assertThat(rounds.slow()).isZero();
-    rounds.retryOverdue(500);
+    rounds.countSlow(500, 500);
+    rounds.countSlow(1000, 500);
     assertThat(rounds.slow()).isEqualTo(1);
   }
 

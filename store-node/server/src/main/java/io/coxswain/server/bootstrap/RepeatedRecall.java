@@ -1,0 +1,80 @@
+package io.coxswain.server.bootstrap;
+
+import io.coxswain.api.peer.RecallReply;
+import io.coxswain.api.peer.RecallRequest;
+import io.coxswain.server.peer.MemberNetwork;
+import io.coxswain.server.timing.Deadlines;
+import io.grpc.Status;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+
+/// One request of a starting member, which it repeats to the same addresses until enough have responded.
+///
+/// The member knows neither the distance nor the timing yet. So each attempt may take as long as the longest distance needs, and a response that
+/// is too late for its own round counts in a later one. A silent address delays a round by no more than the retry interval.
+final class RepeatedRecall {
+  private final MemberNetwork transport;
+  private final RecallRequest request;
+  private final Duration retry;
+
+  /// For each address, the attempts that are in progress and the newest that has ended, oldest first.
+  private final Map<URI, List<CompletableFuture<RecallReply>>> attempts = new LinkedHashMap<>();
+
+  private final List<String> failures = new ArrayList<>();
+
+  /// @param addresses the URLs of each member, of which the first is used
+  /// @param retry how long a round waits for all responses
+  RepeatedRecall(
+      MemberNetwork transport, List<List<URI>> addresses, RecallRequest request, Duration retry) {
+    this.transport = transport;
+    this.request = request;
+    this.retry = retry;
+    addresses.forEach(urls -> attempts.put(urls.getFirst(), new ArrayList<>()));
+  }
+
+  /// Sends the request to every address once more, and returns the newest response of each.
+  List<RecallReply> round() throws InterruptedException {
+    CountDownLatch ended = new CountDownLatch(attempts.size());
+    attempts.forEach((address, earlier) -> {
+      CompletableFuture<RecallReply> attempt =
+          transport.recall(address, request, Deadlines.FIRST_RESPONSE);
+      earlier.add(attempt);
+      var _ = attempt.whenComplete((_, _) -> ended.countDown());
+    });
+    var _ = ended.await(retry.toNanos(), TimeUnit.NANOSECONDS);
+    failures.clear();
+    List<RecallReply> replies = new ArrayList<>();
+    attempts.forEach((address, made) -> collect(address, made, replies));
+    return replies;
+  }
+
+  private void collect(
+      URI address, List<CompletableFuture<RecallReply>> made, List<RecallReply> replies) {
+    for (int i = made.size() - 1; i >= 0; i--) {
+      CompletableFuture<RecallReply> attempt = made.get(i);
+      if (attempt.isDone()) {
+        made.subList(0, i).clear();
+        if (attempt.isCompletedExceptionally()) {
+          Status status = Status.fromThrowable(attempt.exceptionNow());
+          failures.add("%s: %s".formatted(address, status.getDescription()));
+        } else {
+          replies.add(attempt.resultNow());
+        }
+        return;
+      }
+    }
+    failures.add(address + ": no response yet");
+  }
+
+  /// Why addresses have not responded, in parentheses for the end of a message; empty if all have.
+  String failures() {
+    return failures.isEmpty() ? "" : " (%s)".formatted(String.join("; ", failures));
+  }
+}

@@ -1,0 +1,146 @@
+package io.coxswain.server.timing;
+
+import io.coxswain.api.telemetry.LinkTelemetry;
+import io.coxswain.raft.RaftStatus;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/// How long a member waits for other members. Thread-safe.
+///
+/// Each deadline has a fixed part for queues, disks and pauses, which a short election timeout does not reduce. The rest follows the election
+/// timeout in force and the measured round trips. Both are needed: the timeout can be too short for the distance, for example after bootstrap
+/// or at a voter that is excluded from tuning, and a member that has just started has measured nothing.
+///
+/// `DeadlinesRuleTest` rejects fixed durations elsewhere on the paths between members.
+public final class Deadlines {
+  /// The longest supported round trip, as in etcd's tuning guide. Deadlines for a new connection assume it, because nothing is measured yet.
+  public static final Duration ROUND_TRIP_MAX = Duration.ofSeconds(5);
+
+  /// TCP takes one round trip, TLS up to two, and HTTP/2 and the first request one each.
+  private static final int FIRST_RESPONSE_ROUND_TRIPS = 5;
+
+  /// From dialling a member to its first response.
+  public static final Duration FIRST_RESPONSE =
+      ROUND_TRIP_MAX.multipliedBy(FIRST_RESPONSE_ROUND_TRIPS);
+
+  /// A starting member repeats a request after this time, and still uses a late response to the earlier one.
+  public static final Duration BOOTSTRAP_RETRY = Duration.ofSeconds(2);
+
+  /// etcd's allowance for queues and disks.
+  private static final Duration HOST = Duration.ofSeconds(5);
+
+  private static final Duration CONNECT_MIN = ROUND_TRIP_MAX.plusSeconds(1);
+  private static final Duration SNAPSHOT_SILENCE_MIN = Duration.ofSeconds(30);
+  private static final Duration SLOW_READ_MIN = Duration.ofMillis(500);
+  private static final Duration REVOCATION_RETRY_MIN = Duration.ofSeconds(3);
+  private static final Duration LINGER_MIN = Duration.ofSeconds(1);
+
+  /// With [#DRAIN_MIN], a stop on a LAN takes less than the 1.5 s that tools which start etcd allow.
+  private static final Duration LEADER_TRANSFER_MIN = Duration.ofMillis(600);
+
+  private static final Duration DRAIN_MIN = Duration.ofMillis(300);
+
+  /// A request at a follower takes two round trips, and may wait for one that is in progress.
+  private static final int REQUEST_ROUND_TRIPS = 3;
+
+  private volatile Duration election;
+  private volatile Map<Long, Duration> roundTrips = Map.of();
+
+  /// To the leader or to a quorum, whichever is farther.
+  private volatile Duration requestRoundTrip = Duration.ZERO;
+
+  /// @param election applies until the replicated timing is known
+  public Deadlines(Duration election) {
+    this.election = election;
+  }
+
+  /// Another election timeout is in force.
+  public void follow(long electionNanos) {
+    election = Duration.ofNanos(electionNanos);
+  }
+
+  /// Replaces the measured round trips.
+  public void measured(RaftStatus status, List<LinkTelemetry> links) {
+    roundTrips =
+        links.stream()
+            .collect(
+                Collectors.toUnmodifiableMap(
+                    LinkTelemetry::getMemberId,
+                    link -> Duration.ofMillis(Math.round(link.getRoundTripMillis()))));
+    Duration toQuorum =
+        Duration.ofNanos(QuorumDistance.roundTripNanos(status.conf(), status.id(), links));
+    requestRoundTrip = longer(roundTrip(status.leader()), capped(toQuorum));
+  }
+
+  /// A client's request. This is etcd's 5 s and two election timeouts, unless the distance needs more.
+  public Duration request() {
+    return HOST.plus(longer(election, usualRequest()).multipliedBy(2));
+  }
+
+  /// A read index request counts as slow after this time. It is not abandoned.
+  public Duration slowRead() {
+    return SLOW_READ_MIN.plus(usualRequest());
+  }
+
+  /// A request to one member, which may need a new connection and a heartbeat round of that member.
+  public Duration call(long member) {
+    return longer(HOST, election).plus(roundTrip(member).multipliedBy(FIRST_RESPONSE_ROUND_TRIPS));
+  }
+
+  /// The leader proposes the revocation of an expired lease again after this time.
+  public Duration revocationRetry() {
+    return longer(REVOCATION_RETRY_MIN, election).plus(usualRequest());
+  }
+
+  /// The TCP handshake.
+  public Duration connect() {
+    return longer(CONNECT_MIN, silence());
+  }
+
+  /// A connection is dialled again when a response is this much later than its last round trip. Half an election timeout leaves the other half
+  /// for the new connection.
+  public Duration silence() {
+    return longer(HOST, election.dividedBy(2));
+  }
+
+  /// A connection that is being closed may still deliver its last messages for this long.
+  public Duration linger(long member) {
+    return LINGER_MIN.plus(roundTrip(member).multipliedBy(2));
+  }
+
+  /// A snapshot transfer is abandoned when it makes no progress for this long.
+  public Duration snapshotSilence() {
+    return longer(SNAPSHOT_SILENCE_MIN, election);
+  }
+
+  /// A stopping leader waits this long for its successor, which must catch up, win the election and send a heartbeat.
+  public Duration leaderTransferAtStop() {
+    return LEADER_TRANSFER_MIN.plus(usualRequest());
+  }
+
+  /// A stopping member lets running requests finish for this long.
+  ///
+  /// @param removed nobody waits for a removed member to exit, but a client may wait for the response to the removal
+  public Duration drain(boolean removed) {
+    return removed ? HOST : DRAIN_MIN.plus(usualRequest());
+  }
+
+  private Duration usualRequest() {
+    return requestRoundTrip.multipliedBy(REQUEST_ROUND_TRIPS);
+  }
+
+  private Duration roundTrip(long member) {
+    return capped(roundTrips.getOrDefault(member, Duration.ZERO));
+  }
+
+  /// A longer measurement is a pause, not a distance.
+  private static Duration capped(Duration roundTrip) {
+    return roundTrip.compareTo(ROUND_TRIP_MAX) < 0 ? roundTrip : ROUND_TRIP_MAX;
+  }
+
+  private static Duration longer(Duration one, Duration other) {
+    return one.compareTo(other) > 0 ? one : other;
+  }
+}

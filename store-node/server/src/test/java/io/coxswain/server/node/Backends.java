@@ -1,0 +1,35 @@
+package io.coxswain.server.node;
+
+import io.coxswain.api.etcd.HashResponse;
+import io.coxswain.api.etcd.SnapshotResponse;
+import io.coxswain.server.api.backend.ApiBackend;
+import io.coxswain.server.auth.Authentication;
+import io.coxswain.server.contract.Exports;
+import io.coxswain.server.memory.Ledger;
+import io.coxswain.server.memory.MemoryPlan;
+
+/// Connects parts of the client API to a simulated member in the way that [StoreNode] does.
+public final class Backends {
+  private Backends() {}
+
+  /// The backend of a member that exports no snapshot files.
+  public static ApiBackend of(MemberCore.Running member, Authentication authentication) {
+    return StoreNode.backend(
+        member, new NoExports(), new Ledger(MemoryPlan.DEFAULT), authentication);
+  }
+
+  private static final class NoExports implements Exports {
+    @Override
+    public void snapshot(Receiver<SnapshotResponse> receiver) {
+      throw new UnsupportedOperationException("a simulated member exports nothing");
+    }
+
+    @Override
+    public void hash(Receiver<HashResponse> receiver) {
+      throw new UnsupportedOperationException("a simulated member exports nothing");
+    }
+
+    @Override
+    public void wake() {}
+  }
+}
