@@ -32,7 +32,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Connections to members. One that has failed is made anew for the next question. Thread-safe.
 public final class Members implements AutoCloseable {
-  private static final Duration DESCRIBE_MAX = Duration.ofSeconds(5);
+  /// The deadline of a request that a member answers from its memory.
+  public static final Duration DESCRIBE_MAX = Duration.ofSeconds(5);
 
   private final ClientCredentials credentials;
   private final @Nullable String serverName;
@@ -68,24 +69,24 @@ public final class Members implements AutoCloseable {
     return credentials;
   }
 
-  /// Asks again if the first requests of this process time out and no member responds. Their deadline includes loading gRPC, which can
-  /// use all of it on a busy machine.
   public List<Reply<DescribeResponse>> describe(List<Address> addresses) {
-    boolean first = !described.getAndSet(true);
-    List<Reply<DescribeResponse>> replies = describeOnce(addresses);
-    boolean timedOut =
-        replies.stream().allMatch(reply -> reply.answer().isEmpty())
-            && replies.stream().anyMatch(reply -> reply.silence().equals(Failures.TIMED_OUT));
-    return first && timedOut ? describeOnce(addresses) : replies;
-  }
-
-  private List<Reply<DescribeResponse>> describeOnce(List<Address> addresses) {
-    return ask(
+    return read(
         addresses,
         member ->
             AdminGrpc.newBlockingStub(member)
                 .withDeadlineAfter(DESCRIBE_MAX)
                 .describe(DescribeRequest.getDefaultInstance()));
+  }
+
+  /// For a question without side effects. Asks again if the first requests of this process time out and no member responds. Their deadline
+  /// includes loading gRPC, which can use all of it on a busy machine.
+  public <T> List<Reply<T>> read(List<Address> addresses, Question<T> question) {
+    boolean first = !described.getAndSet(true);
+    List<Reply<T>> replies = ask(addresses, question);
+    boolean timedOut =
+        replies.stream().allMatch(reply -> reply.answer().isEmpty())
+            && replies.stream().anyMatch(reply -> reply.silence().equals(Failures.TIMED_OUT));
+    return first && timedOut ? ask(addresses, question) : replies;
   }
 
   /// Asks all at once; the replies are in their order.

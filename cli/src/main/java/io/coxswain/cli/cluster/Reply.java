@@ -16,6 +16,13 @@ public record Reply<T>(
     return new Reply<>(member, Optional.empty(), why, Optional.empty());
   }
 
+  /// @param silences from [#silences]; empty if there was no member to ask
+  public static UserError noneResponds(String cluster, String silences) {
+    return new UserError(
+        "no member of %s responds.%s",
+        cluster, silences.isEmpty() ? " No member is running." : silences);
+  }
+
   /// Who has not answered, and why: each on a new, indented line.
   public static String silences(List<? extends Reply<?>> replies) {
     return replies.stream()

@@ -24,6 +24,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
     subcommands = {
       StatusCommand.class,
       DiagnoseCommand.class,
+      TimingCommand.class,
       TopCommand.class,
       PlanCommand.class,
       ConnectCommand.class,

@@ -5,7 +5,6 @@ import io.coxswain.api.admin.RaftRole;
 import io.coxswain.cli.cluster.Cluster;
 import io.coxswain.cli.cluster.Members;
 import io.coxswain.cli.cluster.Reply;
-import io.coxswain.cli.cluster.UserError;
 import java.util.Comparator;
 import java.util.List;
 
@@ -32,9 +31,7 @@ final class Questions {
       }
       why.append(Reply.silences(List.of(reply)));
     }
-    throw new UserError(
-        "no member of %s responds.%s",
-        cluster.title(), addresses.isEmpty() ? " No member is running." : why);
+    throw Reply.noneResponds(cluster.title(), why.toString());
   }
 
   private static int rank(DescribeResponse member) {

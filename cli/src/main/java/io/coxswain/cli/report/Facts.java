@@ -30,6 +30,12 @@ public record Facts(
     List<StoreTask> tasks,
     Map<String, Instant> certificateEnds) {
 
+  /// The member that knows best comes last.
+  static final Comparator<DescribeResponse> BY_KNOWLEDGE =
+      Comparator.comparingLong((DescribeResponse member) -> member.getRaft().getTerm())
+          .thenComparing(member -> member.getRaft().getRole() == RaftRole.RAFT_ROLE_LEADER)
+          .thenComparingLong(member -> member.getRaft().getAppliedIndex());
+
   /// Asks the members and the API server.
   public static Facts of(Cluster cluster) {
     Optional<KubernetesCluster> kubernetes =
@@ -55,11 +61,7 @@ public record Facts(
 
   /// The member that knows best: of the newest term the leader, else the one that has applied most.
   Optional<DescribeResponse> informant() {
-    return answers()
-        .max(
-            Comparator.comparingLong((DescribeResponse member) -> member.getRaft().getTerm())
-                .thenComparing(member -> member.getRaft().getRole() == RaftRole.RAFT_ROLE_LEADER)
-                .thenComparingLong(member -> member.getRaft().getAppliedIndex()));
+    return answers().max(BY_KNOWLEDGE);
   }
 
   StoreClusterStatus status() {

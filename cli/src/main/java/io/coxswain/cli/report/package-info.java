@@ -1,7 +1,7 @@
 /// **report — builds reports from the state of a cluster.**
 ///
-/// This package combines the members' responses and the StoreCluster's status into a [ClusterReport]
-/// or [UsageReport], which `--output json` prints as they are. It also writes the support archive.
+/// This package combines the members' responses and the StoreCluster's status into a [ClusterReport],
+/// [TimingReport] or [UsageReport], which `--output json` prints as they are. It also writes the support archive.
 /// It does not write to the terminal.
 ///
 /// Live responses from members take precedence over the status, which may be stale. A

@@ -1,11 +1,13 @@
 package io.coxswain.cli.screen;
 
 /// How text looks on one terminal.
-public record Style(boolean colour, int columns) {
+///
+/// @param unicode whether charts may use block characters
+public record Style(boolean colour, boolean unicode, int columns) {
   static final int COLUMNS = 110;
 
   /// For files and pipes.
-  public static final Style PLAIN = new Style(false, COLUMNS);
+  public static final Style PLAIN = new Style(false, true, COLUMNS);
 
   /// Colours by their meaning, with their ANSI codes.
   enum Tone {

@@ -44,7 +44,9 @@ public record Terminal(
         new PrintWriter(System.err, true, UTF_8),
         console != null && person ? new BufferedReader(console.reader()) : null,
         new Style(
-            colour, columns == 0 ? Style.COLUMNS : Math.clamp(columns, COLUMNS_MIN, COLUMNS_MAX)));
+            colour,
+            UTF_8.name().equals(System.getProperty("native.encoding")),
+            columns == 0 ? Style.COLUMNS : Math.clamp(columns, COLUMNS_MIN, COLUMNS_MAX)));
   }
 
   /// @param screen the same report as text

@@ -14,7 +14,8 @@ public final class Units {
   }
 
   static String millis(double value) {
-    return number(value) + " ms";
+    boolean tiny = value > 0 && value < 0.095;
+    return (tiny ? String.format(Locale.ROOT, "%.2f", value) : number(value)) + " ms";
   }
 
   public static String bytes(double value) {

@@ -54,6 +54,7 @@ class CoxswainTest {
           status --endpoints $CLOSED --cacert no.crt       | cannot read no.crt
           status --endpoints $CLOSED --cacert pom.xml      | ca.crt
           status -o xml                                    | JSON
+          timing --endpoints $CLOSED                       | has the client port
           top --endpoints $CLOSED --seconds 600            | from 1 to 60
           replace config                                   | MEMBER
           replace config config-1 --endpoints $CLOSED      | etcdctl member remove

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 /// @param typed the answer to a confirmation prompt, or null if there is no terminal
 record Cli(
     String program, List<String> flags, Map<String, String> environment, @Nullable String typed) {
-  static final Style UNWRAPPED = new Style(false, 10_000);
+  static final Style UNWRAPPED = new Style(false, true, 10_000);
 
   record Result(int exitCode, String out, String err) {
     /// The standard output of a command that must have succeeded.

@@ -65,6 +65,19 @@ class KubernetesCommandsIT {
   }
 
   @Test
+  void timingReachesTheMembersThroughTheApiServer() throws Exception {
+    members.leader();
+
+    assertThat(cli.run("timing", "config").ok())
+        .startsWith("shop/config: heartbeat ")
+        .contains("--election-timeout=");
+    assertThat(cli.run("timing", "-o", "json").json().path("pauses")).hasSize(3);
+    assertThat(cluster.api.writes()).isEmpty();
+    cluster.api.fail("pods/portforward", 403);
+    assertThat(cli.run("timing").error()).contains("no member of shop/config responds", "config-2");
+  }
+
+  @Test
   void aMissingClusterIsExplained() {
     assertThat(cli.run("status", "other").error())
         .contains("no StoreCluster other in namespace shop", "in this namespace: config");

@@ -26,7 +26,7 @@ final class PlayedMembers {
         .toList();
   }
 
-  private DescribeResponse of(int ordinal) {
+  DescribeResponse of(int ordinal) {
     DescribeResponse.Builder member = DescribeResponse.newBuilder();
     member
         .getIdentityBuilder()

@@ -132,7 +132,7 @@ class StatusScreenTest {
     ClusterReport report = report(members.replies());
 
     assertThat(StatusScreen.status(report, Style.PLAIN)).doesNotContain("\033");
-    assertThat(StatusScreen.status(report, new Style(true, 80)))
+    assertThat(StatusScreen.status(report, new Style(true, true, 80)))
         .contains("\033[1;31m")
         .doesNotContain("\033[2J");
   }

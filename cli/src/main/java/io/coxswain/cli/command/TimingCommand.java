@@ -1,0 +1,46 @@
+package io.coxswain.cli.command;
+
+import io.coxswain.cli.cluster.Cluster;
+import io.coxswain.cli.cluster.Reply;
+import io.coxswain.cli.report.MemberHistory;
+import io.coxswain.cli.report.TimingReport;
+import io.coxswain.cli.report.TimingReports;
+import io.coxswain.cli.screen.TimingScreen;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+@Command(
+    name = "timing",
+    description =
+        "Chart the last hour of timeouts, round trips, pauses and fsyncs, and list each change of"
+            + " the timeouts with its reason.")
+final class TimingCommand extends Subcommand {
+  /// More would push the charts off the top of the terminal.
+  private static final int WATCHED_CHANGES_MAX = 3;
+
+  @Parameters(arity = "0..1", paramLabel = "NAME", description = OPTIONAL_NAME)
+  @Nullable String name;
+
+  @Mixin WatchOptions watch = new WatchOptions();
+  @Mixin OutputOptions output = new OutputOptions();
+
+  @Override
+  public Integer call() throws InterruptedException {
+    try (Cluster cluster = target().open(name)) {
+      watch.show(terminal(), output.format, () -> frame(cluster));
+    }
+    return 0;
+  }
+
+  private WatchOptions.Frame frame(Cluster cluster) {
+    List<Reply<MemberHistory>> replies =
+        cluster.members().read(cluster.addresses(), MemberHistory::fetch);
+    TimingReport report = TimingReports.of(cluster.title(), replies);
+    int changesMax = watch.enabled ? WATCHED_CHANGES_MAX : Integer.MAX_VALUE;
+    return new WatchOptions.Frame(
+        report, TimingScreen.of(report, terminal().style(), changesMax), report.at());
+  }
+}

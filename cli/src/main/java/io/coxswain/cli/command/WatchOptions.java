@@ -1,0 +1,54 @@
+package io.coxswain.cli.command;
+
+import io.coxswain.cli.cluster.Explanations;
+import io.coxswain.cli.screen.Terminal;
+import java.time.Duration;
+import java.util.function.Supplier;
+import picocli.CommandLine.Option;
+
+/// The flag of commands that can repeat their report, and the loop that does so.
+final class WatchOptions {
+  private static final Duration REDRAW = Duration.ofSeconds(2);
+
+  @Option(
+      names = {"-w", "--watch"},
+      description = "Refresh every two seconds until you press Ctrl-C.")
+  boolean enabled;
+
+  /// @param screen the report as text
+  /// @param at when the report was made
+  record Frame(Object report, String screen, String at) {}
+
+  /// Shows one frame, or with the flag one every two seconds until the output is closed. Only a failure of the first ends the command.
+  void show(Terminal terminal, Terminal.Format format, Supplier<Frame> frames)
+      throws InterruptedException {
+    showOne(terminal, format, frames.get());
+    while (enabled && !terminal.out().checkError()) {
+      Thread.sleep(REDRAW);
+      try {
+        showOne(terminal, format, frames.get());
+      } catch (RuntimeException passing) {
+        showFailure(terminal, format, passing);
+      }
+    }
+  }
+
+  private void showOne(Terminal terminal, Terminal.Format format, Frame frame) {
+    if (enabled && format == Terminal.Format.TEXT) {
+      terminal.redraw(frame.screen() + "\n" + frame.at() + "; press Ctrl-C to exit.\n");
+    } else {
+      terminal.show(format, frame.report(), frame.screen());
+    }
+  }
+
+  /// An old screen must not look like a present one.
+  private static void showFailure(
+      Terminal terminal, Terminal.Format format, RuntimeException failure) {
+    String text = "error: " + Explanations.of(failure);
+    if (format == Terminal.Format.TEXT) {
+      terminal.redraw(text + "\nRetrying; press Ctrl-C to exit.\n");
+    } else {
+      terminal.say(text);
+    }
+  }
+}

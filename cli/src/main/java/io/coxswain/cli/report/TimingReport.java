@@ -1,0 +1,59 @@
+package io.coxswain.cli.report;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// The result of `timing`: a cluster's timeouts, and up to an hour of their history. Times are in RFC 3339, by this machine's clock.
+///
+/// @param tuned whether the leader changes the timeouts; otherwise it only recommends the target
+/// @param target null if the timeouts in force fit the measurements, or nothing was assessed yet
+/// @param epochs the oldest first; the first was in force when the history begins, and each further one is a change
+/// @param roundTrips one series for each pair of members, with the points of both
+/// @param missing which members' history is absent or short, and why
+public record TimingReport(
+    String cluster,
+    String at,
+    Timeouts current,
+    boolean tuned,
+    @Nullable Target target,
+    List<Epoch> epochs,
+    List<Series> roundTrips,
+    List<Series> pauses,
+    List<Series> fsyncs,
+    List<String> missing) {
+
+  /// A heartbeat interval and an election timeout.
+  public record Timeouts(long heartbeatMillis, long electionMillis, String etcdFlags) {
+    static Timeouts of(long heartbeatMillis, long electionMillis) {
+      return new Timeouts(
+          heartbeatMillis,
+          electionMillis,
+          "--heartbeat-interval=%d --election-timeout=%d"
+              .formatted(heartbeatMillis, electionMillis));
+    }
+  }
+
+  /// The timeouts that fit the measurements.
+  ///
+  /// @param expectedAt when tuning will have lowered the timeouts to these if nothing changes
+  public record Target(Timeouts timeouts, String reason, @Nullable String expectedAt) {}
+
+  /// Timeouts that were in force.
+  ///
+  /// @param seenAt when the first of the responding members saw them
+  /// @param binding the term of the formula that decided; null if the reason is
+  /// @param reason null unless tuning chose them
+  public record Epoch(
+      long epoch,
+      String seenAt,
+      Timeouts timeouts,
+      @Nullable String binding,
+      @Nullable String reason) {}
+
+  /// @param members one name, or two for a round trip
+  /// @param points in the order of their ends
+  public record Series(List<String> members, List<Point> points) {}
+
+  /// The largest value of an interval.
+  public record Point(String from, String to, double millis) {}
+}

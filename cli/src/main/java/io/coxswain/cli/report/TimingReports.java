@@ -1,0 +1,249 @@
+package io.coxswain.cli.report;
+
+import io.coxswain.api.admin.DescribeResponse;
+import io.coxswain.api.admin.RoundTripSample;
+import io.coxswain.api.admin.Timing;
+import io.coxswain.api.admin.TimingEpoch;
+import io.coxswain.api.admin.TimingSample;
+import io.coxswain.api.telemetry.Assessment;
+import io.coxswain.api.telemetry.TimingProposal;
+import io.coxswain.cli.cluster.EndpointCluster;
+import io.coxswain.cli.cluster.Reply;
+import io.coxswain.cli.cluster.UserError;
+import io.coxswain.cli.report.TimingReport.Epoch;
+import io.coxswain.cli.report.TimingReport.Point;
+import io.coxswain.cli.report.TimingReport.Series;
+import io.coxswain.cli.report.TimingReport.Timeouts;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
+
+/// Merges the members' histories into a [TimingReport]. Every member sees each change of the timeouts, and both ends measure a round trip, so
+/// the others fill in for a member that has restarted or does not respond. Pure.
+public final class TimingReports {
+  /// Members whose histories begin within this time of each other count as started together.
+  private static final Duration STARTED_TOGETHER = Duration.ofSeconds(30);
+
+  private final Instant now;
+  private final DescribeResponse informant;
+  private final List<MemberHistory> members;
+
+  private record Seen(Instant at, TimingEpoch epoch) {
+    Seen merge(Seen other) {
+      return new Seen(
+          at.isBefore(other.at) ? at : other.at, epoch.getReason().isEmpty() ? other.epoch : epoch);
+    }
+
+    Timeouts timeouts() {
+      return Timeouts.of(epoch.getHeartbeatMillis(), epoch.getElectionMillis());
+    }
+  }
+
+  private TimingReports(Instant now, DescribeResponse informant, List<MemberHistory> responses) {
+    this.now = now;
+    this.informant = informant;
+    this.members = responses.stream().filter(this::isOfThisCluster).toList();
+  }
+
+  /// @throws UserError if no member has responded
+  public static TimingReport of(String cluster, List<Reply<MemberHistory>> replies) {
+    List<MemberHistory> responses =
+        replies.stream().flatMap(reply -> reply.answer().stream()).toList();
+    DescribeResponse informant =
+        responses.stream()
+            .map(MemberHistory::described)
+            .max(Facts.BY_KNOWLEDGE)
+            .orElseThrow(() -> Reply.noneResponds(cluster, Reply.silences(replies)));
+    // Not the clock's time: waiting for a member that does not respond must not make the others'
+    // points look old.
+    Instant now =
+        responses.stream()
+            .map(MemberHistory::receivedAt)
+            .max(Comparator.naturalOrder())
+            .orElseThrow();
+    TimingReports merged = new TimingReports(now, informant, responses);
+    return new TimingReport(
+        cluster,
+        text(now),
+        merged.inForce().timeouts(),
+        informant.getAssessment().getPolicy().getAutomatic(),
+        merged.target().orElse(null),
+        merged.epochs(),
+        merged.roundTrips(),
+        merged.perMember(_ -> true, TimingSample::getPauseMillis),
+        merged.perMember(TimingSample::hasFsyncMillis, TimingSample::getFsyncMillis),
+        replies.stream()
+            .flatMap(reply -> merged.gap(reply).map(why -> reply.member() + ": " + why).stream())
+            .toList());
+  }
+
+  private boolean isOfThisCluster(MemberHistory member) {
+    return member.described().getIdentity().getClusterId()
+        == informant.getIdentity().getClusterId();
+  }
+
+  /// Members without a history report this much too.
+  private Seen inForce() {
+    Timing current = informant.getTiming().getCurrent();
+    TimingEpoch.Builder epoch =
+        TimingEpoch.newBuilder()
+            .setEpoch(current.getEpoch())
+            .setHeartbeatMillis(TimeUnit.NANOSECONDS.toMillis(current.getHeartbeatNanos()))
+            .setElectionMillis(TimeUnit.NANOSECONDS.toMillis(current.getElectionNanos()));
+    TimingProposal change = informant.getAssessment().getChange();
+    if (change.getEpoch() == epoch.getEpoch()
+        && change.getHeartbeatMillis() == epoch.getHeartbeatMillis()
+        && change.getElectionMillis() == epoch.getElectionMillis()) {
+      epoch.setBinding(change.getBinding()).setReason(change.getReason());
+    }
+    return new Seen(now, epoch.build());
+  }
+
+  private Optional<TimingReport.Target> target() {
+    Assessment assessment = informant.getAssessment();
+    TimingProposal target = assessment.getTarget();
+    Timeouts timeouts = Timeouts.of(target.getHeartbeatMillis(), target.getElectionMillis());
+    if (!assessment.hasTarget() || timeouts.equals(inForce().timeouts())) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new TimingReport.Target(
+            timeouts,
+            target.getReason(),
+            assessment.hasSettlesInMillis()
+                ? text(now.plusMillis(assessment.getSettlesInMillis()))
+                : null));
+  }
+
+  private List<Epoch> epochs() {
+    TreeMap<Long, Seen> byEpoch = new TreeMap<>(Map.of(inForce().epoch().getEpoch(), inForce()));
+    for (MemberHistory member : members) {
+      for (TimingEpoch epoch : member.kept().getEpochsList()) {
+        byEpoch.merge(
+            epoch.getEpoch(), new Seen(member.timeOf(epoch.getAgeMillis()), epoch), Seen::merge);
+      }
+    }
+    List<Seen> ordered = new ArrayList<>();
+    for (Seen seen : byEpoch.descendingMap().values()) {
+      // A member that catches up sees old epochs after the cluster has replaced them.
+      if (!ordered.isEmpty() && seen.at().isAfter(ordered.getFirst().at())) {
+        continue;
+      }
+      // An epoch that repeats the values, as the first leader's does, is not a change.
+      if (!ordered.isEmpty() && seen.timeouts().equals(ordered.getFirst().timeouts())) {
+        ordered.removeFirst();
+      }
+      ordered.addFirst(seen);
+    }
+    return ordered.stream().map(TimingReports::epoch).toList();
+  }
+
+  private static Epoch epoch(Seen seen) {
+    boolean tuned = !seen.epoch().getReason().isEmpty();
+    return new Epoch(
+        seen.epoch().getEpoch(),
+        text(seen.at()),
+        seen.timeouts(),
+        tuned ? seen.epoch().getBinding() : null,
+        tuned ? seen.epoch().getReason() : null);
+  }
+
+  private List<Series> roundTrips() {
+    Map<List<String>, List<Point>> byPair = new HashMap<>();
+    for (MemberHistory member : members) {
+      for (TimingSample sample : member.kept().getSamplesList()) {
+        for (RoundTripSample trip : sample.getRoundTripsList()) {
+          List<String> pair = Stream.of(name(member), name(trip.getMemberId())).sorted().toList();
+          byPair
+              .computeIfAbsent(pair, _ -> new ArrayList<>())
+              .add(point(member, sample, trip.getMillis()));
+        }
+      }
+    }
+    return byPair.entrySet().stream()
+        .map(pair ->
+            new Series(
+                pair.getKey(),
+                pair.getValue().stream().sorted(Comparator.comparing(Point::to)).toList()))
+        .sorted(Comparator.comparing(series -> String.join(" ", series.members())))
+        .toList();
+  }
+
+  private List<Series> perMember(
+      Predicate<TimingSample> measured, ToDoubleFunction<TimingSample> millis) {
+    return members.stream()
+        .filter(member -> member.history().isPresent())
+        .map(member ->
+            new Series(
+                List.of(name(member)),
+                member.kept().getSamplesList().stream()
+                    .filter(measured)
+                    .map(sample -> point(member, sample, millis.applyAsDouble(sample)))
+                    .toList()))
+        .toList();
+  }
+
+  private static Point point(MemberHistory member, TimingSample sample, double millis) {
+    return new Point(
+        text(start(member, sample)),
+        text(member.timeOf(sample.getAgeMillis())),
+        Math.rint(millis * 1000) / 1000);
+  }
+
+  private static Instant start(MemberHistory member, TimingSample sample) {
+    return member.timeOf(sample.getAgeMillis() + sample.getDurationMillis());
+  }
+
+  private Instant start(MemberHistory member) {
+    return member.kept().getSamplesCount() == 0 ? now : start(member, member.kept().getSamples(0));
+  }
+
+  private Optional<String> gap(Reply<MemberHistory> reply) {
+    if (reply.answer().isEmpty()) {
+      return Optional.of(reply.silence());
+    }
+    MemberHistory member = reply.answer().get();
+    if (!isOfThisCluster(member)) {
+      return Optional.of("it belongs to a different cluster");
+    }
+    if (member.history().isEmpty()) {
+      return Optional.of(
+          "version %s keeps no history. Upgrade it, or see its current measurements with the status command."
+              .formatted(member.described().getIdentity().getVersion()));
+    }
+    Instant start = start(member);
+    return members.stream().anyMatch(other -> start(other).plus(STARTED_TOGETHER).isBefore(start))
+        ? Optional.of(
+            "it started at %s, and has no pauses or fsyncs from before then".formatted(text(start)))
+        : Optional.empty();
+  }
+
+  private String name(MemberHistory member) {
+    return name(member.described().getIdentity().getMemberId());
+  }
+
+  /// A member that was removed has only its ID.
+  private String name(long id) {
+    return informant.getMembership().getMembersList().stream()
+        .filter(member -> member.getID() == id)
+        .map(EndpointCluster::nameOf)
+        .findFirst()
+        .orElseGet(() -> Long.toHexString(id));
+  }
+
+  /// Whole seconds, so that the texts sort like the times.
+  private static String text(Instant time) {
+    return time.truncatedTo(ChronoUnit.SECONDS).toString();
+  }
+}

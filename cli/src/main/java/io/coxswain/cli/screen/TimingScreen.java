@@ -1,0 +1,101 @@
+package io.coxswain.cli.screen;
+
+import io.coxswain.cli.report.TimingReport;
+import io.coxswain.cli.report.TimingReport.Epoch;
+import io.coxswain.cli.report.TimingReport.Target;
+import io.coxswain.cli.report.TimingReport.Timeouts;
+import io.coxswain.cli.screen.Style.Tone;
+import java.util.List;
+
+/// The screen of `timing`: the timeouts in force, the charts, and the changes with their reasons.
+public final class TimingScreen {
+  /// Members start at epoch 0, and the first leader commits the values of its flags as epoch 1.
+  private static final long BOOTSTRAP_EPOCH = 1;
+
+  private final TimingReport report;
+  private final Style style;
+  private final StringBuilder text = new StringBuilder();
+
+  private TimingScreen(TimingReport report, Style style) {
+    this.report = report;
+    this.style = style;
+  }
+
+  /// @param changesMax how many of the newest changes to list
+  public static String of(TimingReport report, Style style, int changesMax) {
+    TimingScreen screen = new TimingScreen(report, style);
+    screen.summary();
+    screen.text.append(TimingCharts.of(report, style)).append('\n');
+    screen.changes(changesMax);
+    if (!report.missing().isEmpty()) {
+      screen.text.append('\n');
+      report.missing().forEach(gap -> screen.line("Incomplete", Tone.WARNING, gap));
+    }
+    return screen.text.toString();
+  }
+
+  private void summary() {
+    text.append(
+        style.wrapped(
+            "",
+            Tone.HEADING,
+            "%s: %s, %s"
+                .formatted(
+                    report.cluster(),
+                    words(report.current()),
+                    report.tuned() ? "tuned by the leader" : "not tuned")));
+    line("etcd flags", Tone.PLAIN, report.current().etcdFlags());
+    Target target = report.target();
+    if (target == null) {
+      return;
+    }
+    String when =
+        target.expectedAt() == null
+            ? ""
+            : ", expected in " + Units.span(report.at(), target.expectedAt());
+    line(
+        report.tuned() ? "Target" : "Recommended",
+        Tone.PLAIN,
+        report.tuned() ? words(target.timeouts()) + when : target.timeouts().etcdFlags());
+    line("", Tone.PLAIN, target.reason());
+  }
+
+  private void changes(int changesMax) {
+    List<Epoch> epochs = report.epochs();
+    int first = Math.max(0, epochs.size() - changesMax);
+    text.append(style.wrapped("", Tone.HEADING, "CHANGES, as heartbeat/election in ms"));
+    if (first > 0) {
+      line("earlier", Tone.PLAIN, "Run without --watch to list all changes.");
+    }
+    for (int i = first; i < epochs.size(); i++) {
+      Epoch epoch = epochs.get(i);
+      String before = i == 0 ? "" : pair(epochs.get(i - 1).timeouts()) + " to ";
+      line(
+          i == 0 ? "earlier" : Units.span(epoch.seenAt(), report.at()) + " ago",
+          Tone.PLAIN,
+          before + pair(epoch.timeouts()) + ": " + reason(epoch));
+    }
+  }
+
+  private static String reason(Epoch epoch) {
+    if (epoch.reason() != null) {
+      return epoch.reason();
+    }
+    return epoch.epoch() <= BOOTSTRAP_EPOCH
+        ? "set at bootstrap"
+        : "no reason is recorded, as for a change through spec.timing or Admin.SetTiming";
+  }
+
+  private void line(String label, Tone tone, String content) {
+    text.append(style.wrapped("%-14s".formatted(label), tone, content));
+  }
+
+  private static String words(Timeouts timeouts) {
+    return "heartbeat %d ms, election %d ms"
+        .formatted(timeouts.heartbeatMillis(), timeouts.electionMillis());
+  }
+
+  private static String pair(Timeouts timeouts) {
+    return timeouts.heartbeatMillis() + "/" + timeouts.electionMillis();
+  }
+}
