@@ -4,33 +4,46 @@ import io.coxswain.api.etcd.LeaseCheckpoint;
 import io.coxswain.server.world.Clock;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/// Has the leader write to the log how much is left of long leases, so that a lease of an hour ends even if the leader changes every half hour
-/// (etcd's gate `LeaseCheckpoint`). Confined to the lessor's lane.
+/// Has the leader write the remaining TTL of leases to the log, so that an abandoned lease expires although no leader lasts as long as its
+/// TTL. It does so while leaders change often, and always under etcd's feature gate `LeaseCheckpoint`. Confined to the lessor's lane.
 ///
-/// Invariant: a renewal is answered only when every earlier checkpoint of its lease is cleared in the log. That also holds where the gate is off,
-/// because the next leader's may be on.
+/// Invariant: a renewal is answered only when every earlier checkpoint of its lease is cleared in the log.
 final class Checkpoints {
-  /// How often all leases are looked through.
+
+  /// How often all leases are looked through under the feature gate.
   static final long ROUND_NANOS = 30_000_000_000L;
 
-  /// A lease is written down when the next leader would give it so much more than it has. Leases that are renewed more often cause no entries.
+  /// Under the feature gate, a lease is written down when the next leader would give it so much more than it has. Leases that are renewed
+  /// more often cause no entries.
   static final long SURPLUS_SECONDS_MIN = 60;
 
   private static final long NANOS = 1_000_000_000L;
+
+  /// Limits the checkpoints of short terms to a thousand leases a second.
+  private static final long NANOS_PER_LEASE = 1_000_000;
+
+  /// After short terms, a round begins whenever this term has grown by a quarter, so that a leader change loses at most a fifth of it.
+  private static final int ROUNDS_PER_TERM = 4;
+
+  /// Leadership counts as stable again when this term has lasted this many times as long as the recent ones.
+  private static final int STABLE_TERMS = 8;
 
   private final LeaseStore book;
   private final LeaseAuthority authority;
   private final Clock clock;
   private final boolean enabled;
 
-  /// Leases whose checkpoint was proposed, or was there when this member began to lead, and is not being cleared.
-  private final Set<Lease> marked = new HashSet<>();
+  /// Leases whose checkpoint was proposed, or was there when this member began to lead, and is not being cleared. They are kept by ID,
+  /// because a checkpoint on its way also lands on a later lease of the same ID.
+  private final Map<Long, Lease> marked = new HashMap<>();
 
+  private long beganNanos;
+  private long recentTermNanos = Long.MAX_VALUE;
   private long roundAtNanos = Long.MAX_VALUE;
 
   Checkpoints(LeaseStore book, LeaseAuthority authority, Clock clock, boolean enabled) {
@@ -43,12 +56,21 @@ final class Checkpoints {
   /// The seconds that a new leader gives to a lease.
   long startSeconds(Lease lease) {
     long remaining = lease.remainingSeconds();
-    return enabled && remaining > 0 ? Math.min(remaining, lease.ttlSeconds()) : lease.ttlSeconds();
+    if (remaining == 0) {
+      return lease.ttlSeconds();
+    }
+    // A checkpoint that was meant for an earlier lease of this ID must not cut this one short. The
+    // feature gate accepts that risk, so that a restarted member can follow the checkpoint too.
+    long unexpired = enabled ? 0 : lease.ttlSeconds() - lease.ageNanos(clock.nanoTime()) / NANOS;
+    return Math.min(Math.max(remaining, unexpired), lease.ttlSeconds());
   }
 
-  void begin() {
-    book.all().stream().filter(lease -> lease.remainingSeconds() > 0).forEach(marked::add);
-    roundAtNanos = enabled ? clock.nanoTime() + ROUND_NANOS : Long.MAX_VALUE;
+  /// @param recentTermNanos how long the recent leaders lasted; `Long.MAX_VALUE` if that is unknown
+  void begin(long recentTermNanos) {
+    book.all().stream().filter(lease -> lease.remainingSeconds() > 0).forEach(this::mark);
+    this.recentTermNanos = recentTermNanos;
+    beganNanos = clock.nanoTime();
+    schedule(beganNanos, book.size());
   }
 
   void end() {
@@ -61,6 +83,19 @@ final class Checkpoints {
     return roundAtNanos;
   }
 
+  private void schedule(long now, int leases) {
+    long interval = enabled ? ROUND_NANOS : Long.MAX_VALUE;
+    if (isUnstable(now)) {
+      long grown = (now - beganNanos) / ROUNDS_PER_TERM;
+      interval = Math.min(interval, Math.max(Math.max(NANOS, grown), leases * NANOS_PER_LEASE));
+    }
+    roundAtNanos = interval == Long.MAX_VALUE ? interval : now + interval;
+  }
+
+  private boolean isUnstable(long now) {
+    return recentTermNanos != Long.MAX_VALUE && (now - beganNanos) / STABLE_TERMS < recentTermNanos;
+  }
+
   /// Proposes checkpoints if a round is due. One that gets lost is proposed again in the next round.
   ///
   /// @param timed the leases whose deadlines this leader has set
@@ -69,15 +104,17 @@ final class Checkpoints {
     if (roundAtNanos == Long.MAX_VALUE || now - roundAtNanos < 0) {
       return;
     }
-    roundAtNanos = now + ROUND_NANOS;
-    marked.removeIf(lease -> book.find(lease.id()) != lease);
+    schedule(now, timed.size());
+    if (!isUnstable(now)) {
+      marked.values().removeIf(lease -> book.find(lease.id()) != lease);
+    }
     List<LeaseCheckpoint> due = new ArrayList<>();
     for (Lease lease : timed) {
       long left = Math.ceilDiv(lease.deadlineNanos() - now, NANOS);
-      if (lease.remainingSeconds() > 0 && !marked.contains(lease)) {
+      if (lease.remainingSeconds() > 0 && marked.get(lease.id()) != lease) {
         due.add(checkpoint(lease, 0)); // it was meant for an earlier lease of this id
-      } else if (left > 0 && surplusSeconds(lease, left) >= SURPLUS_SECONDS_MIN) {
-        marked.add(lease);
+      } else if (left > 0 && isWorthWriting(lease, left, now)) {
+        mark(lease);
         due.add(checkpoint(lease, left));
       }
     }
@@ -86,11 +123,18 @@ final class Checkpoints {
     }
   }
 
+  private boolean isWorthWriting(Lease lease, long leftSeconds, long now) {
+    long written = lease.remainingSeconds() > 0 ? lease.remainingSeconds() : lease.ttlSeconds();
+    long surplus = Math.min(written, Expiry.TTL_SECONDS_KEPT_MAX) - leftSeconds;
+    boolean outlivesLeaders = isUnstable(now) && lease.ttlSeconds() > recentTermNanos / NANOS / 2;
+    return outlivesLeaders ? surplus > 0 : enabled && surplus >= SURPLUS_SECONDS_MIN;
+  }
+
   /// Completes when none of these leases has a checkpoint that was proposed before; at once, as a rule. Call [#keep] if it fails.
   CompletableFuture<Void> clear(Collection<Lease> renewed) {
     List<LeaseCheckpoint> cleared = new ArrayList<>();
     for (Lease lease : renewed) {
-      if (marked.remove(lease) || lease.remainingSeconds() > 0) {
+      if (marked.remove(lease.id()) != null || lease.remainingSeconds() > 0) {
         cleared.add(checkpoint(lease, 0));
       }
     }
@@ -101,13 +145,13 @@ final class Checkpoints {
 
   /// These leases may still have a checkpoint on its way.
   void keep(Collection<Lease> uncleared) {
-    if (enabled) {
-      marked.addAll(uncleared);
+    if (enabled || recentTermNanos != Long.MAX_VALUE) {
+      uncleared.forEach(this::mark);
     }
   }
 
-  private long surplusSeconds(Lease lease, long leftSeconds) {
-    return Math.min(startSeconds(lease), Expiry.TTL_SECONDS_KEPT_MAX) - leftSeconds;
+  private void mark(Lease lease) {
+    marked.put(lease.id(), lease);
   }
 
   private static LeaseCheckpoint checkpoint(Lease lease, long remainingSeconds) {

@@ -81,7 +81,10 @@ final class Expiry {
       if (lease == null) {
         gone.add(id);
         forget(id);
-      } else if (keeping && kept.get(id) != lease) {
+        continue;
+      }
+      lease.see(clock.nanoTime());
+      if (keeping && kept.get(id) != lease) {
         forget(id);
         keep(lease, nanos(lease.ttlSeconds()));
       }

@@ -22,6 +22,11 @@ final class Lease {
   /// Monotonic. Invariant: never earlier than any client was promised.
   private volatile long deadlineNanos;
 
+  /// When this member's lessor first saw the lease; the lessor's alone.
+  private long seenNanos;
+
+  private boolean seen;
+
   Lease(long id, long ttlSeconds, long remainingSeconds) {
     this.id = id;
     this.ttlSeconds = ttlSeconds;
@@ -63,6 +68,20 @@ final class Lease {
 
   void setRemainingSeconds(long seconds) {
     remainingSeconds = seconds;
+  }
+
+  /// Notes the first time that the lessor looks at this lease.
+  void see(long nowNanos) {
+    if (!seen) {
+      seen = true;
+      seenNanos = nowNanos;
+    }
+  }
+
+  /// A lower bound of the time since the grant.
+  long ageNanos(long nowNanos) {
+    see(nowNanos);
+    return nowNanos - seenNanos;
   }
 
   long deadlineNanos() {

@@ -33,7 +33,8 @@ public final class Lessor implements Lane<Lessor.Event> {
     /// This member leads `term` and has applied everything of earlier terms.
     ///
     /// @param extensionNanos added to every lease: the election timeout in force
-    record Led(long term, long extensionNanos) implements Event {}
+    /// @param recentTermNanos how long the recent leaders lasted; `Long.MAX_VALUE` if that is unknown
+    record Led(long term, long extensionNanos, long recentTermNanos) implements Event {}
 
     /// This member does not lead any more.
     record Deposed() implements Event {}
@@ -132,11 +133,11 @@ public final class Lessor implements Lane<Lessor.Event> {
   @Override
   public void on(Event event) {
     switch (event) {
-      case Event.Led(long newTerm, long extensionNanos) -> {
+      case Event.Led(long newTerm, long extensionNanos, long recentTermNanos) -> {
         depose();
         term = newTerm;
         expiry.begin(checkpoints::startSeconds, extensionNanos);
-        checkpoints.begin();
+        checkpoints.begin(recentTermNanos);
       }
       case Event.Deposed _ -> depose();
       case Event.Look _ -> {}

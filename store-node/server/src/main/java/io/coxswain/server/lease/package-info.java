@@ -4,8 +4,8 @@
 ///
 /// - Only the leader decides that a lease has expired, by its monotonic clock.
 /// - Revocation is deterministic: keys are deleted in sorted order.
-/// - A leader change never shortens a TTL that a client was given. As in etcd, a new leader resets every lease to its full TTL, unless the feature
-///   gate LeaseCheckpoint is enabled (`Checkpoints`).
+/// - A leader change never shortens a TTL that a client was given. As in etcd, a new leader resets every lease to its full TTL, unless it has a
+///   checkpoint. Leaders write those while they change often, and under the feature gate LeaseCheckpoint (`Checkpoints`).
 ///
 /// Start reading at `LeaseStore`, then `Lessor`.
 @NullMarked

@@ -1,10 +1,12 @@
 package io.coxswain.server.monitor;
 
+import io.coxswain.raft.MemberId;
 import io.coxswain.raft.RoleKind;
 import io.coxswain.server.apply.AppliedMetadata;
 import io.coxswain.server.consensus.ConsensusView;
 import io.coxswain.server.lane.Mailbox;
 import io.coxswain.server.lease.Lessor;
+import io.coxswain.server.world.Clock;
 import java.util.function.BooleanSupplier;
 
 /// Tells the lessor and the cluster monitor when this member begins and ceases to act as the leader. It begins
@@ -15,6 +17,8 @@ public final class LeadershipNotifier {
   private final Mailbox<Lessor.Event> lessor;
   private final Mailbox<ClusterMonitor.Event> monitor;
   private final BooleanSupplier importing;
+  private final Clock clock;
+  private final TermLengths terms = new TermLengths();
   private long leadingTerm;
   private long actingTerm;
   private long leasingTerm;
@@ -23,7 +27,9 @@ public final class LeadershipNotifier {
   public LeadershipNotifier(
       Mailbox<Lessor.Event> lessor,
       Mailbox<ClusterMonitor.Event> monitor,
-      BooleanSupplier importing) {
+      BooleanSupplier importing,
+      Clock clock) {
+    this.clock = clock;
     this.importing = importing;
     this.lessor = lessor;
     this.monitor = monitor;
@@ -31,6 +37,9 @@ public final class LeadershipNotifier {
 
   /// Role, term or leader changed.
   public synchronized void onConsensus(ConsensusView now) {
+    if (now.leader() != MemberId.NONE) {
+      terms.onLeader(now.term(), clock.nanoTime());
+    }
     leadingTerm = now.role() == RoleKind.LEADER ? now.term() : 0;
     if (actingTerm != 0 && actingTerm != leadingTerm) {
       actingTerm = 0;
@@ -48,7 +57,8 @@ public final class LeadershipNotifier {
     if (actingTerm > leasingTerm && !importing.getAsBoolean()) {
       leasingTerm = actingTerm;
       lessor.offerUrgent(
-          new Lessor.Event.Led(actingTerm, standing.timing().current().electionNanos()));
+          new Lessor.Event.Led(
+              actingTerm, standing.timing().current().electionNanos(), terms.recentNanos()));
     }
   }
 }

@@ -102,7 +102,8 @@ public final class MemberCore {
     Hashes hashes = StateFlusher.hashes(lanes.flusher());
     LeaderFeed leaders = new LeaderFeed();
     LeadershipNotifier notifier =
-        new LeadershipNotifier(lanes.lessor(), lanes.monitor(), found.state()::isImporting);
+        new LeadershipNotifier(
+            lanes.lessor(), lanes.monitor(), found.state()::isImporting, world.clock());
     Lessor lessor = parts.lessor();
     DiskSpaceMonitor space = parts.spaceWatch();
     Running running =

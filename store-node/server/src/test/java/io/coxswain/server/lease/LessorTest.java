@@ -83,7 +83,7 @@ class LessorTest {
   void theEndOfARoundIsNoticedHoweverFastTheLaneIs() {
     Lessor fast = new Lessor(new RunningMailbox(), book, member, clock, () -> RETRY, false);
     crank.run(fast);
-    crank.offer(new Lessor.Event.Led(5, 0));
+    crank.offer(new Lessor.Event.Led(5, 0, Long.MAX_VALUE));
     CompletableFuture<Long> renewal = fast.renew(1);
     settle();
     member.confirm();
@@ -353,6 +353,36 @@ class LessorTest {
     assertThat(applyCheckpoints()).containsExactly("1: 0");
   }
 
+  @Test
+  void afterShortTermsALeaderWithoutTheGateWritesCheckpointsUntilItHasLasted() {
+    crank.run(new Lessor(crank, book, member, clock, () -> RETRY, false));
+    lead(5, 10_000_000_000L);
+    grant(1, 3600);
+    grant(2, 4);
+    pass(1);
+    assertThat(applyCheckpoints()).containsExactly("1: 3599");
+
+    pass(100);
+    applyCheckpoints();
+    pass(1000);
+    assertThat(member.checkpoints).isEmpty();
+  }
+
+  @Test
+  void withoutTheGateACheckpointOfAnEarlierLeaseOfItsIdTakesNoTimeAway() {
+    crank.run(new Lessor(crank, book, member, clock, () -> RETRY, false));
+    lead(5, 10_000_000_000L);
+    grant(1, 10);
+    pass(1);
+    revoke(1);
+    grant(1, 3600);
+    assertThat(applyCheckpoints()).containsExactly("1: 9");
+
+    lead(6);
+    pass(3599);
+    assertThat(member.revoked).isEmpty();
+  }
+
   /// Those that were proposed, as text.
   private List<String> applyCheckpoints() {
     List<LeaseCheckpoint> proposed = List.copyOf(member.checkpoints);
@@ -365,7 +395,11 @@ class LessorTest {
   }
 
   private void lead(long term) {
-    crank.offer(new Lessor.Event.Led(term, ELECTION_SECONDS * 1_000_000_000L));
+    lead(term, Long.MAX_VALUE);
+  }
+
+  private void lead(long term, long recentTermNanos) {
+    crank.offer(new Lessor.Event.Led(term, ELECTION_SECONDS * 1_000_000_000L, recentTermNanos));
     settle();
   }
 

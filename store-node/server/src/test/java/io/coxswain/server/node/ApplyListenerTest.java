@@ -15,6 +15,7 @@ import io.coxswain.server.monitor.LeadershipNotifier;
 import io.coxswain.server.peer.LinkFigures;
 import io.coxswain.server.state.StateFlusher;
 import io.coxswain.server.timing.Deadlines;
+import io.coxswain.server.world.FakeClock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +34,8 @@ class ApplyListenerTest {
           at(0),
           EVERY_ENTRIES,
           flusher,
-          new LeadershipNotifier(new RecordedMailbox<>(), new RecordedMailbox<>(), () -> false),
+          new LeadershipNotifier(
+              new RecordedMailbox<>(), new RecordedMailbox<>(), () -> false, new FakeClock()),
           new NoPeers(),
           () -> {});
 

@@ -1,0 +1,27 @@
+package io.coxswain.server.monitor;
+
+/// How long the last two leaders lasted, as far as this member saw their terms begin.
+final class TermLengths {
+
+  private static final long UNKNOWN = Long.MAX_VALUE;
+
+  private long term;
+  private long beganNanos;
+  private long lastNanos = UNKNOWN;
+  private long beforeLastNanos = UNKNOWN;
+
+  /// A leader of `newTerm` is known.
+  void onLeader(long newTerm, long nowNanos) {
+    if (newTerm > term) {
+      beforeLastNanos = lastNanos;
+      lastNanos = term == 0 ? UNKNOWN : nowNanos - beganNanos;
+      term = newTerm;
+      beganNanos = nowNanos;
+    }
+  }
+
+  /// The longer of the two, so that one short term does not count as instability; `Long.MAX_VALUE` until both are known.
+  long recentNanos() {
+    return Math.max(lastNanos, beforeLastNanos);
+  }
+}
