@@ -82,6 +82,7 @@ final class Core {
       case Input.SnapshotFailed(SnapshotMeta meta) -> endInstalling(meta);
       case Input.Campaign _ -> preCampaign();
       case Input.WidenTimer(long electionNanos) -> timing.widen(electionNanos);
+      case Input.AwaitQuorum(long nanos) -> timing.awaitQuorum(nanos);
       case Input.RankLast(List<Long> voters) -> rankedLast = voters;
       case Input.Hint hint -> {
         note(hint);

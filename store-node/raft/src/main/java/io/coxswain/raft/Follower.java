@@ -36,7 +36,7 @@ final class Follower implements Role {
   /// changes nothing in that: only the heartbeat says how long the leader itself waits.
   private long grantedNanos;
 
-  /// Somebody with less log asked for our vote after the leader was gone.
+  /// Somebody with less log asked for our vote after the leader was gone or silent for an election timeout.
   private boolean called;
 
   private final List<HeldPreVote> preVotes = new ArrayList<>();
@@ -183,7 +183,7 @@ final class Follower implements Role {
     if (leader == MemberId.NONE) {
       core.roundsForgiven();
     }
-    called |= isLeaderGone();
+    called |= leader != MemberId.NONE && !hearsLeader();
   }
 
   // Following.

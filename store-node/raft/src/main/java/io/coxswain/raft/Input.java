@@ -91,6 +91,17 @@ public sealed interface Input {
   /// Silence proves nothing and must not be reported as this.
   record PeerGone(long peer) implements Hint {}
 
+  /// From now on this member, while it leads, waits at least `nanos` for a quorum before it steps down (0: one election timeout). This is
+  /// always safe: a leader without a quorum commits nothing and confirms no read, and the others elect by their own timers.
+  record AwaitQuorum(long nanos) implements Input {
+    public AwaitQuorum {
+      Checks.require(
+          nanos >= 0 && nanos <= Timing.ELECTION_NANOS_MAX,
+          "nanos must be within 0.." + Timing.ELECTION_NANOS_MAX,
+          nanos);
+    }
+  }
+
   /// From now on this member's own election timer is at least `electionNanos` (0: the replicated value
   /// only). Waiting longer is always safe, so it needs nobody's agreement.
   record WidenTimer(long electionNanos) implements Input {

@@ -71,9 +71,10 @@ final class Leader implements Role {
   }
 
   private long quorumDeadlineNanos() {
+    long wait = Math.max(tempo.windowNanos(), core.timing.quorumWaitNanos());
     return core.conf().voters().size() == 1
         ? Deadline.NEVER
-        : core.now() - peers.quorumSilenceNanos() + tempo.windowNanos();
+        : core.now() - peers.quorumSilenceNanos() + wait;
   }
 
   @Override

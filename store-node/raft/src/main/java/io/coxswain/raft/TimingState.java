@@ -11,6 +11,7 @@ final class TimingState {
   private long heardTerm;
   private long heardEpoch;
   private long widenedNanos;
+  private long quorumWaitNanos;
 
   TimingState(TimingHistory history) {
     this.history = history;
@@ -50,6 +51,15 @@ final class TimingState {
 
   void widen(long electionNanos) {
     widenedNanos = electionNanos;
+  }
+
+  void awaitQuorum(long nanos) {
+    quorumWaitNanos = nanos;
+  }
+
+  /// The least time that this member leads without a quorum. Followers are not told of it.
+  long quorumWaitNanos() {
+    return quorumWaitNanos;
   }
 
   /// The newest epoch this member waits at least as long as.
