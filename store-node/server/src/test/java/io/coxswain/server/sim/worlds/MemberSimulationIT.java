@@ -18,9 +18,10 @@ class MemberSimulationIT {
   void clustersKeepTheirPromisesOnTheRarePaths() throws InterruptedException {
     try (Worlds worlds = new Worlds(2)) {
       worlds.run(Seeds.range(0, RUNS), Duration.ofHours(1));
+      worlds.runUntilReached(EnumSet.allOf(Mark.class), Seeds.range(RUNS, 3 * RUNS));
       System.out.println(worlds.report());
       worlds.requireNoneFailed();
-      assertThat(worlds.count()).isEqualTo(RUNS);
+      assertThat(worlds.count()).isGreaterThanOrEqualTo(RUNS);
       assertThat(worlds.reached()).containsAll(EnumSet.allOf(Mark.class));
     }
   }

@@ -30,6 +30,9 @@ class MemberSimulationTest {
   void clustersKeepTheirPromises() throws InterruptedException {
     try (Worlds worlds = new Worlds(Integer.getInteger("coxswain.threads", 2))) {
       worlds.run(Seeds.asked(RUNS), Duration.ofHours(Long.getLong("coxswain.hours", HOURS_MAX)));
+      if (worlds.count() >= RUNS) {
+        worlds.runUntilReached(COMMON, Seeds.range(RUNS, 2 * RUNS));
+      }
       System.out.println(worlds.report());
       worlds.requireNoneFailed();
       assertThat(worlds.count()).isPositive();

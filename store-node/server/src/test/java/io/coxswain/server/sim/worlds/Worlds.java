@@ -5,6 +5,7 @@ import io.coxswain.server.sim.cluster.Mark;
 import io.coxswain.server.sim.cluster.SimulatedCluster;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.PrimitiveIterator;
@@ -44,6 +45,11 @@ final class Worlds implements AutoCloseable {
       thread.join();
     }
     nanos += System.nanoTime() - began;
+  }
+
+  /// Runs further seeds until every mark is reached. Any change to the product gives each seed another run, and so moves the rare paths.
+  void runUntilReached(Collection<Mark> marks, LongStream seeds) throws InterruptedException {
+    run(seeds.takeWhile(_ -> !reached().containsAll(marks)), Duration.ofHours(1));
   }
 
   private void runFrom(PrimitiveIterator.OfLong seeds, long untilNanos) {
