@@ -1,8 +1,6 @@
 package io.coxswain.diagnosis;
 
 import io.coxswain.api.telemetry.Assessment;
-import io.coxswain.api.telemetry.Campaign;
-import io.coxswain.api.telemetry.PlannerMemory;
 import io.coxswain.api.telemetry.TimingPolicy;
 import io.coxswain.api.telemetry.TimingProposal;
 import io.coxswain.tempo.Measurements;
@@ -10,18 +8,17 @@ import io.coxswain.tempo.Profile;
 import io.coxswain.tempo.Target;
 import io.coxswain.tempo.TempoBounds;
 import io.coxswain.tempo.TempoInput;
-import io.coxswain.tempo.TempoMemory;
 import io.coxswain.tempo.TempoPlan;
 import io.coxswain.tempo.TempoPlanner;
 import io.coxswain.tempo.Timing;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /// One round: plans the timing, and diagnoses by the same measurements.
 ///
 /// @param timing in force, under `epoch`
 /// @param changing whether the membership has just changed, or a snapshot is on its way
+/// @param leases whether the cluster holds any
 /// @param elapsedMillis since the round before
 /// @param unixMillis for people: since when a finding holds
 public record Assessor(
@@ -30,6 +27,7 @@ public record Assessor(
     long epoch,
     long term,
     boolean changing,
+    boolean leases,
     long elapsedMillis,
     long unixMillis) {
   /// @param change to be proposed; only on a leader with an automatic policy
@@ -45,21 +43,17 @@ public record Assessor(
 
   /// @param before of this member or of the leader before it, with the policy in force
   public Result assess(Assessment before) {
-    Measurements measured = cluster.measurements();
+    boolean disturbed =
+        changing || cluster.members().keySet().stream().anyMatch(cluster::isSettling);
+    StallHistory history =
+        StallHistory.after(before.getMemory(), cluster, disturbed, elapsedMillis);
+    PlannerInput input = new PlannerInput(cluster);
+    Measurements measured = input.measurements(history, leases);
     TempoBounds bounds = bounds(before.getPolicy());
-    long counted = before.getMemory().getFalseTerm();
-    Optional<Campaign> needless =
-        Elections.falseElection(cluster).filter(won -> won.getTerm() > counted);
     TempoPlan plan =
         TempoPlanner.plan(
-            new TempoInput(
-                measured,
-                timing,
-                bounds,
-                changing || before.getTerm() != term,
-                needless.map(won -> cluster.name(won.getPreviousLeaderId())),
-                elapsedMillis),
-            memory(before));
+            new TempoInput(measured, timing, bounds, disturbed, elapsedMillis),
+            input.memory(before));
     boolean automatic = before.getPolicy().getAutomatic();
     Optional<Target> change = plan.change().filter(_ -> automatic && cluster.leads());
     List<Long> leftOut =
@@ -70,20 +64,30 @@ public record Assessor(
         Assessment.newBuilder()
             .setPolicy(before.getPolicy())
             .setTarget(proposal(plan.target()))
-            .setChange(change.map(this::proposal).orElse(before.getChange()))
+            .setChange(change.map(this::proposal).orElse(inForce(before, plan.target())))
             .addAllLeftOutIds(leftOut)
             .addAllUnfitIds(Fitness.unfit(cluster, automatic ? leftOut : List.of()))
             .setComplete(measured.complete())
             .setEpoch(epoch)
             .setTerm(term)
-            .setMemory(
-                toWire(plan.memory())
-                    .setFalseTerm(needless.map(Campaign::getTerm).orElse(counted)));
+            .setMemory(PlannerInput.toWire(plan.memory(), history));
     if (automatic) {
       plan.settlesInMillis().ifPresent(next::setSettlesInMillis);
     }
     new Findings(cluster, timing, bounds.profile(), elapsedMillis, unixMillis).addTo(next, before);
     return new Result(next.build(), change.map(Target::timing));
+  }
+
+  /// The last change. While its timeouts still fit, it gets the reason for which they fit now.
+  private TimingProposal inForce(Assessment before, Target target) {
+    TimingProposal last = before.getChange();
+    boolean explainsIt =
+        last.getEpoch() == epoch
+            && last.getElectionMillis() == timing.electionMillis()
+            && target.timing().sameBeat(timing);
+    return explainsIt && !last.getBinding().equals(target.binding().word())
+        ? proposal(target).toBuilder().setEpoch(epoch).build()
+        : last;
   }
 
   private TimingProposal proposal(Target target) {
@@ -94,26 +98,5 @@ public record Assessor(
         .setReason(target.reason())
         .setEpoch(epoch + 1)
         .build();
-  }
-
-  private TempoMemory memory(Assessment before) {
-    PlannerMemory wire = before.getMemory();
-    return new TempoMemory(
-        wire.getRaiseWantedMillis(),
-        wire.getCalmMillis(),
-        wire.getUnchangedMillis(),
-        new TempoMemory.Penalty(
-            wire.getFloorMillis(), wire.getHoldMillis(), wire.getSinceFalseElectionMillis()),
-        before.getLeftOutIdsList().stream().map(cluster::name).collect(Collectors.toSet()));
-  }
-
-  private static PlannerMemory.Builder toWire(TempoMemory memory) {
-    return PlannerMemory.newBuilder()
-        .setRaiseWantedMillis(memory.raiseWantedMillis())
-        .setCalmMillis(memory.calmMillis())
-        .setUnchangedMillis(memory.unchangedMillis())
-        .setFloorMillis(memory.penalty().floorMillis())
-        .setHoldMillis(memory.penalty().holdMillis())
-        .setSinceFalseElectionMillis(memory.penalty().ageMillis());
   }
 }

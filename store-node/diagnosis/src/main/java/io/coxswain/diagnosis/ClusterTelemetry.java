@@ -1,19 +1,12 @@
 package io.coxswain.diagnosis;
 
 import io.coxswain.api.telemetry.LinkTelemetry;
-import io.coxswain.api.telemetry.Peaks;
 import io.coxswain.api.telemetry.Telemetry;
-import io.coxswain.tempo.LinkMeasurement;
-import io.coxswain.tempo.Measurements;
-import io.coxswain.tempo.MemberMeasurement;
-import io.coxswain.tempo.Tail;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SortedMap;
-import java.util.stream.Collectors;
 
 /// The telemetry of all members, as one of them has collected it.
 ///
@@ -32,6 +25,12 @@ public record ClusterTelemetry(
 
   /// A delay this little above a pause or a retransmission is put down to that.
   static final double EXPLAINED_MARGIN = 1.25;
+
+  /// Linux retransmits after a round trip and this.
+  private static final double RTO_MARGIN_MILLIS = 200;
+
+  /// Up to this loss, two losses in a row are not expected.
+  private static final double RARE_LOSS = 1e-3;
 
   /// A link, and who has measured it.
   record Link(long from, LinkTelemetry measured) {
@@ -81,43 +80,12 @@ public record ClusterTelemetry(
                 .anyMatch(link -> link.getMemberId() == id && link.getConnected()));
   }
 
-  /// As the timing planner takes it.
-  Measurements measurements() {
-    return new Measurements(
-        leads ? Optional.of(name(self)) : Optional.empty(),
-        voters.stream().map(this::name).collect(Collectors.toSet()),
-        votersLinks().stream()
-            .map(link ->
-                measurement(
-                    link, unexplained(link, tail(link.measured().getDelays()).expectedMillis())))
-            .toList(),
-        members.keySet().stream().filter(this::isLiveVoter).map(this::measurement).toList());
-  }
-
-  private MemberMeasurement measurement(long id) {
-    Telemetry member = of(id);
-    return new MemberMeasurement(
-        name(id),
-        member.getUptimeMillis(),
-        member.getDisk().getP99Millis(),
-        tail(member.getPauses()),
-        tail(member.getContactDelays()),
-        member.getTimerShare());
-  }
-
-  private LinkMeasurement measurement(Link link, double jitterMillis) {
-    LinkTelemetry measured = link.measured();
-    return new LinkMeasurement(
-        name(link.from()),
-        name(link.to()),
-        measured.getRoundTripMillis(),
-        jitterMillis,
-        measured.getLoss(),
-        measured.getTcpRtoMillis());
-  }
-
+  /// How long a message may wait for its retransmissions, which back off by doubling.
   double retransmissionMillis(Link link) {
-    return measurement(link, 0).retransmissionMillis();
+    LinkTelemetry measured = link.measured();
+    double rto =
+        Math.max(measured.getTcpRtoMillis(), measured.getRoundTripMillis() + RTO_MARGIN_MILLIS);
+    return measured.getLoss() <= 0 ? 0 : measured.getLoss() <= RARE_LOSS ? rto : 3 * rto;
   }
 
   /// The network's part of a round trip. A member that stands still most of the time answers most echoes late, and its own come
@@ -142,14 +110,5 @@ public record ClusterTelemetry(
     return delayMillis > EXPLAINED_MARGIN * Math.max(pause, retransmissionMillis(link))
         ? delayMillis
         : 0;
-  }
-
-  private static Tail tail(Peaks peaks) {
-    return new Tail(
-        peaks.getLongestMillis(),
-        peaks.getSecondLongestMillis(),
-        peaks.getExceedances(),
-        peaks.getThresholdMillis(),
-        peaks.getMeanExcessMillis());
   }
 }

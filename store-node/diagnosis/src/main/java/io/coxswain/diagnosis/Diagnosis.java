@@ -22,7 +22,8 @@ record Diagnosis(ClusterTelemetry cluster, Assessment plan) {
     symptoms(limits)
         .sorted(
             Comparator.comparing(Symptom::harmful).thenComparingDouble(Symptom::size).reversed())
-        .forEachOrdered(symptom -> found.computeIfAbsent(symptom.cause(), _ -> finding(symptom)));
+        .forEachOrdered(
+            symptom -> found.computeIfAbsent(symptom.cause(), _ -> finding(symptom, limits)));
     // Late answers and long queues are only told when nothing explains them.
     if (found.entrySet().stream()
         .anyMatch(
@@ -54,19 +55,19 @@ record Diagnosis(ClusterTelemetry cluster, Assessment plan) {
         Stream.concat(ofMembers, flapping), new LinkRules(cluster, limits).symptoms());
   }
 
-  private Finding finding(Symptom symptom) {
+  private Finding finding(Symptom symptom, Limits limits) {
     return Finding.newBuilder()
         .setCause(symptom.cause().word())
         .setCulprit(
             symptom.members().stream().map(cluster::name).collect(Collectors.joining(" to ")))
         .setHarmful(symptom.harmful())
         .setEvidence(symptom.evidence())
-        .setAction(action(symptom))
+        .setAction(action(symptom, limits))
         .setRemedy(symptom.cause().remedy())
         .build();
   }
 
-  private String action(Symptom symptom) {
+  private String action(Symptom symptom, Limits limits) {
     Optional<String> unfit =
         among(symptom, plan.getUnfitIdsList()).map(name -> name + " is ineligible to lead");
     return switch (symptom.cause()) {
@@ -80,11 +81,11 @@ record Diagnosis(ClusterTelemetry cluster, Assessment plan) {
                   + " is clearly faster");
       case FLAPPING_MEMBER -> unfit.orElse("the member is not a voter");
       case CPU_STARVED, LONG_PAUSES, PACKET_LOSS, NETWORK_SLOW, NETWORK_JITTER, TIMING_TOO_TIGHT ->
-          tuning(symptom) + unfit.map(", and "::concat).orElse("");
+          tuning(symptom, limits) + unfit.map(", and "::concat).orElse("");
     };
   }
 
-  private String tuning(Symptom symptom) {
+  private String tuning(Symptom symptom, Limits limits) {
     if (!symptom.harmful()) {
       return "the current timeouts tolerate it";
     }
@@ -99,9 +100,12 @@ record Diagnosis(ClusterTelemetry cluster, Assessment plan) {
       return "timeout tuning is off; the recommended heartbeat interval and election timeout are "
           + timing;
     }
-    return target.getBinding().equals(Binding.BOUND.word())
-        ? "the heartbeat interval and election timeout are capped at " + timing
-        : "the leader is raising the heartbeat interval and election timeout to " + timing;
+    if (target.getBinding().equals(Binding.BOUND.word())) {
+      return "the heartbeat interval and election timeout are capped at " + timing;
+    }
+    return target.getElectionMillis() > limits.electionMillis()
+        ? "the leader is raising the heartbeat interval and election timeout to " + timing
+        : "the timeouts are not raised, because replacing a stalled leader costs less than waiting";
   }
 
   private Optional<String> among(Symptom symptom, List<Long> ids) {

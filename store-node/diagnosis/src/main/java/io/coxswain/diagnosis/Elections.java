@@ -1,7 +1,6 @@
 package io.coxswain.diagnosis;
 
 import io.coxswain.api.telemetry.Campaign;
-import io.coxswain.api.telemetry.Telemetry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -10,9 +9,6 @@ import java.util.TreeMap;
 
 /// Reads the campaigns of all members together.
 final class Elections {
-  /// A leader that is back within this was not gone.
-  private static final long FALSE_WITHIN_MILLIS = 30_000;
-
   private static final int FLAPS_MIN = 5;
   private static final double FLAPPING_SHARE = 0.9;
 
@@ -20,22 +16,6 @@ final class Elections {
   record Flapping(long member, int campaigns, int ofAll) {}
 
   private Elections() {}
-
-  /// The election that this member has just won against a leader which has answered since, without a restart.
-  static Optional<Campaign> falseElection(ClusterTelemetry cluster) {
-    return cluster.of(cluster.self()).getCampaignsList().reversed().stream()
-        .findFirst()
-        .filter(won ->
-            isUnasked(won)
-                && won.getLeaderId() == cluster.self()
-                && won.getPreviousLeaderId() != cluster.self()
-                && won.getAgeMillis() < FALSE_WITHIN_MILLIS)
-        .filter(won -> {
-          Telemetry deposed = cluster.of(won.getPreviousLeaderId());
-          return deposed.getAgeMillis() < won.getAgeMillis()
-              && deposed.getUptimeMillis() > FALSE_WITHIN_MILLIS + won.getAgeMillis();
-        });
-  }
 
   /// Milliseconds since the lead was last handed over.
   static long sinceHandOverMillis(ClusterTelemetry cluster) {

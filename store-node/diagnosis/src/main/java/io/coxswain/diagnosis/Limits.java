@@ -3,7 +3,6 @@ package io.coxswain.diagnosis;
 import static io.coxswain.tempo.TempoFormula.millis;
 
 import io.coxswain.tempo.Profile;
-import io.coxswain.tempo.TempoFormula;
 import java.util.List;
 
 /// The limits that measurements are held against.
@@ -21,9 +20,7 @@ record Limits(long heartbeatMillis, long electionMillis, Profile profile, double
 
   /// The election timeout that a delay asks for.
   double needed(double roundTripMillis, double delayMillis) {
-    return delayMillis > 0
-        ? TempoFormula.latenessMillis(heartbeatMillis, roundTripMillis, delayMillis)
-        : 0;
+    return delayMillis > 0 ? 1.25 * (2 * heartbeatMillis + roundTripMillis + delayMillis) : 0;
   }
 
   boolean isNotable(double neededMillis) {

@@ -8,7 +8,6 @@ import io.coxswain.api.telemetry.HostTelemetry;
 import io.coxswain.api.telemetry.Peaks;
 import io.coxswain.api.telemetry.SpaceAlarm;
 import io.coxswain.api.telemetry.Telemetry;
-import io.coxswain.tempo.TempoFormula;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -174,7 +173,7 @@ record MemberRules(long id, String name, Telemetry measured, boolean votes, Limi
 
   private Optional<Symptom> contact() {
     double delay = measured.getContactDelays().getRecurringMillis();
-    double needed = TempoFormula.contactMillis(limits.heartbeatMillis(), 0, delay);
+    double needed = (limits.heartbeatMillis() + delay) / 0.6;
     return limits.exceeds(needed, (double) limits.electionMillis())
         ? Optional.of(
             limits.lateness(

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coxswain.api.telemetry.Campaign.Trigger;
 import io.coxswain.api.telemetry.Finding;
+import io.coxswain.api.telemetry.WriteStall;
 import java.util.Random;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class DiagnosisTest {
@@ -107,16 +107,17 @@ class DiagnosisTest {
 
   @ParameterizedTest
   @EnumSource
-  void tuningMakesLatenessHarmlessAndNothingElse(Cause cause) {
+  void aLongerTimeoutMakesLatenessHarmlessAndNothingElse(Cause cause) {
     inflict(cause);
     patient.after(30);
+    patient.stalls(WriteStall.Kind.QUORUM_GAP, 1000);
     patient.tune();
     assertThat(patient.after(24).stream().noneMatch(Finding::getHarmful))
         .isEqualTo(cause.isLateness());
   }
 
   @Test
-  void whateverThePlannerHasCoveredIsHarmless() {
+  void noFindingPromisesAnIncreaseThatThePlannerDoesNotMake() {
     for (int seed = 0; seed < 300; seed++) {
       Random random = new Random(seed);
       Patient any = new Patient();
@@ -133,8 +134,7 @@ class DiagnosisTest {
       }
       assertThat(any.after(70))
           .as("seed %d", seed)
-          .noneMatch(
-              finding -> finding.getHarmful() && !finding.getAction().contains("is excluded"));
+          .noneMatch(finding -> finding.getAction().contains("is raising"));
     }
   }
 
@@ -173,21 +173,5 @@ class DiagnosisTest {
     patient.link(2, 3).setConnected(false).setHeard(false);
     assertThat(patient.after(60)).isEmpty();
     assertThat(patient.assessment.getComplete()).isFalse();
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "SILENT, 600000, 1000, 800",
-    "SILENT, 3000, 1000, 500",
-    "SILENT, 600000, 9000, 500",
-    "HAND_OVER, 600000, 1000, 500"
-  })
-  void anElectionIsFalseIfTheSameProcessAnswersAfterwards(
-      Trigger trigger, long uptime, long answeredAgo, long election) {
-    patient.tune();
-    patient.campaign(1, trigger, 2, 1, 5000);
-    patient.member(2).setUptimeMillis(uptime).setAgeMillis(answeredAgo);
-    patient.after(60);
-    assertThat(patient.timing.electionMillis()).isEqualTo(election);
   }
 }

@@ -7,6 +7,7 @@ import io.coxswain.api.telemetry.LinkTelemetry;
 import io.coxswain.api.telemetry.Peaks;
 import io.coxswain.api.telemetry.Telemetry;
 import io.coxswain.api.telemetry.TimingPolicy;
+import io.coxswain.api.telemetry.WriteStall;
 import io.coxswain.tempo.Timing;
 import java.util.List;
 import java.util.Map;
@@ -70,6 +71,13 @@ final class Patient {
         .setTerm(7);
   }
 
+  /// The leader has had five such stalls in the last ten seconds.
+  void stalls(WriteStall.Kind kind, long millis) {
+    for (int i = 0; i < 5; i++) {
+      member(1).addStallsBuilder().setKind(kind).setId(i).setMillis(millis).setAgeMillis(2000L * i);
+    }
+  }
+
   void heal() {
     members.putAll(new Patient().members);
   }
@@ -91,7 +99,8 @@ final class Patient {
     for (int i = 0; i < seconds; i += 2) {
       nowMillis += 2000;
       Assessor.Result result =
-          new Assessor(telemetry(), timing, epoch, 7, false, 2000, nowMillis).assess(assessment);
+          new Assessor(telemetry(), timing, epoch, 7, false, false, 2000, nowMillis)
+              .assess(assessment);
       assessment = result.assessment();
       result
           .change()

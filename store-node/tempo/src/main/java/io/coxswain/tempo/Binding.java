@@ -7,14 +7,14 @@ public enum Binding {
   ROUND_TRIP("RoundTrip"),
   /// Five heartbeats, etcd's documented rule.
   HEARTBEAT("Heartbeat"),
-  /// The sum of late heartbeats, retransmissions and pauses that must not be taken for a death.
+  /// The leader pauses repeatedly, and waiting for it costs less than a leader change.
   LATENESS("Lateness"),
-  /// The leader was out of touch with a majority for longer than a safe share of the timeout.
+  /// The leader repeatedly gets no response from a quorum, which an election would not cure.
   CONTACT_GAP("ContactGap"),
-  /// The longest pause or contact gap to expect, going by the largest of the last hour.
-  TAIL("Tail"),
-  /// A leader was replaced that was alive.
+  /// Running leaders were repeatedly replaced after a short loss of contact.
   FALSE_ELECTION("FalseElection"),
+  /// The leader stalls repeatedly, and replacing it costs less than waiting.
+  LEADER_STALL("LeaderStall"),
   /// The shortest timeout that is ever chosen.
   FLOOR("Floor"),
   /// A bound set by the user.

@@ -1,7 +1,10 @@
 package io.coxswain.tempo;
 
+import java.util.stream.LongStream;
+
 /// The steps that timings take. Without them every measurement would give a slightly different
 /// timing, and every difference a log entry. Neighbours are 20 to 33 % apart.
+
 final class Ladder {
   /// Milliseconds, rising.
   private static final long[] ELECTION_MILLIS = {
@@ -28,15 +31,9 @@ final class Ladder {
     return atLeast(HEARTBEAT_MILLIS, millis);
   }
 
-  /// The longest election timeout on the ladder that is below `millis`, or the shortest of all.
-  static long electionBelow(long millis) {
-    long found = ELECTION_MILLIS[0];
-    for (long rung : ELECTION_MILLIS) {
-      if (rung < millis) {
-        found = rung;
-      }
-    }
-    return found;
+  /// The election timeouts on the ladder that are not below `millis`, rising.
+  static long[] electionsFrom(long millis) {
+    return LongStream.of(ELECTION_MILLIS).filter(rung -> rung >= millis).toArray();
   }
 
   private static long atLeast(long[] rungs, double millis) {

@@ -4,19 +4,23 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.ToDoubleFunction;
 
-/// Everything measured that the timing rests on, at one moment.
+/// The measurements that the timeouts are computed from.
 ///
-/// @param leader the voter that leads; empty while nobody does
-/// @param voters every voter, also one that can't be reached
-/// @param links those that stand and are measured; links to and from others than voters are dropped
-/// @param members others than voters are dropped
+/// @param leader empty while there is none
+/// @param voters every voter, reachable or not
+/// @param links those that are connected and measured; links of non-voters are dropped
+/// @param stalls the newest first; those of former or excluded voters are dropped
+/// @param syncMillis the slowest voter's 99th percentile of fsync
+/// @param leases whether the cluster holds any
 public record Measurements(
     Optional<String> leader,
     Set<String> voters,
     List<LinkMeasurement> links,
-    List<MemberMeasurement> members) {
+    List<Stall> stalls,
+    double syncMillis,
+    boolean leases) {
+
   public Measurements {
     Set<String> voting = Set.copyOf(voters);
     voters = voting;
@@ -24,34 +28,39 @@ public record Measurements(
         links.stream()
             .filter(link -> voting.contains(link.from()) && voting.contains(link.to()))
             .toList();
-    members = members.stream().filter(member -> voting.contains(member.name())).toList();
+    stalls = stalls.stream().filter(stall -> voting.contains(stall.leader())).toList();
   }
 
   Measurements without(Set<String> names) {
     Set<String> kept = new HashSet<>(voters);
     kept.removeAll(names);
-    return new Measurements(leader.filter(kept::contains), kept, links, members);
+    return new Measurements(leader.filter(kept::contains), kept, links, stalls, syncMillis, leases);
   }
 
-  /// Whether every voter answered, and the leader has measured its link to every other voter.
-  /// Without that a timing may be raised on what is known, never lowered.
+  /// The same with every round trip multiplied.
+  Measurements fartherBy(double factor) {
+    List<LinkMeasurement> longer =
+        links.stream()
+            .map(link ->
+                new LinkMeasurement(link.from(), link.to(), factor * link.roundTripMillis()))
+            .toList();
+    return new Measurements(leader, voters, longer, stalls, syncMillis, leases);
+  }
+
+  /// Whether the leader has measured its link to every other voter, and each of them has reported. Timeouts are lowered only then.
   public boolean complete() {
     return leader.isPresent()
-        && members.size() == voters.size()
-        && links.stream().filter(link -> link.from().equals(leader.get())).count()
-            == voters.size() - 1;
+        && voters.stream()
+            .filter(voter -> !voter.equals(leader.get()))
+            .allMatch(voter -> hasLink(leader.get(), voter) && hasLink(voter, leader.get()));
   }
 
-  /// The longest usual round trip; 0 without links.
+  private boolean hasLink(String from, String to) {
+    return links.stream().anyMatch(link -> link.from().equals(from) && link.to().equals(to));
+  }
+
+  /// The longest round trip; 0 without links.
   public double roundTripMillis() {
-    return worstLink(LinkMeasurement::roundTripMillis);
-  }
-
-  double worstLink(ToDoubleFunction<LinkMeasurement> figure) {
-    return links.stream().mapToDouble(figure).max().orElse(0);
-  }
-
-  double worstMember(ToDoubleFunction<MemberMeasurement> figure) {
-    return members.stream().mapToDouble(figure).max().orElse(0);
+    return links.stream().mapToDouble(LinkMeasurement::roundTripMillis).max().orElse(0);
   }
 }

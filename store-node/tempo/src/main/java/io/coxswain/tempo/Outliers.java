@@ -15,9 +15,6 @@ final class Outliers {
   /// How many times the best timeout is still near. Distant regions stay below it.
   private static final double FACTOR = 10;
 
-  /// The same for repeated pauses: those are nobody's choice.
-  private static final double PAUSE_FACTOR = 3;
-
   /// A voter comes back when it is clearly below the limit.
   private static final double RETURN_MARGIN = 0.7;
 
@@ -45,7 +42,7 @@ final class Outliers {
     List<Set<String>> choices = subsets(reached, Math.min(spare, LEFT_OUT_MAX));
     double best =
         choices.stream()
-            .mapToDouble(out -> new TempoFormula(measured.without(out), bounds).modelMillis())
+            .mapToDouble(out -> new TempoFormula(measured.without(out), bounds).distanceMillis())
             .min()
             .orElseThrow();
     return choices.stream()
@@ -58,9 +55,7 @@ final class Outliers {
   }
 
   private static boolean isNear(Measurements kept, TempoBounds bounds, double bestMillis) {
-    return new TempoFormula(kept, bounds).modelMillis() <= FACTOR * bestMillis
-        && kept.worstMember(member -> member.pauses().secondLongestMillis())
-            <= PAUSE_FACTOR * bestMillis;
+    return new TempoFormula(kept, bounds).distanceMillis() <= FACTOR * bestMillis;
   }
 
   private static List<Set<String>> subsets(List<String> names, int sizeMax) {

@@ -1,21 +1,20 @@
 package io.coxswain.tempo;
 
-/// How much risk of a needless election is taken for a quick fail-over.
+/// How readily the cluster changes its leader to shorten a stall.
 public enum Profile {
-  /// etcd's documented rules; one mistake in 30 days.
-  STANDARD(50, 10, 30),
-  /// Half as many round trips as etcd asks for; one mistake a day.
-  FAST(20, 5, 1);
+  /// Follows etcd's documented rules unless the leader keeps stalling.
+  STANDARD(50, 10, 150),
+  /// Half as many round trips as etcd asks for, and a leader change for a smaller gain.
+  FAST(20, 5, 50);
 
-  private static final long DAY_MILLIS = 86_400_000;
   private final long heartbeatMillisMin;
   private final int roundTrips;
-  private final int daysBetweenMistakes;
+  private final long changePenaltyMillis;
 
-  Profile(long heartbeatMillisMin, int roundTrips, int daysBetweenMistakes) {
+  Profile(long heartbeatMillisMin, int roundTrips, long changePenaltyMillis) {
     this.heartbeatMillisMin = heartbeatMillisMin;
     this.roundTrips = roundTrips;
-    this.daysBetweenMistakes = daysBetweenMistakes;
+    this.changePenaltyMillis = changePenaltyMillis;
   }
 
   /// The shortest heartbeat interval, unless the user names another.
@@ -23,12 +22,13 @@ public enum Profile {
     return heartbeatMillisMin;
   }
 
-  /// Round trips that an election timeout outlasts.
+  /// The election timeout of a cluster without stalls, in round trips.
   public int roundTrips() {
     return roundTrips;
   }
 
-  long millisBetweenMistakes() {
-    return daysBetweenMistakes * DAY_MILLIS;
+  /// Added to the measured cost of a leader change, against flapping.
+  long changePenaltyMillis() {
+    return changePenaltyMillis;
   }
 }

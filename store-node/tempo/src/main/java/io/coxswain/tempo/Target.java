@@ -1,9 +1,8 @@
 package io.coxswain.tempo;
 
-/// The timing that suits a set of measurements.
+/// The timeouts that fit a set of measurements.
 ///
-/// @param timing on the ladder and within bounds
-/// @param rawElectionMillis the election timeout before floor, ladder and bounds
-/// @param binding the term that decided
-/// @param reason one sentence for a person: which number of which member against which rule
-public record Target(Timing timing, double rawElectionMillis, Binding binding, String reason) {}
+/// @param timing on the ladder and within the bounds
+/// @param binding what decided the election timeout
+/// @param reason one sentence for the user, with the measurement that decided
+public record Target(Timing timing, Binding binding, String reason) {}

@@ -1,41 +1,32 @@
 package io.coxswain.tempo;
 
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.function.Supplier;
+import java.util.stream.Stream;
 
-/// Which timing suits what was measured.
+/// Chooses the timeouts with the least expected time without writes.
 ///
 /// ```
-/// m = longest usual round trip between two voters
-/// h = m, at least 50 ms, at most 5 s, rounded up to the ladder           heartbeat
-/// N, B, P = the worst jitter, wait for retransmissions, and pause
-/// lateness = 1.25 (2h + m + sqrt(N^2 + B^2 + P^2))
-/// gap      = (h + m + longest delay of contact with a quorum) / 0.6
-/// tail     = h + m + the pause or delay to expect once in 30 days
-/// E = largest of 10 m, 5 h, lateness, gap, tail, and 300 ms, rounded up to the ladder
-/// J = 4 (m + F), at least 50 ms, at most E                              spread of the timers
+/// m = longest round trip between two voters
+/// h = m, at least 50 ms, at most 5 s, rounded up to the ladder       heartbeat interval
+/// R = largest of 10 m, 5 h and 300 ms, rounded up to the ladder      election timeout without stalls
+/// E = the step from 5 h and 300 ms on that minimizes                 election timeout
+///     cost of the recurring stalls an hour + |E - R|
+/// J = 4 (m + fsync), at least 50 ms, at most E                       spread of the timers
 /// ```
 ///
-/// `10 m`, `5 h` and 50 s are etcd's documented rules (its tuning guide); a [Profile] changes 50 ms, 10 and 30 days. The root of squares adds
-/// what is independent: a lost packet and a pause rarely meet. `F`, the disk sync, is in the spread only: heartbeats don't wait for a disk,
-/// votes do.
+/// `10 m`, `5 h` and the limit of 50 s are etcd's documented rules; a [Profile] changes the 50 ms and the 10. [StallModel] gives the cost.
+/// `|E - R|` stands for trouble that was not observed: one silent failure an hour above `R`, and jitter below it.
 public final class TempoFormula {
-  static final double ELECTION_MILLIS_MIN = 300;
-  private static final double LATENESS_MARGIN = 1.25;
 
-  /// Share of the election timeout that the contact gap may reach before it is a near miss.
-  private static final double NEAR_MISS_SHARE = 0.6;
+  static final long ELECTION_MILLIS_MIN = 300;
 
   private final Measurements measured;
   private final TempoBounds bounds;
   private final double roundTrip;
   private final long heartbeat;
 
-  /// One lower limit of the election timeout; the words are only made for the one that decides.
-  private record Term(double millis, Binding binding, Supplier<String> reason) {}
+  private record Cause(Binding binding, String reason) {}
 
   TempoFormula(Measurements measured, TempoBounds bounds) {
     this.measured = measured;
@@ -44,143 +35,144 @@ public final class TempoFormula {
     this.heartbeat = Math.max(bounds.heartbeatMillisMin(), Ladder.heartbeatAtLeast(roundTrip));
   }
 
-  /// The election timeout that outlasts a heartbeat which is late by `delayMillis`.
-  public static double latenessMillis(
-      long heartbeatMillis, double roundTripMillis, double delayMillis) {
-    return LATENESS_MARGIN * (2 * heartbeatMillis + roundTripMillis + delayMillis);
-  }
-
-  /// The election timeout under which such a delay of contact with a quorum is no near miss.
-  public static double contactMillis(
-      long heartbeatMillis, double roundTripMillis, double delayMillis) {
-    return (heartbeatMillis + roundTripMillis + delayMillis) / NEAR_MISS_SHARE;
-  }
-
   /// Such as `0.4 ms` or `120 ms`.
   public static String millis(double value) {
     return value < 10 ? Math.round(value * 10) / 10.0 + " ms" : Math.round(value) + " ms";
   }
 
-  /// The timing that suits, within the bounds.
-  ///
-  /// @param floorMillis what false elections ask for; 0: nothing
-  Target target(long floorMillis) {
-    List<Term> terms = new ArrayList<>(List.of(distance(), heartbeats(), lateness()));
-    for (MemberMeasurement member : measured.members()) {
-      terms.add(gap(member));
-      terms.add(tail(member, member.pauses(), "pause"));
-      terms.add(tail(member, member.contactDelays(), "quorum response delay"));
+  /// The election timeout that the distance alone asks for, before the ladder and the bounds.
+  double distanceMillis() {
+    return Math.max((double) shortestMillis(), bounds.profile().roundTrips() * roundTrip);
+  }
+
+  private long shortestMillis() {
+    return Math.max(ELECTION_MILLIS_MIN, Timing.HEARTBEATS_PER_ELECTION * heartbeat);
+  }
+
+  StallModel stalls() {
+    return new StallModel(measured, heartbeat, bounds.profile());
+  }
+
+  /// The timeouts of [#target], without its explanation.
+  Timing timing(StallModel stalls) {
+    return bounded(wantedMillis(stalls));
+  }
+
+  private Timing bounded(long electionMillis) {
+    long jitter = Math.round(4 * (roundTrip + measured.syncMillis()));
+    return bounds.nearest(heartbeat, electionMillis, jitter);
+  }
+
+  private long wantedMillis(StallModel stalls) {
+    long resting = restingMillis();
+    long best = resting;
+    double least = stalls.costMillis(resting);
+    for (long election : Ladder.electionsFrom(shortestMillis())) {
+      double cost = stalls.costMillis(election) + Math.abs(election - resting);
+      if (cost < least) {
+        best = election;
+        least = cost;
+      }
     }
-    terms.add(
-        new Term(
-            (double) floorMillis,
-            Binding.FALSE_ELECTION,
-            () -> "1.5 times the timeout at which a healthy leader was replaced"));
-    Term largest = Collections.max(terms, Comparator.comparingDouble(Term::millis));
-    Term deciding =
-        largest.millis() >= ELECTION_MILLIS_MIN
-            ? largest
-            : new Term(
-                ELECTION_MILLIS_MIN,
-                Binding.FLOOR,
-                () ->
-                    "the lower limit for tuning; the measurements would allow "
-                        + millis(largest.millis()));
-    long wanted = Ladder.electionAtLeast(deciding.millis());
-    long jitter = Math.round(4 * (roundTrip + measured.worstMember(MemberMeasurement::syncMillis)));
-    Timing timing = bounds.nearest(heartbeat, wanted, jitter);
+    return best;
+  }
+
+  /// The election timeout without stalls.
+  long restingMillis() {
+    return Ladder.electionAtLeast(distanceMillis());
+  }
+
+  Target target(StallModel stalls) {
+    long resting = restingMillis();
+    long wanted = wantedMillis(stalls);
+    Cause cause = cause(stalls, wanted, resting);
+    Timing timing = bounded(wanted);
     return timing.electionMillis() < wanted
         ? new Target(
             timing,
-            largest.millis(),
             Binding.BOUND,
             "election timeout %d ms is the maximum allowed; the measurements require %d ms (%s)"
-                .formatted(timing.electionMillis(), wanted, reason(deciding)))
+                .formatted(timing.electionMillis(), wanted, reason(cause)))
         : new Target(
             timing,
-            largest.millis(),
-            deciding.binding(),
-            "election timeout " + timing.electionMillis() + " ms: " + reason(deciding));
+            cause.binding(),
+            "election timeout " + timing.electionMillis() + " ms: " + reason(cause));
   }
 
-  /// A slow link is named whichever term decides.
-  private String reason(Term deciding) {
-    boolean named =
-        deciding.binding() == Binding.ROUND_TRIP || deciding.binding() == Binding.LATENESS;
-    return named || roundTrip <= bounds.heartbeatMillisMin()
-        ? deciding.reason().get()
-        : deciding.reason().get() + "; the heartbeat interval follows " + slowestLink();
-  }
-
-  /// The election timeout that links and pauses ask for. Contact gaps don't say whose fault they are.
-  double modelMillis() {
-    return Math.max(
-        Math.max(ELECTION_MILLIS_MIN, heartbeats().millis()),
-        Math.max(distance().millis(), lateness().millis()));
-  }
-
-  /// The election timeout under which no pause or contact gap that was seen is a near miss.
-  double nearMissMillis() {
-    return Math.max(
-        latenessMillis(heartbeat, roundTrip, pause()),
-        measured.worstMember(member -> gap(member).millis()));
-  }
-
-  private Term distance() {
+  private Cause cause(StallModel stalls, long wanted, long resting) {
+    if (wanted > resting) {
+      return waiting(stalls, wanted, resting);
+    }
+    boolean replacesLeaders =
+        stalls.costMillis(wanted, Stall.Kind::endsWithElection)
+            < stalls.costMillis(Timing.ELECTION_MILLIS_MAX, Stall.Kind::endsWithElection);
+    if (wanted < resting || replacesLeaders) {
+      return new Cause(
+          Binding.LEADER_STALL,
+          "the leader stalled %s, and replacing it (%s) costs less than waiting"
+              .formatted(
+                  series(stalls.stalls(Stall.Kind::endsWithElection)),
+                  millis(stalls.changeMillis())));
+    }
     int times = bounds.profile().roundTrips();
-    return new Term(times * roundTrip, Binding.ROUND_TRIP, () -> times + " x " + slowestLink());
+    if (times * roundTrip >= shortestMillis()) {
+      return new Cause(Binding.ROUND_TRIP, times + " x " + slowestLink());
+    }
+    return shortestMillis() > ELECTION_MILLIS_MIN
+        ? new Cause(Binding.HEARTBEAT, "5 heartbeats of " + heartbeat + " ms")
+        : new Cause(
+            Binding.FLOOR,
+            "the lower limit for tuning; the longest round trip is " + millis(roundTrip));
   }
 
-  private Term heartbeats() {
-    return new Term(
-        Timing.HEARTBEATS_PER_ELECTION * (double) heartbeat,
-        Binding.HEARTBEAT,
-        () -> "5 heartbeats of " + heartbeat + " ms");
+  /// Names the kind of stall that gains most from the longer timeout.
+  private static Cause waiting(StallModel stalls, long wanted, long resting) {
+    Stall.Kind kind =
+        Stream.of(Stall.Kind.QUORUM_GAP, Stall.Kind.LEADER_PAUSE, Stall.Kind.LEADER_CUT_OFF)
+            .max(
+                Comparator.comparingDouble(one ->
+                    stalls.costMillis(resting, one::equals)
+                        - stalls.costMillis(wanted, one::equals)))
+            .orElseThrow();
+    String series = series(stalls.stalls(kind::equals));
+    String cheaper =
+        ", and waiting costs less than replacing it (" + millis(stalls.changeMillis()) + ")";
+    return switch (kind) {
+      case LEADER_PAUSE -> new Cause(Binding.LATENESS, "the leader paused " + series + cheaper);
+      case LEADER_CUT_OFF ->
+          new Cause(Binding.FALSE_ELECTION, "a running leader lost contact " + series + cheaper);
+      case QUORUM_GAP, LEADER_CHANGE ->
+          new Cause(
+              Binding.CONTACT_GAP,
+              "the leader had no contact with a quorum "
+                  + series
+                  + ", which an election would not shorten");
+    };
+  }
+
+  /// Such as `12 times in 3 min, for up to 800 ms`.
+  private static String series(List<Stall> stalls) {
+    long oldest = stalls.stream().mapToLong(Stall::ageMillis).max().orElse(0);
+    return "%s in %d min, for up to %d ms"
+        .formatted(
+            stalls.size() == 1 ? "once" : stalls.size() + " times",
+            oldest / 60_000 + 1,
+            stalls.stream().mapToLong(Stall::millis).max().orElse(0));
+  }
+
+  /// A link that sets the heartbeat interval is named whatever decides the election timeout.
+  private String reason(Cause cause) {
+    return cause.binding() == Binding.ROUND_TRIP || roundTrip <= bounds.heartbeatMillisMin()
+        ? cause.reason()
+        : cause.reason() + "; the heartbeat interval follows " + slowestLink();
   }
 
   private String slowestLink() {
-    return measured.links().stream()
-        .max(Comparator.comparingDouble(LinkMeasurement::roundTripMillis))
-        .map(link ->
-            "the round trip from %s to %s of %s"
-                .formatted(link.from(), link.to(), millis(roundTrip)))
-        .orElse("its interval");
-  }
-
-  private double pause() {
-    return measured.worstMember(member -> member.pauses().expectedMillis());
-  }
-
-  private Term lateness() {
-    double jitter = measured.worstLink(LinkMeasurement::jitterMillis);
-    double retransmission = measured.worstLink(LinkMeasurement::retransmissionMillis);
-    return new Term(
-        latenessMillis(
-            heartbeat, roundTrip, Math.hypot(Math.hypot(jitter, retransmission), pause())),
-        Binding.LATENESS,
-        () ->
-            "a heartbeat may be late by %s on the network, %s in retransmissions and %s in pauses, in addition to %s"
-                .formatted(millis(jitter), millis(retransmission), millis(pause()), slowestLink()));
-  }
-
-  private Term gap(MemberMeasurement member) {
-    double needed = contactMillis(heartbeat, roundTrip, member.contactDelays().expectedMillis());
-    return new Term(
-        needed,
-        Binding.CONTACT_GAP,
-        () ->
-            "as the leader, %s had no contact with a quorum for %s, which must not exceed 60 %% of the timeout"
-                .formatted(member.name(), millis(needed * NEAR_MISS_SHARE)));
-  }
-
-  private Term tail(MemberMeasurement member, Tail tail, String what) {
-    double level =
-        tail.returnLevelMillis(member.observedMillis(), bounds.profile().millisBetweenMistakes());
-    return new Term(
-        heartbeat + roundTrip + level,
-        Binding.TAIL,
-        () ->
-            "a %s of %s is expected on %s, whose longest in the last hour took %s"
-                .formatted(what, millis(level), member.name(), millis(tail.longestMillis())));
+    LinkMeasurement slowest =
+        measured.links().stream()
+            .max(Comparator.comparingDouble(LinkMeasurement::roundTripMillis))
+            .orElseThrow();
+    return "the round trip from %s to %s of %s"
+        .formatted(slowest.from(), slowest.to(), millis(roundTrip));
   }
 }

@@ -2,46 +2,56 @@ package io.coxswain.tempo;
 
 import java.util.Set;
 
-/// Memory of the planner from one call to the next. It holds durations and no moments, so that one leader can leave it to the next.
+/// What the planner remembers between calls. It holds durations and no instants, so that one leader can pass it to the next.
 ///
-/// @param raiseWantedMillis for how long a longer timing has been wanted
-/// @param calmMillis for how long a shorter one would have done, with nothing disturbing
+/// @param observedMillis how long the cluster has been measured
+/// @param raiseWantedMillis how long longer timeouts have been needed
+/// @param calmMillis how long shorter timeouts would have been enough, not counting disturbances
 /// @param unchangedMillis since the planner last asked for a change
-/// @param leftOut voters that the target does not suit, because the others need a far shorter one; none of them should lead
+/// @param leftOut voters that are too far away for the timeouts that the others need; they should not lead
 public record TempoMemory(
+    long observedMillis,
     long raiseWantedMillis,
     long calmMillis,
     long unchangedMillis,
-    Penalty penalty,
+    Hold hold,
     Set<String> leftOut) {
+
   public TempoMemory {
     leftOut = Set.copyOf(leftOut);
   }
 
-  /// After a false election the timeout is half as long again, for an hour; for twice as long after each that follows within a day, up to a day.
+  TempoMemory changed(Hold next) {
+    return new TempoMemory(observedMillis, raiseWantedMillis, calmMillis, 0, next, leftOut);
+  }
+
+  /// Delays a decrease for twice as long each time that the timeouts had to go up again.
   ///
-  /// @param floorMillis the election timeout that it asks for
-  /// @param holdMillis for how long; 0: there was none
-  /// @param ageMillis since that election
-  public record Penalty(long floorMillis, long holdMillis, long ageMillis) {
-    private static final long HOUR_MILLIS = 3_600_000;
-    private static final long DAY_MILLIS = 24 * HOUR_MILLIS;
+  /// @param lowerAfterMillis the calm time that the present increase needs to be undone; 0 if there is none
+  /// @param raises how many increases were undone or are in force
+  public record Hold(long lowerAfterMillis, int raises) {
 
-    Penalty renewed(long electionMillis) {
-      long hold = ageMillis < holdMillis + DAY_MILLIS ? 2 * holdMillis : 0;
-      return new Penalty(electionMillis * 3 / 2, Math.clamp(hold, HOUR_MILLIS, DAY_MILLIS), 0);
+    /// No increase is remembered.
+    public static final Hold NONE = new Hold(0, 0);
+
+    private static final long FIRST_MILLIS = 30_000;
+
+    /// Gives about an hour.
+    private static final int DOUBLINGS_MAX = 7;
+
+    /// Further steps of one increase count once.
+    Hold raised() {
+      return lowerAfterMillis > 0
+          ? this
+          : new Hold(FIRST_MILLIS << Math.min(raises, DOUBLINGS_MAX), raises + 1);
     }
 
-    Penalty later(long millis) {
-      return new Penalty(floorMillis, holdMillis, ageMillis + millis);
+    Hold lowered() {
+      return new Hold(0, raises);
     }
 
-    long remainingMillis() {
-      return Math.max(0, holdMillis - ageMillis);
-    }
-
-    long floorNowMillis() {
-      return remainingMillis() > 0 ? floorMillis : 0;
+    long millis() {
+      return Math.max(FIRST_MILLIS, lowerAfterMillis);
     }
   }
 }

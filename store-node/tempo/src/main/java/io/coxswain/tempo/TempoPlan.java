@@ -7,7 +7,7 @@ import java.util.OptionalLong;
 ///
 /// @param change to be set now; empty: the timing stays
 /// @param target what it would set if time had no say
-/// @param settlesInMillis until the last step down, if all stays calm; empty: none is to come
+/// @param settlesInMillis until the timeouts are lowered, if the cluster stays calm; empty if no decrease is pending
 /// @param memory to be given back at the next call
 public record TempoPlan(
     Optional<Target> change, Target target, OptionalLong settlesInMillis, TempoMemory memory) {}

@@ -1,103 +1,106 @@
 package io.coxswain.tempo;
 
+import io.coxswain.tempo.TempoMemory.Hold;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.stream.LongStream;
 
-/// When to change the timing, and by how much: raise fast, lower slowly.
+/// Decides when the timeouts move to their target. Each change goes there in one step.
 ///
-/// - **Raise** when a longer timeout has been wanted for 10 s, at once after a near miss or a false election; at most once in 10 s, and
-///   to twice the present one unless the distance asks for more.
-/// - **Lower** one step in 10 minutes, when every voter has an hour of evidence, and a shorter timing would have done for 15 calm minutes.
-///   What was raised for a voter that is left out now is taken back after one.
-/// - **Bounds** are the user's word and are followed at once.
+/// - **Bounds** that the user has set are followed at once.
+/// - **Raise** at once for recurring stalls, and for a longer distance when it has lasted 10 s.
+/// - **Lower** at once when waiting for a stalled leader costs 0.5 % of the time. Otherwise lower when the cluster has been measured for
+///   five minutes and shorter timeouts would have been enough for the [Hold].
 public final class TempoPlanner {
-  /// Pauses that elect come a few times an hour.
-  public static final long EVIDENCE_MILLIS = 60 * 60_000;
 
-  private static final long RAISE_MILLIS = 10_000;
-  private static final long CALM_MILLIS = 15 * 60_000;
-  private static final long STEP_MILLIS = 10 * 60_000;
-  private static final long TAKE_BACK_MILLIS = 60_000;
+  /// How long a new cluster keeps its initial timeouts, unless stalls or the distance ask for others.
+  public static final long OBSERVE_MILLIS = 5 * 60_000;
 
-  /// Below etcd's default nothing goes without the hour of evidence.
-  private static final long UNPROVEN_MILLIS_MIN = 1000;
+  private static final long DISTANCE_MILLIS = 10_000;
+  private static final long CHANGE_INTERVAL_MILLIS = 4000;
 
-  /// How far below a lower step the measured need must be before the step is taken: else a value near a step would go up and down.
-  private static final double LOWER_MARGIN = 0.9;
+  /// After this long without a change, earlier increases do not lengthen the next hold.
+  private static final long FORGET_MILLIS = 2 * 3_600_000;
 
-  private static final double NEAR_MISS_TIMER_SHARE = 0.8;
+  private static final double URGENT_SHARE = 0.005;
 
+  /// A decrease must also fit round trips that are this much longer, or a value near a step would go up and down.
+  private static final double LOWER_MARGIN = 1.15;
+
+  private final TempoInput input;
   private final Timing current;
-  private final TempoBounds bounds;
   private final Measurements kept;
   private final TempoFormula formula;
+  private final StallModel stalls;
   private final Target target;
+
+  /// What a decrease would set; equal to `current` if there is nothing to lower.
+  private final Timing lower;
+
   private final TempoMemory memory;
 
   private TempoPlanner(TempoInput input, TempoMemory before) {
+    this.input = input;
     current = input.current();
-    bounds = input.bounds();
-    Set<String> leftOut = Outliers.of(input.measured(), bounds, before.leftOut());
+    Set<String> leftOut = Outliers.of(input.measured(), input.bounds(), before.leftOut());
     kept = input.measured().without(leftOut);
+    formula = new TempoFormula(kept, input.bounds());
+    stalls = formula.stalls();
+    target = formula.target(stalls);
+    lower = lower();
     long elapsed = input.elapsedMillis();
-    TempoMemory.Penalty penalty =
-        input.deposed().filter(kept.voters()::contains).isPresent()
-            ? before.penalty().renewed(current.electionMillis())
-            : before.penalty().later(elapsed);
-    formula = new TempoFormula(kept, bounds);
-    target = formula.target(penalty.floorNowMillis());
-    boolean calm =
-        !isRaiseWanted()
-            && !target.timing().sameBeat(current)
-            && !input.disturbed()
-            && kept.complete();
+    long calm = input.disturbed() || !kept.complete() ? 0 : elapsed;
+    boolean forgotten =
+        before.unchangedMillis() > FORGET_MILLIS && before.hold().lowerAfterMillis() == 0;
     memory =
         new TempoMemory(
+            before.observedMillis() + elapsed,
             isRaiseWanted() ? before.raiseWantedMillis() + elapsed : 0,
-            calm ? before.calmMillis() + elapsed : 0,
+            lower.sameBeat(current) ? 0 : before.calmMillis() + calm,
             before.unchangedMillis() + elapsed,
-            penalty,
+            forgotten ? Hold.NONE : before.hold(),
             leftOut);
   }
 
-  /// Judges one set of measurements.
+  /// Evaluates one set of measurements.
   public static TempoPlan plan(TempoInput input, TempoMemory before) {
     return new TempoPlanner(input, before).plan();
   }
 
   private TempoPlan plan() {
-    Optional<Target> change = Optional.of(next()).filter(next -> !next.timing().sameBeat(current));
-    return new TempoPlan(
-        change,
-        target,
-        settlesInMillis(),
-        change.isEmpty()
-            ? memory
-            : new TempoMemory(
-                memory.raiseWantedMillis(),
-                memory.calmMillis(),
-                0,
-                memory.penalty(),
-                memory.leftOut()));
+    if (!input.bounds().allow(current)) {
+      Timing nearest = timing(current.heartbeatMillis(), current.electionMillis());
+      String reason = "the previous timeouts were outside the configured bounds";
+      return change(new Target(nearest, Binding.BOUND, reason), memory.hold());
+    }
+    if (memory.unchangedMillis() >= CHANGE_INTERVAL_MILLIS) {
+      if (isRaiseWanted() && (isForStalls() || memory.raiseWantedMillis() > DISTANCE_MILLIS)) {
+        // What a starting member has caused is undone as soon as it has settled.
+        boolean passing = input.disturbed() && isForStalls();
+        return change(explained(raised()), passing ? memory.hold() : memory.hold().raised());
+      }
+      if (canLower() && (isUrgent() || untilLowerMillis() == 0)) {
+        return change(explained(lower), memory.hold().lowered());
+      }
+    }
+    OptionalLong settlesIn =
+        canLower() ? OptionalLong.of(untilLowerMillis()) : OptionalLong.empty();
+    return new TempoPlan(Optional.empty(), target, settlesIn, memory);
   }
 
-  private Target next() {
-    if (!bounds.allow(current)) {
-      return new Target(
-          bounds.nearest(
-              current.heartbeatMillis(), current.electionMillis(), current.jitterMillis()),
-          target.rawElectionMillis(),
-          Binding.BOUND,
-          "the previous timeouts were outside the configured bounds");
-    }
-    Timing next = isRaiseWanted() ? raised() : lowered();
+  private TempoPlan change(Target next, Hold hold) {
+    return new TempoPlan(Optional.of(next), target, OptionalLong.empty(), memory.changed(hold));
+  }
+
+  private Target explained(Timing next) {
+    long election = next.electionMillis();
     return new Target(
         next,
-        target.rawElectionMillis(),
         target.binding(),
-        next.sameBeat(target.timing()) ? target.reason() : "a step towards " + target.reason());
+        election == target.timing().electionMillis()
+            ? target.reason()
+            : "election timeout %d ms leaves a margin above %s"
+                .formatted(election, target.reason()));
   }
 
   private boolean isRaiseWanted() {
@@ -105,81 +108,42 @@ public final class TempoPlanner {
         || target.timing().heartbeatMillis() > current.heartbeatMillis();
   }
 
+  private boolean isForStalls() {
+    return target.timing().electionMillis() > formula.restingMillis();
+  }
+
   private Timing raised() {
-    boolean lasted = memory.raiseWantedMillis() > RAISE_MILLIS;
-    boolean urgent = target.binding() != Binding.ROUND_TRIP && isNearMiss();
-    if (memory.unchangedMillis() < RAISE_MILLIS || !(lasted || urgent)) {
-      return current;
-    }
-    double distance = lasted ? bounds.profile().roundTrips() * kept.roundTripMillis() : 0;
-    long limit = Ladder.electionAtLeast(Math.max(2.0 * current.electionMillis(), distance));
     return timing(
         Math.max(current.heartbeatMillis(), target.timing().heartbeatMillis()),
-        Math.clamp(target.timing().electionMillis(), current.electionMillis(), limit));
+        Math.max(current.electionMillis(), target.timing().electionMillis()));
   }
 
-  private boolean isNearMiss() {
-    return formula.nearMissMillis() > current.electionMillis()
-        || memory.penalty().floorNowMillis() > current.electionMillis()
-        || kept.worstMember(MemberMeasurement::timerShare) > NEAR_MISS_TIMER_SHARE;
-  }
-
-  private Timing lowered() {
-    long ample =
-        Ladder.electionAtLeast(
-            Math.max(UNPROVEN_MILLIS_MIN, 2.0 * target.timing().electionMillis()));
-    if (!memory.leftOut().isEmpty()
-        && memory.calmMillis() >= TAKE_BACK_MILLIS
-        && current.electionMillis() > ample) {
-      return timing(lowerHeartbeat(), ample);
+  private Timing lower() {
+    if (isRaiseWanted() || target.timing().sameBeat(current)) {
+      return current;
     }
-    return untilNextStepMillis() > 0 ? current : stepDown(current);
+    Timing safe = new TempoFormula(kept.fartherBy(LOWER_MARGIN), input.bounds()).timing(stalls);
+    return timing(
+        Math.min(current.heartbeatMillis(), safe.heartbeatMillis()),
+        Math.clamp(
+            safe.electionMillis(), target.timing().electionMillis(), current.electionMillis()));
   }
 
-  private long untilNextStepMillis() {
-    long evidence =
-        (long) kept.worstMember(member -> (double) (EVIDENCE_MILLIS - member.observedMillis()));
-    return LongStream.of(
-            evidence,
-            CALM_MILLIS - memory.calmMillis(),
-            STEP_MILLIS - memory.unchangedMillis(),
-            memory.penalty().remainingMillis())
-        .max()
-        .orElseThrow();
+  private boolean canLower() {
+    return !lower.sameBeat(current) && kept.complete();
   }
 
-  /// One rung; far above the need, to half.
-  private Timing stepDown(Timing from) {
-    long election = from.electionMillis();
-    long below =
-        election > 4 * target.timing().electionMillis()
-            ? Ladder.electionAtLeast(election / 2.0)
-            : Ladder.electionBelow(election);
-    boolean clearlyLess =
-        below >= target.timing().electionMillis()
-            && target.rawElectionMillis() <= LOWER_MARGIN * below;
-    return timing(lowerHeartbeat(), clearlyLess ? below : election);
+  private boolean isUrgent() {
+    return stalls.costMillis(current.electionMillis()) - stalls.costMillis(lower.electionMillis())
+        > URGENT_SHARE * ExpectedStall.HOUR_MILLIS;
   }
 
-  private long lowerHeartbeat() {
-    return Math.min(
-        current.heartbeatMillis(), Ladder.heartbeatAtLeast(kept.roundTripMillis() / LOWER_MARGIN));
-  }
-
-  private OptionalLong settlesInMillis() {
-    int steps = 0;
-    for (Timing at = current; !isRaiseWanted() && !stepDown(at).sameBeat(at); at = stepDown(at)) {
-      steps++;
-    }
-    return steps == 0
-        ? OptionalLong.empty()
-        : OptionalLong.of(untilNextStepMillis() + (steps - 1) * STEP_MILLIS);
+  private long untilLowerMillis() {
+    long hold = memory.hold().millis() - memory.calmMillis();
+    return Math.max(0, Math.max(hold, OBSERVE_MILLIS - memory.observedMillis()));
   }
 
   private Timing timing(long heartbeat, long election) {
-    return bounds.nearest(
-        Math.min(heartbeat, election / Timing.HEARTBEATS_PER_ELECTION),
-        election,
-        target.timing().jitterMillis());
+    return input.bounds().nearest(heartbeat, election, target.timing().jitterMillis());
   }
 }

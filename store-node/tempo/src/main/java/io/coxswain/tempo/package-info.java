@@ -8,10 +8,10 @@
 /// Invariants:
 /// - The election timeout is at least five heartbeat intervals and at most 50 s ([Timing]).
 /// - Planned timeouts are within the configured bounds.
-/// - A longer round trip never results in a shorter timeout.
+/// - Without recurring stalls, a longer round trip never results in a shorter timeout.
 /// - Once a planned change is applied, the same input asks for no further change.
 ///
-/// Start reading at [TempoFormula] (which timeouts), then [TempoPlanner] (when to change them).
+/// Start reading at [TempoFormula] (which timeouts) and [StallModel] (what a timeout costs), then [TempoPlanner] (when to change them).
 @NullMarked
 package io.coxswain.tempo;
 

@@ -11,39 +11,47 @@ final class Cluster {
 
   String voters = "abc";
   double roundTrip = 0.5;
-  double jitter;
-  double loss;
   double sync = 2;
-  Tail pauses = Tail.NONE;
-  Tail contactDelays = Tail.NONE;
-  double timerShare;
+  boolean leases;
 
-  /// These have `oddRoundTrip` and `oddPauses` instead.
+  /// These have `oddRoundTrip` instead.
   String odd = "";
 
   double oddRoundTrip = 5000;
-  Tail oddPauses = Tail.NONE;
   String down = "";
   boolean disturbed;
-  Optional<String> deposed = Optional.empty();
-  long uptimeMillis;
   TempoBounds bounds = TempoBounds.of(0, 0, Profile.STANDARD);
   Timing current = new Timing(100, 1000, 100);
   final List<String> changes = new ArrayList<>();
-  private TempoMemory memory =
-      new TempoMemory(0, 0, 60_000, new TempoMemory.Penalty(0, 0, 0), Set.of());
+  private TempoMemory memory = new TempoMemory(0, 0, 0, 60_000, TempoMemory.Hold.NONE, Set.of());
+  private List<Stall> stalls = new ArrayList<>();
 
-  static Tail twice(double millis) {
-    return new Tail(millis, millis, 0, 0, 0);
+  /// The leader has just had a stall.
+  void stall(Stall.Kind kind, long millis) {
+    stalls.addFirst(new Stall(kind, "a", millis, 0));
+    if (stalls.size() > 32) {
+      stalls.removeLast();
+    }
+  }
+
+  /// Stalls that follow each other at an interval, with the planner running.
+  void stalls(int count, int secondsApart, Stall.Kind kind, long millis) {
+    for (int i = 0; i < count; i++) {
+      stall(kind, millis);
+      seconds(secondsApart);
+    }
+  }
+
+  void forgetStalls() {
+    stalls = new ArrayList<>();
   }
 
   TempoPlan look() {
-    uptimeMillis += ROUND_MILLIS;
+    stalls.replaceAll(
+        one -> new Stall(one.kind(), one.leader(), one.millis(), one.ageMillis() + ROUND_MILLIS));
     TempoPlan plan =
         TempoPlanner.plan(
-            new TempoInput(measurements(), current, bounds, disturbed, deposed, ROUND_MILLIS),
-            memory);
-    deposed = Optional.empty();
+            new TempoInput(measurements(), current, bounds, disturbed, ROUND_MILLIS), memory);
     memory = plan.memory();
     plan.change()
         .ifPresent(change -> {
@@ -67,29 +75,16 @@ final class Cluster {
     List<String> all = List.of(voters.split("", voters.length()));
     List<String> up = all.stream().filter(name -> !down.contains(name)).toList();
     List<LinkMeasurement> links = new ArrayList<>();
-    List<MemberMeasurement> members = new ArrayList<>();
     for (String from : up) {
-      members.add(
-          new MemberMeasurement(
-              from,
-              uptimeMillis,
-              sync,
-              odd.contains(from) ? oddPauses : pauses,
-              contactDelays,
-              timerShare));
       for (String to : up) {
         if (!from.equals(to)) {
           links.add(
               new LinkMeasurement(
-                  from,
-                  to,
-                  odd.contains(from) || odd.contains(to) ? oddRoundTrip : roundTrip,
-                  jitter,
-                  loss,
-                  0));
+                  from, to, odd.contains(from) || odd.contains(to) ? oddRoundTrip : roundTrip));
         }
       }
     }
-    return new Measurements(Optional.of(up.getFirst()), Set.copyOf(all), links, members);
+    return new Measurements(
+        Optional.of(up.getFirst()), Set.copyOf(all), links, stalls, sync, leases);
   }
 }

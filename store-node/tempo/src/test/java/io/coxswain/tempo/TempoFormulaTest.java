@@ -1,5 +1,8 @@
 package io.coxswain.tempo;
 
+import static io.coxswain.tempo.Stall.Kind.LEADER_CHANGE;
+import static io.coxswain.tempo.Stall.Kind.LEADER_PAUSE;
+import static io.coxswain.tempo.Stall.Kind.QUORUM_GAP;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.TreeSet;
@@ -12,65 +15,109 @@ class TempoFormulaTest {
 
   @ParameterizedTest
   @CsvSource({
-    "0.5, 0, 0, STANDARD, 50/300, FLOOR",
-    "80, 0, 0, STANDARD, 80/800, ROUND_TRIP",
-    "170, 0, 0, STANDARD, 200/2000, ROUND_TRIP",
-    "6000, 0, 0, STANDARD, 5000/50000, ROUND_TRIP",
-    "0.5, 170, 0, STANDARD, 50/400, LATENESS",
-    "0.5, 0, 500, STANDARD, 50/1000, CONTACT_GAP",
-    "0.5, 0, 0, FAST, 20/300, FLOOR",
-    "160, 0, 0, FAST, 160/800, ROUND_TRIP"
+    "0.5, STANDARD, 50/300, FLOOR",
+    "20, STANDARD, 50/300, FLOOR",
+    "43, STANDARD, 50/500, ROUND_TRIP",
+    "80, STANDARD, 80/800, ROUND_TRIP",
+    "170, STANDARD, 200/2000, ROUND_TRIP",
+    "400, STANDARD, 400/4000, ROUND_TRIP",
+    "5000, STANDARD, 5000/50000, ROUND_TRIP",
+    "0.5, FAST, 20/300, FLOOR",
+    "160, FAST, 160/800, ROUND_TRIP",
+    "170, FAST, 200/1000, HEARTBEAT"
   })
-  void suits(
-      double roundTrip,
-      double pause,
-      double delay,
-      Profile profile,
-      String timing,
-      Binding binding) {
+  void withoutStallsTheDistanceDecides(
+      double roundTrip, Profile profile, String timing, Binding binding) {
     cluster.roundTrip = roundTrip;
-    cluster.pauses = Cluster.twice(pause);
-    cluster.contactDelays = Cluster.twice(delay);
     cluster.bounds = TempoBounds.of(0, 0, profile);
+
     assertThat(target().timing()).hasToString(timing + " ms");
     assertThat(target().binding()).isEqualTo(binding);
   }
 
-  /// The table in `docs/timing.md`: without loss, with 0.05 %, with 1 %.
+  /// The table in `docs/timing.md`.
   @ParameterizedTest
   @CsvSource({
-    "0.5, 300, 400, 1000",
-    "20, 300, 500, 1000",
-    "43, 500, 500, 1300",
-    "115, 1300, 1300, 2000",
-    "350, 4000, 4000, 4000"
+    "0.5, LEADER_PAUSE, 160, 300, FLOOR",
+    "0.5, LEADER_PAUSE, 300, 650, LATENESS",
+    "0.5, LEADER_PAUSE, 900, 300, LEADER_STALL",
+    "0.5, LEADER_CUT_OFF, 350, 650, FALSE_ELECTION",
+    "0.5, LEADER_CUT_OFF, 3000, 300, LEADER_STALL",
+    "0.5, QUORUM_GAP, 900, 1600, CONTACT_GAP",
+    "130, LEADER_PAUSE, 900, 1600, LATENESS",
+    "130, LEADER_PAUSE, 3000, 650, LEADER_STALL"
   })
-  void lossAddsRetransmissions(double roundTrip, long none, long rare, long frequent) {
+  void aStallEveryTenSecondsIsWaitedOutOrEndedByAnElection(
+      double roundTrip, Stall.Kind kind, long millis, long election, Binding binding) {
     cluster.roundTrip = roundTrip;
-    cluster.jitter = roundTrip / 5;
-    assertThat(election()).isEqualTo(none);
-    cluster.loss = 0.0005;
-    assertThat(election()).isEqualTo(rare);
-    cluster.loss = 0.01;
-    assertThat(election()).isEqualTo(frequent);
+    cluster.stalls(12, 10, kind, millis);
+
+    assertThat(election()).isEqualTo(election);
+    assertThat(target().binding()).isEqualTo(binding);
   }
 
-  /// 50 + 0.5 + 100 + 40 ln(50 x 720) is 570; for a day, 20 + 0.5 + 100 + 40 ln(50 x 24) is 404.
   @Test
-  void theTailOfAnHourTellsOfAMonth() {
-    cluster.uptimeMillis = TempoPlanner.EVIDENCE_MILLIS;
-    cluster.pauses = new Tail(270, 230, 50, 100, 40);
-    assertThat(target().binding()).isEqualTo(Binding.TAIL);
-    assertThat(target().rawElectionMillis()).isBetween(570.0, 571.0);
+  void aLeaderChangeIsChargedWhatItWasMeasuredToCost() {
+    cluster.stalls(12, 10, LEADER_PAUSE, 900);
+    assertThat(target().reason())
+        .isEqualTo(
+            "election timeout 300 ms: the leader stalled 12 times in 3 min, for up to 900 ms, and"
+                + " replacing it (7.5 ms) costs less than waiting");
+
+    cluster.stalls(2, 2, LEADER_CHANGE, 800);
+    assertThat(election()).as("two slow elections may be accidents").isEqualTo(300);
+
+    cluster.stall(LEADER_CHANGE, 800);
+    assertThat(election()).isEqualTo(1600);
+    assertThat(target().reason()).endsWith("waiting costs less than replacing it (800 ms)");
+  }
+
+  @Test
+  void profileFastChangesTheLeaderForASmallerGain() {
+    cluster.stalls(12, 10, LEADER_PAUSE, 400);
+    assertThat(election()).isGreaterThan(400);
+
     cluster.bounds = TempoBounds.of(0, 0, Profile.FAST);
-    assertThat(target().rawElectionMillis()).isBetween(404.0, 405.0);
+    assertThat(election()).isEqualTo(300);
   }
 
   @Test
-  void machinesThatWereFrozenOnceDoNotGetTimeoutsOfMinutes() {
-    cluster.uptimeMillis = TempoPlanner.EVIDENCE_MILLIS;
-    cluster.pauses = new Tail(600_000, 30, 2, 20, 300_000);
-    assertThat(election()).isEqualTo(2500);
+  void leadersAreNotReplacedSoOftenThatNoLeaseCouldExpire() {
+    cluster.leases = true;
+    cluster.stalls(12, 12, LEADER_PAUSE, 900);
+    assertThat(election()).isEqualTo(300);
+
+    cluster.stalls(32, 2, LEADER_PAUSE, 900);
+    assertThat(election()).isGreaterThan(900);
+
+    cluster.leases = false;
+    assertThat(election()).isEqualTo(300);
+  }
+
+  @Test
+  void oneOrTwoStallsAreAccidents() {
+    cluster.stalls(20, 2, QUORUM_GAP, 160);
+    cluster.stalls(2, 10, QUORUM_GAP, 600_000);
+
+    assertThat(election()).isEqualTo(300);
+  }
+
+  @Test
+  void rareStallsCountUntilSeveralOfTheirIntervalsHavePassed() {
+    cluster.stalls(4, 600, QUORUM_GAP, 400);
+    cluster.minutes(25);
+    assertThat(election()).isGreaterThan(400);
+
+    cluster.minutes(10);
+    assertThat(election()).isEqualTo(300);
+  }
+
+  @Test
+  void shortStallsDoNotKeepOldLongOnesInForce() {
+    cluster.stalls(10, 2, QUORUM_GAP, 2000);
+    cluster.stalls(15, 10, QUORUM_GAP, 160);
+
+    assertThat(election()).isEqualTo(300);
   }
 
   @Test
@@ -88,26 +135,22 @@ class TempoFormulaTest {
 
   @ParameterizedTest
   @CsvSource({
-    "abc, c, 5000, 0, '', c",
-    "abc, a, 5000, 0, '', a",
-    "abcde, de, 5000, 0, '', de",
-    "abcde, e, 5000, 0, '', e",
-    "abcde, cde, 5000, 0, '', ''",
-    "abcd, cd, 5000, 0, '', ''",
-    "ab, b, 5000, 0, '', ''",
-    "abc, c, 5000, 0, b, ''",
-    "abcde, de, 5000, 0, b, ''",
-    "abc, c, 250, 0, '', ''",
-    "abc, c, 0.5, 1500, '', c",
-    "abc, bc, 0.5, 1500, '', ''",
-    "abc, c, 0.5, 400, '', ''"
+    "abc, c, 5000, '', c",
+    "abc, a, 5000, '', a",
+    "abcde, de, 5000, '', de",
+    "abcde, e, 5000, '', e",
+    "abcde, cde, 5000, '', ''",
+    "abcd, cd, 5000, '', ''",
+    "ab, b, 5000, '', ''",
+    "abc, c, 5000, b, ''",
+    "abcde, de, 5000, b, ''",
+    "abc, c, 250, '', ''"
   })
-  void votersAreLeftOutThatAreFarWorseAndNotNeeded(
-      String voters, String odd, double roundTrip, double pause, String down, String leftOut) {
+  void votersAreLeftOutThatAreFarAwayAndNotNeeded(
+      String voters, String odd, double roundTrip, String down, String leftOut) {
     cluster.voters = voters;
     cluster.odd = odd;
     cluster.oddRoundTrip = roundTrip;
-    cluster.oddPauses = Cluster.twice(pause);
     cluster.down = down;
     assertThat(String.join("", new TreeSet<>(cluster.look().memory().leftOut())))
         .isEqualTo(leftOut);

@@ -1,9 +1,12 @@
 package io.coxswain.tempo;
 
+import static io.coxswain.tempo.Stall.Kind.LEADER_PAUSE;
+import static io.coxswain.tempo.Stall.Kind.QUORUM_GAP;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
-import java.util.Optional;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Random;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -27,48 +30,89 @@ class TempoPlannerTest {
   }
 
   @Test
-  void aNearMissDoublesAtOnceAndThenEveryTenSeconds() {
-    cluster.contactDelays = Cluster.twice(2900);
-    cluster.seconds(10);
-    assertThat(cluster.changes).containsExactly("100/2000");
-    cluster.seconds(12);
-    assertThat(cluster.changes).containsExactly("100/2000", "100/4000", "100/5000");
+  void recurringGapsRaiseTheTimeoutAtOnce() {
+    cluster.stalls(2, 4, QUORUM_GAP, 1500);
+    assertThat(cluster.changes).isEmpty();
+
+    cluster.stalls(1, 2, QUORUM_GAP, 1500);
+    assertThat(cluster.changes).containsExactly("100/2500");
   }
 
   @Test
-  void aTimerThatNearlyRanOutIsANearMiss() {
-    cluster.jitter = 800;
-    cluster.timerShare = 0.85;
-    cluster.look();
-    assertThat(cluster.changes).containsExactly("100/1300");
+  void aNewClusterDoesNotWaitToShortenATimeoutThatProlongsItsStalls() {
+    cluster.disturbed = true;
+    cluster.stalls(3, 4, LEADER_PAUSE, 900);
+
+    assertThat(cluster.changes).containsExactly("50/300");
   }
 
   @Test
   void aCalmClusterSettlesWhenItSaidItWould() {
     cluster.seconds(58);
-    assertThat(cluster.look().settlesInMillis()).hasValue(Duration.ofMinutes(99).toMillis());
-    cluster.minutes(58);
+    assertThat(cluster.look().settlesInMillis()).hasValue(Duration.ofMinutes(4).toMillis());
+
+    cluster.seconds(238);
     assertThat(cluster.changes).isEmpty();
-    cluster.minutes(40);
-    assertThat(cluster.changes).containsExactly("50/800", "50/650", "50/500", "50/400");
-    cluster.minutes(1);
-    assertThat(cluster.current).hasToString("50/300 ms");
+
+    cluster.seconds(2);
+    assertThat(cluster.changes).containsExactly("50/300");
     assertThat(cluster.look().settlesInMillis()).isEmpty();
   }
 
   @Test
-  void aDisturbanceOrAMissingVoterStartsTheCalmOver() {
+  void aDisturbanceOrAMissingVoterDelaysADecreaseAndDoesNotRestartItsWait() {
     cluster.down = "c";
     cluster.minutes(90);
     cluster.down = "";
-    cluster.minutes(14);
+    cluster.seconds(20);
     cluster.disturbed = true;
-    cluster.look();
+    cluster.minutes(5);
     cluster.disturbed = false;
-    cluster.minutes(14);
+    cluster.seconds(8);
     assertThat(cluster.changes).isEmpty();
+
+    cluster.seconds(2);
+    assertThat(cluster.changes).containsExactly("50/300");
+  }
+
+  @Test
+  void eachTimeThatACauseReturnsItsEndIsTrustedLater() {
+    cluster.minutes(10);
+    List<Integer> waits = new ArrayList<>();
+    for (int i = 0; i < 4; i++) {
+      waits.add(secondsToUndoADelay());
+    }
+    cluster.minutes(125);
+    waits.add(secondsToUndoADelay());
+
+    assertThat(waits).containsExactly(30, 60, 120, 240, 30);
+  }
+
+  @Test
+  void whatAStartingMemberCausedIsUndoneSoonHoweverOftenItHappens() {
+    cluster.minutes(10);
+    for (int i = 0; i < 5; i++) {
+      cluster.disturbed = true;
+      cluster.stalls(10, 4, QUORUM_GAP, 900);
+      assertThat(cluster.current.electionMillis()).isGreaterThan(900);
+
+      cluster.disturbed = false;
+      cluster.forgetStalls();
+      cluster.seconds(30);
+      assertThat(cluster.current).hasToString("50/300 ms");
+    }
+  }
+
+  private int secondsToUndoADelay() {
+    cluster.roundTrip = 80;
     cluster.minutes(1);
-    assertThat(cluster.changes).containsExactly("50/800");
+    assertThat(cluster.current).hasToString("80/800 ms");
+    cluster.roundTrip = 0.5;
+    int seconds = 0;
+    for (; cluster.current.electionMillis() > 300 && seconds < 3600; seconds += 2) {
+      cluster.look();
+    }
+    return seconds;
   }
 
   @Test
@@ -81,28 +125,14 @@ class TempoPlannerTest {
   }
 
   @Test
-  void falseElectionsRaiseByHalfAndHoldEverLonger() {
-    cluster.minutes(120);
-    for (int hours : new int[] {1, 2, 4}) {
-      cluster.changes.clear();
-      cluster.deposed = Optional.of("b");
-      cluster.minutes(60 * hours);
-      assertThat(cluster.changes).containsExactly("50/500");
-      cluster.minutes(30);
-      assertThat(cluster.current).hasToString("50/300 ms");
-    }
-  }
-
-  @Test
   void whatWasRaisedForAFarVoterIsTakenBackOnceItIsNotNeeded() {
     cluster.odd = "c";
-    cluster.deposed = Optional.of("c");
-    cluster.minutes(1);
+    cluster.minutes(6);
     cluster.down = "b";
     cluster.minutes(1);
     cluster.down = "";
     cluster.minutes(2);
-    assertThat(cluster.changes).containsExactly("5000/50000", "50/1000");
+    assertThat(cluster.changes).containsExactly("50/300", "5000/50000", "50/300");
   }
 
   static LongStream seeds() {
@@ -116,18 +146,23 @@ class TempoPlannerTest {
   @MethodSource("seeds")
   void staysWithinItsBoundsThroughAnyHistoryAndComesToRest(long seed) {
     Random random = new Random(seed);
-    for (int step = 0; step < 500; step++) {
+    for (int step = 0; step < 200; step++) {
       draw(random);
-      TempoPlan plan = cluster.look();
+      cluster.look();
       assertThat(cluster.bounds.allow(cluster.current)).isTrue();
+    }
+    for (int step = 0; step < 100; step++) {
+      draw(random);
+      cluster.forgetStalls();
+      TempoPlan plan = cluster.look();
       cluster.roundTrip *= 1 + random.nextDouble();
       assertThat(cluster.look().target().timing().electionMillis())
           .as("further away")
           .isGreaterThanOrEqualTo(plan.target().timing().electionMillis());
     }
-    cluster.minutes(240);
+    cluster.minutes(70);
     cluster.changes.clear();
-    cluster.minutes(30);
+    cluster.minutes(10);
     assertThat(cluster.changes).isEmpty();
     assertThat(cluster.current.electionMillis())
         .isGreaterThanOrEqualTo(cluster.look().target().timing().electionMillis());
@@ -137,11 +172,12 @@ class TempoPlannerTest {
   private void draw(Random random) {
     cluster.voters = "abcde".substring(random.nextInt(5));
     cluster.roundTrip = Math.exp(random.nextDouble(9)) / 10;
-    cluster.jitter = cluster.roundTrip * random.nextDouble(3);
-    cluster.loss = random.nextInt(3) == 0 ? random.nextDouble() : 0;
     cluster.sync = Math.exp(random.nextDouble(6));
-    cluster.pauses = Cluster.twice(Math.exp(random.nextDouble(8)));
-    cluster.contactDelays = Cluster.twice(Math.exp(random.nextDouble(8)));
+    cluster.leases = random.nextBoolean();
+    cluster.disturbed = random.nextInt(5) == 0;
+    Stall.Kind[] kinds = Stall.Kind.values();
+    cluster.stall(
+        kinds[random.nextInt(kinds.length)], Math.round(Math.exp(random.nextDouble(5, 11))));
     long heartbeat = random.nextLong(20, 2000);
     Profile profile = random.nextBoolean() ? Profile.FAST : Profile.STANDARD;
     cluster.bounds =

@@ -75,6 +75,9 @@ public final class ConsensusLoop implements Lane<ConsensusEvent> {
     /// As [#onConsensus], and also when nothing but the role changed.
     void onRole(Ready.RoleChange change, long nowNanos);
 
+    /// The first entry of `term` is applied here.
+    void onTermApplied(long term, long nowNanos);
+
     /// How long ago the newest moment is since which a quorum was heard; only while this member leads,
     /// before and after an answer comes in.
     void onContactGap(long nanos);
@@ -141,8 +144,17 @@ public final class ConsensusLoop implements Lane<ConsensusEvent> {
         step(new Input.Persisted(sequence));
         deferred.releaseUpTo(sequence);
       }
-      case ConsensusEvent.PeersRead() -> timerGuard.wasRead();
-      case ConsensusEvent.TermApplied(long term) -> calls.proposeAgain(term);
+      case ConsensusEvent.PeersRead() -> {
+        // A follower waits for the guard's whole time: a leader on the same host was paused too,
+        // and its heartbeat is about to come.
+        if (leads() || view().leader() == 0) {
+          timerGuard.wasRead();
+        }
+      }
+      case ConsensusEvent.TermApplied(long term) -> {
+        outlets.onTermApplied(term, clock.nanoTime());
+        calls.proposeAgain(term);
+      }
       case ConsensusEvent.Propose request -> calls.add(request);
       case ConsensusEvent.ProposeAsLeader(long term, var payloads) ->
           calls.proposeAsLeader(raft.status(), term, payloads);

@@ -162,6 +162,7 @@ final class LaneFactory {
             lanes.consensus(),
             views::view,
             () -> state.standing().members().members(),
+            () -> found.leases().size() > 0,
             measured,
             outside.peers().asked(),
             outside.peers().deadlines(),

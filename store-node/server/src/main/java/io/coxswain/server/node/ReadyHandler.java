@@ -110,6 +110,12 @@ final class ReadyHandler implements ConsensusLoop.Outlets {
   @Override
   public void onRole(Ready.RoleChange change, long nowNanos) {
     witnesses.measured().campaigns().onRole(change, nowNanos);
+    witnesses.measured().stalls().onRole(change, nowNanos);
+  }
+
+  @Override
+  public void onTermApplied(long term, long nowNanos) {
+    witnesses.measured().stalls().onTermApplied(term, nowNanos);
   }
 
   @Override

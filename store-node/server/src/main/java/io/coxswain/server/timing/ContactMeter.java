@@ -12,24 +12,29 @@ public final class ContactMeter {
   private final SlidingHistogram peaks;
   private final PeakLog delays = new PeakLog(PeakLog.NOISE, Duration.ofHours(1));
   private final Clock clock;
+  private final StallLog stalls;
 
   /// The gap when nothing is late.
-  private volatile long usualNanos = Long.MAX_VALUE;
+  private volatile long usualNanos = TimingFloor.ELECTION_NANOS_MAX;
 
   /// The largest gap since it last shrank; 0 while this member does not lead.
   private volatile long rising;
 
-  public ContactMeter(Clock clock) {
+  ContactMeter(Clock clock, StallLog stalls) {
     this.clock = clock;
+    this.stalls = stalls;
     this.peaks = SlidingHistogram.ofAnHour(clock);
   }
 
   /// The gap now. Ask the core before and after it hears an answer, so that no peak is missed.
   public void observe(long gapNanos) {
+    long now = clock.nanoTime();
     if (gapNanos < rising) {
-      delays.record(clock.nanoTime(), rising - usualNanos);
+      delays.record(now, rising - usualNanos);
+      stalls.onGapEnded(now, rising - usualNanos);
       peaks.record(rising);
     }
+    stalls.onContact(now, gapNanos - usualNanos);
     rising = gapNanos;
   }
 

@@ -9,16 +9,19 @@ public record Meters(
     PauseMonitor pauses,
     ContactMeter contact,
     HostMeter host,
-    CampaignLog campaigns) {
+    CampaignLog campaigns,
+    StallLog stalls) {
   /// @param files where the kernel tells of the host
   public static Meters of(Clock clock, HostFiles files) {
     PauseMonitor pauses = new PauseMonitor(clock);
     pauses.settling(true);
+    StallLog stalls = new StallLog(pauses::justNowNanos);
     return new Meters(
         new DiskMeter(clock),
         pauses,
-        new ContactMeter(clock),
+        new ContactMeter(clock, stalls),
         new HostMeter(files),
-        new CampaignLog(pauses::justNowNanos));
+        new CampaignLog(pauses::justNowNanos),
+        stalls);
   }
 }

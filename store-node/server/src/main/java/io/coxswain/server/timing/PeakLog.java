@@ -2,7 +2,6 @@ package io.coxswain.server.timing;
 
 import io.coxswain.api.telemetry.Peaks;
 import io.coxswain.diagnosis.Recurrence;
-import io.coxswain.tempo.Tail;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Arrays;
@@ -13,6 +12,9 @@ import java.util.concurrent.TimeUnit;
 public final class PeakLog {
   /// Below this a delay is the noise of any scheduler.
   public static final Duration NOISE = Duration.ofMillis(20);
+
+  /// The planner of an earlier release estimates a tail from this many peaks. It may lead during an upgrade.
+  private static final int EXCEEDANCES_MAX = 50;
 
   private static final long SECOND_NANOS = 1_000_000_000L;
   private static final long RECENT_NANOS = 300 * SECOND_NANOS;
@@ -70,7 +72,7 @@ public final class PeakLog {
       recent = nowNanos - all.get(i).atNanos < RECENT_NANOS ? Math.max(recent, sizes[i]) : recent;
     }
     Arrays.sort(sizes);
-    int exceedances = Math.min(count, Tail.EXCEEDANCES_ENOUGH);
+    int exceedances = Math.min(count, EXCEEDANCES_MAX);
     long threshold = count > exceedances ? sizes[count - exceedances - 1] : thresholdNanos;
     double mean = Arrays.stream(sizes, count - exceedances, count).average().orElseThrow();
     return Peaks.newBuilder()

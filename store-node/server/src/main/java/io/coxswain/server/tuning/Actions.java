@@ -27,6 +27,7 @@ final class Actions {
 
   private final Mailbox<ConsensusEvent> consensus;
   private long widenedNanos;
+  private long quorumWaitMillis;
   private List<Long> rankedLast = List.of();
   private long handOverFromNanos;
   private long commitBefore;
@@ -36,13 +37,24 @@ final class Actions {
     this.handOverFromNanos = nowNanos;
   }
 
-  /// A member whose quorum is further away than the timing allows waits longer by itself: else nobody could be elected to widen the timing.
-  void reach(long quorumRoundTripNanos, Timing inForce) {
+  /// Lengthens this member's own election timer in two cases. If its quorum is further away than the timing allows, nobody could otherwise
+  /// be elected to raise the timing. If it is ineligible to lead, the others get a whole election timeout to elect one of themselves.
+  void widenTimer(long self, long quorumRoundTripNanos, Timing inForce) {
     long needed =
-        Math.min(ROUND_TRIPS_PER_CAMPAIGN * quorumRoundTripNanos, TimingFloor.ELECTION_NANOS_MAX);
+        Math.min(
+            Math.max(
+                ROUND_TRIPS_PER_CAMPAIGN * quorumRoundTripNanos,
+                rankedLast.contains(self) ? 2 * inForce.electionNanos() : 0),
+            TimingFloor.ELECTION_NANOS_MAX);
     long wanted = needed > inForce.electionNanos() ? needed : 0;
     if (wanted != widenedNanos && feed(new Input.WidenTimer(wanted))) {
       widenedNanos = wanted;
+    }
+  }
+
+  void awaitQuorum(long millis) {
+    if (millis != quorumWaitMillis && feed(new Input.AwaitQuorum(millis * NANOS_PER_MILLI))) {
+      quorumWaitMillis = millis;
     }
   }
 

@@ -80,6 +80,7 @@ public final class OwnTelemetry {
             .setContactDelays(meters.contact().delays(nowNanos))
             .setTimerShare(meters.campaigns().timerShare(nowNanos))
             .addAllCampaigns(meters.campaigns().campaigns(nowNanos))
+            .addAllStalls(meters.stalls().stalls(nowNanos))
             .setQueues(queues(status, queuedNanos, applyNanos, isSettling, nowNanos));
     new TreeMap<>(links.get()).values().forEach(link -> own.addLinks(link.telemetry()));
     spaceAlarm.get().ifPresent(own::setSpaceAlarm);

@@ -9,6 +9,7 @@ import io.coxswain.api.telemetry.TimingPolicy;
 import io.coxswain.diagnosis.Assessor;
 import io.coxswain.diagnosis.ClusterTelemetry;
 import io.coxswain.diagnosis.Fitness;
+import io.coxswain.diagnosis.StallHistory;
 import io.coxswain.raft.MemberId;
 import io.coxswain.raft.RaftStatus;
 import io.coxswain.raft.RoleKind;
@@ -25,6 +26,7 @@ import io.coxswain.server.world.Clock;
 import io.coxswain.tempo.Timing;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /// The lane of the rounds. Every two seconds a member reads its meters. The leader then assesses the cluster, acts, and sends the assessment to
@@ -48,6 +50,7 @@ public final class Tuner implements Lane<Tuner.Event> {
   private long roundNanos;
   private boolean asking;
   private long membershipIndex;
+  private boolean membershipChanged;
 
   /// Its events.
   public sealed interface Event {}
@@ -67,6 +70,7 @@ public final class Tuner implements Lane<Tuner.Event> {
       Mailbox<ConsensusEvent> consensus,
       Supplier<ConsensusView> view,
       Supplier<List<Membership.Member>> members,
+      BooleanSupplier hasLeases,
       OwnTelemetry measured,
       PeerCalls peers,
       Deadlines deadlines,
@@ -175,10 +179,13 @@ public final class Tuner implements Lane<Tuner.Event> {
             .build();
     history.record(status, telemetry, assessment.getChange());
     member.deadlines().measured(status, telemetry.getLinksList());
+    membershipChanged = status.conf().index() != membershipIndex;
+    membershipIndex = status.conf().index();
     if (!status.conf().isVoter(status.id())) {
       return;
     }
-    actions.reach(
+    actions.widenTimer(
+        status.id(),
         QuorumDistance.roundTripNanos(status.conf(), status.id(), telemetry.getLinksList()),
         status.timing().current());
     if (status.role() == RoleKind.LEADER || status.leader() == MemberId.NONE) {
@@ -187,6 +194,7 @@ public final class Tuner implements Lane<Tuner.Event> {
           .filter(LinkTelemetry::getConnected)
           .forEach(link -> ask(link.getMemberId(), now));
     }
+    actions.awaitQuorum(StallHistory.quorumWaitMillis(assessment));
     member.measured().meters().contact().expect(usualGapNanos(status));
   }
 
@@ -211,9 +219,8 @@ public final class Tuner implements Lane<Tuner.Event> {
     ClusterTelemetry cluster = others.with(telemetry, status, member.members().get(), nowNanos);
     var timing = status.timing().current();
     boolean changing =
-        status.conf().index() != membershipIndex
+        membershipChanged
             || status.progress().values().stream().anyMatch(peer -> peer.pendingSnapshot() > 0);
-    membershipIndex = status.conf().index();
     Assessor.Result result =
         new Assessor(
                 cluster,
@@ -222,6 +229,7 @@ public final class Tuner implements Lane<Tuner.Event> {
                 timing.epoch(),
                 status.term(),
                 changing,
+                member.hasLeases().getAsBoolean(),
                 elapsedNanos / NANOS_PER_MILLI,
                 clock.wallMillis())
             .assess(assessment);

@@ -216,7 +216,11 @@ class ConsensusLoopTest {
     LoopUnderTest member = new LoopUnderTest(1L, 2L, 3L);
     member.hearLeader(2, 7);
     member.advance(10 * LoopUnderTest.SECOND);
+    assertThat(member.sent)
+        .as("the leader may have been paused too")
+        .noneMatch(Message.PreVote.class::isInstance);
 
+    member.advance(ElectionTimerGuard.READING_NANOS_MAX);
     assertThat(member.sent).anyMatch(Message.PreVote.class::isInstance);
   }
 

@@ -141,6 +141,9 @@ final class LoopUnderTest {
     public void onContactGap(long nanos) {}
 
     @Override
+    public void onTermApplied(long term, long nowNanos) {}
+
+    @Override
     public void sendSnapshot(Ready.SnapshotRequest request) {
       throw new AssertionError("nobody is behind: " + request);
     }

@@ -4,9 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coxswain.tempo.LinkMeasurement;
 import io.coxswain.tempo.Measurements;
-import io.coxswain.tempo.MemberMeasurement;
 import io.coxswain.tempo.Profile;
-import io.coxswain.tempo.Tail;
 import io.coxswain.tempo.TempoBounds;
 import io.coxswain.tempo.TempoInput;
 import io.coxswain.tempo.TempoMemory;
@@ -21,7 +19,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// A week of round trips with 20 % of jitter, through the real distance meter and the real planner.
 class DistancesIT {
@@ -33,10 +31,11 @@ class DistancesIT {
   private final List<Distance> links = Stream.generate(Distance::new).limit(6).toList();
 
   @ParameterizedTest
-  @CsvSource({"20, 300", "43, 500", "115, 1300", "350, 4000"})
-  void theTimingSettlesWithinTwoHoursAndStays(double roundTrip, long election) {
+  @ValueSource(doubles = {20, 43, 115, 350})
+  void theTimingSettlesWithinTenMinutesAndDoesNotFlap(double roundTrip) {
+    List<Timing> laterChanges = new ArrayList<>();
     Timing timing = new Timing(100, 1000, 500);
-    TempoMemory memory = new TempoMemory(0, 0, 0, new TempoMemory.Penalty(0, 0, 0), Set.of());
+    TempoMemory memory = new TempoMemory(0, 0, 0, 0, TempoMemory.Hold.NONE, Set.of());
     for (long now = 0; now < Duration.ofDays(7).toMillis(); now += ROUND_MILLIS) {
       TempoPlan plan =
           TempoPlanner.plan(
@@ -45,18 +44,19 @@ class DistancesIT {
                   timing,
                   TempoBounds.of(0, 0, Profile.STANDARD),
                   false,
-                  Optional.empty(),
                   ROUND_MILLIS),
               memory);
       memory = plan.memory();
       if (plan.change().isPresent()) {
         timing = plan.change().get().timing();
-        assertThat(Duration.ofMillis(now))
-            .as("a change to %s", timing)
-            .isLessThan(Duration.ofHours(2));
+        if (now > Duration.ofMinutes(10).toMillis()) {
+          laterChanges.add(timing);
+        }
       }
     }
-    assertThat(timing.electionMillis()).isEqualTo(election);
+    assertThat(laterChanges).as("one window of the week may cross a step").hasSizeLessThan(2);
+    assertThat((double) timing.electionMillis())
+        .isBetween(8 * roundTrip, Math.max(300, 12 * roundTrip));
   }
 
   private Measurements measure(double roundTrip, long nowMillis) {
@@ -69,18 +69,8 @@ class DistancesIT {
           new LinkMeasurement(
               NAMES.get(i % 3),
               NAMES.get((i + 1 + i / 3) % 3),
-              links.get(i).nanos().orElseThrow() / 1e6,
-              roundTrip / 5,
-              0,
-              0));
+              links.get(i).nanos().orElseThrow() / 1e6));
     }
-    Tail delays = new Tail(roundTrip / 5, roundTrip / 5, 50, roundTrip / 6, roundTrip / 60);
-    return new Measurements(
-        Optional.of("a"),
-        Set.copyOf(NAMES),
-        measured,
-        NAMES.stream()
-            .map(name -> new MemberMeasurement(name, nowMillis, 2, Tail.NONE, delays, 0.1))
-            .toList());
+    return new Measurements(Optional.of("a"), Set.copyOf(NAMES), measured, List.of(), 2, false);
   }
 }

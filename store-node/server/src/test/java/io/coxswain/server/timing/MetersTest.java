@@ -59,7 +59,7 @@ class MetersTest {
 
   @Test
   void aGapThatGrowsIsOnePeak() {
-    ContactMeter meter = new ContactMeter(clock);
+    ContactMeter meter = new ContactMeter(clock, new StallLog(_ -> 0));
     for (long gap : new long[] {10, 60, 110, 12, 70, 5, 200}) {
       meter.observe(gap * MILLI);
     }

@@ -2,6 +2,7 @@ package io.coxswain.server.sim.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coxswain.api.telemetry.PlannerMemory;
 import io.coxswain.api.telemetry.Telemetry;
 import io.coxswain.api.telemetry.TimingPolicy;
 import io.coxswain.raft.Input;
@@ -46,11 +47,14 @@ final class TuningObserver {
         .isGreaterThanOrEqualTo(policy.getFast() ? 20 : 50);
     Timing before = member.state().standing().timing().current();
     boolean lowers =
-        before.epoch() + 1 == next.epoch() && next.electionNanos() < before.electionNanos();
-    if (lowers && next.electionNanos() / 1_000_000 < Math.min(1000, longest)) {
-      assertThat(own.getUptimeMillis())
-          .as("evidence before a short timeout")
-          .isGreaterThanOrEqualTo(3_600_000);
+        before.epoch() + 1 == next.epoch()
+            && next.electionNanos() < before.electionNanos()
+            && before.electionNanos() / 1_000_000 <= longest;
+    PlannerMemory memory = member.tuner().assessment().getMemory();
+    if (lowers && member.consensus().leads() && memory.getStallsCount() < 3) {
+      assertThat(memory.getObservedMillis())
+          .as("time observed before a decrease that no stalls ask for")
+          .isGreaterThanOrEqualTo(300_000);
     }
   }
 

@@ -18,6 +18,8 @@ public final class ElectionReplay {
   /// Writes that stand still for longer count as unavailable.
   private static final long NOTICED_MILLIS = 300;
 
+  private static final long SETTLING_SECONDS = 600;
+
   private final HostProfile host;
   private final SplittableRandom random;
   private final TunedCluster tuned;
@@ -70,7 +72,7 @@ public final class ElectionReplay {
 
   private String ours(int hours) {
     step();
-    tuned.seconds(2 * 3600);
+    tuned.seconds(SETTLING_SECONDS);
     tuned.cluster.await("a leader", () -> tuned.cluster.leader().isPresent());
     long terms = tuned.term();
     long handOvers = handOvers();

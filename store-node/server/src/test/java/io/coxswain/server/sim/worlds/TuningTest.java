@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coxswain.api.telemetry.Campaign.Trigger;
 import io.coxswain.api.telemetry.TimingPolicy;
+import io.coxswain.api.telemetry.WriteStall;
 import io.coxswain.server.sim.Seeds;
 import io.coxswain.server.sim.cluster.SimulatedHost;
 import java.time.Duration;
@@ -32,7 +33,9 @@ public class TuningTest {
       test.aLeaderWhoseDiskStallsGivesWayWithinTwoSeconds(seed);
       test.aStalledLeaderStaysWhileNoQuorumOfDisksCouldElect(seed);
       test.membersThatAreAlikeKeepTheirLeader(seed);
-      test.aFalseElectionIsRememberedByTheNextLeaderAndADeathIsNone(seed);
+      test.stallsAreRememberedThroughRestartsAndADeathIsNone(seed);
+      test.aLeaderThatKeepsStallingIsReplacedWithinTheShortestTimeout(seed);
+      test.aDelayOfAllMessagesChangesNoLeader(seed);
       test.aPolicyOutlivesEveryProcessThatHasHeardIt(seed);
     }
   }
@@ -76,7 +79,7 @@ public class TuningTest {
     tuned.moveAway(far, 5000);
     lost.start();
     tuned.seconds(180);
-    assertThat(tuned.electionMillis()).as("%s", tuned.assessment()).isLessThanOrEqualTo(1000);
+    assertThat(tuned.electionMillis()).as("%s", tuned.assessment()).isEqualTo(300);
     assertThat(tuned.leader()).isNotEqualTo(far);
   }
 
@@ -96,9 +99,9 @@ public class TuningTest {
   void aSlowLinkIsNamedThoughAGapDecides() {
     TunedCluster tuned = new TunedCluster(1, "--tempo=auto");
     tuned.cluster.hosts().forEach(host -> tuned.moveAway(host, 70));
-    for (int i = 0; i < 2; i++) {
-      tuned.seconds(30);
-      tuned.followers().forEach(host -> TunedCluster.pause(host, 750));
+    for (int i = 0; i < 4; i++) {
+      tuned.seconds(15);
+      tuned.followers().forEach(host -> TunedCluster.pause(host, 950));
     }
     tuned.seconds(5);
 
@@ -152,7 +155,7 @@ public class TuningTest {
     TunedCluster tuned = new TunedCluster(seed, "--tempo=auto");
     long term = tuned.term();
     for (int i = 0; i < 90; i++) {
-      TunedCluster.pause(tuned.cluster.hosts().get(i % 3), 200L + 20L * i);
+      TunedCluster.pause(tuned.cluster.hosts().get(i % 3), 150L + 2L * i);
       tuned.seconds(3);
     }
     assertThat(tuned.term()).isEqualTo(term);
@@ -161,24 +164,81 @@ public class TuningTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void aFalseElectionIsRememberedByTheNextLeaderAndADeathIsNone(long seed) {
+  void stallsAreRememberedThroughRestartsAndADeathIsNone(long seed) {
     TunedCluster tuned = settled(seed);
     tuned.cutOff(tuned.leader());
     tuned.seconds(3);
     tuned.cluster.network().heal();
-    tuned.seconds(20);
+    tuned.seconds(5);
     assertThat(tuned.trigger()).isEqualTo(Trigger.SILENT);
-    assertThat(tuned.electionMillis()).isEqualTo(500);
-    SimulatedHost killed = tuned.leader();
-    killed.kill();
-    tuned.seconds(3);
-    killed.start();
-    tuned.seconds(40);
-    assertThat(tuned.trigger())
-        .as("the simulation does not always tell of a death")
-        .isIn(Trigger.KILLED, Trigger.SILENT);
-    assertThat(tuned.electionMillis()).isEqualTo(500);
-    assertThat(tuned.assessment().getTarget().getBinding()).isEqualTo("FalseElection");
+    for (int i = 0; i < 4; i++) {
+      tuned.followers().forEach(host -> TunedCluster.pause(host, 500));
+      tuned.seconds(6);
+    }
+    long raised = tuned.electionMillis();
+    assertThat(raised).as("%s", tuned.assessment()).isGreaterThan(500);
+    tuned.seconds(20);
+
+    for (SimulatedHost host : tuned.cluster.hosts()) {
+      host.kill();
+      tuned.seconds(3);
+      host.start();
+      tuned.seconds(10);
+    }
+
+    assertThat(tuned.electionMillis()).isEqualTo(raised);
+    assertThat(tuned.assessment().getTarget().getBinding()).isEqualTo("ContactGap");
+    assertThat(tuned.assessment().getMemory().getStallsList())
+        .filteredOn(stall -> stall.getKind() == WriteStall.Kind.LEADER_CUT_OFF)
+        .singleElement()
+        .satisfies(stall -> assertThat(stall.getMillis()).isBetween(2900L, 5000L));
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void aLeaderThatKeepsStallingIsReplacedWithinTheShortestTimeout(long seed) {
+    TunedCluster tuned = new TunedCluster(seed, "--tempo=auto");
+    for (int i = 0; i < 4; i++) {
+      TunedCluster.pause(tuned.leader(), 900);
+      tuned.seconds(5);
+    }
+    assertThat(tuned.electionMillis()).as("%s", tuned.assessment()).isEqualTo(300);
+    assertThat(tuned.assessment().getChange().getBinding()).isEqualTo("LeaderStall");
+
+    SimulatedHost healthy = tuned.followers().getFirst();
+    long began = tuned.cluster.world().nowNanos();
+    TunedCluster.pause(tuned.leader(), 3000);
+
+    assertThat(tuned.write(healthy)).isTrue();
+    assertThat((tuned.cluster.world().nowNanos() - began) / TunedCluster.MILLI).isLessThan(750);
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void aDelayOfAllMessagesChangesNoLeader(long seed) {
+    TunedCluster tuned = settled(seed);
+    long term = tuned.term();
+
+    tuned.cluster.hosts().forEach(host -> tuned.moveAway(host, 900));
+    tuned.seconds(1);
+    tuned.cluster.network().heal();
+    tuned.seconds(5);
+
+    assertThat(tuned.term()).isEqualTo(term);
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void aFreezeOfTheMachineThatAllMembersShareChangesNoLeader(long seed) {
+    TunedCluster tuned = settled(seed);
+    long term = tuned.term();
+
+    for (int i = 0; i < 2; i++) {
+      tuned.cluster.hosts().forEach(host -> TunedCluster.pause(host, 700));
+      tuned.seconds(5);
+    }
+
+    assertThat(tuned.term()).isEqualTo(term);
   }
 
   @ParameterizedTest

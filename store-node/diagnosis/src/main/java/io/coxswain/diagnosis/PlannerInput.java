@@ -1,0 +1,70 @@
+package io.coxswain.diagnosis;
+
+import io.coxswain.api.telemetry.Assessment;
+import io.coxswain.api.telemetry.PlannerMemory;
+import io.coxswain.api.telemetry.WriteStall;
+import io.coxswain.tempo.LinkMeasurement;
+import io.coxswain.tempo.Measurements;
+import io.coxswain.tempo.Stall;
+import io.coxswain.tempo.TempoMemory;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/// Converts between the telemetry and the planner's types, in which members have names.
+record PlannerInput(ClusterTelemetry cluster) {
+
+  Measurements measurements(StallHistory history, boolean leases) {
+    return new Measurements(
+        cluster.leads() ? Optional.of(cluster.name(cluster.self())) : Optional.empty(),
+        cluster.voters().stream().map(cluster::name).collect(Collectors.toSet()),
+        cluster.votersLinks().stream()
+            .map(link ->
+                new LinkMeasurement(
+                    cluster.name(link.from()),
+                    cluster.name(link.to()),
+                    link.measured().getRoundTripMillis()))
+            .toList(),
+        history.stalls().stream().map(this::stall).toList(),
+        cluster.voters().stream()
+            .mapToDouble(id -> cluster.of(id).getDisk().getP99Millis())
+            .max()
+            .orElse(0),
+        leases);
+  }
+
+  private Stall stall(WriteStall stall) {
+    Stall.Kind kind =
+        switch (stall.getKind()) {
+          case LEADER_PAUSE -> Stall.Kind.LEADER_PAUSE;
+          case LEADER_CUT_OFF -> Stall.Kind.LEADER_CUT_OFF;
+          case LEADER_CHANGE -> Stall.Kind.LEADER_CHANGE;
+          case QUORUM_GAP, UNRECOGNIZED -> Stall.Kind.QUORUM_GAP;
+        };
+    return new Stall(
+        kind, cluster.name(stall.getMemberId()), stall.getMillis(), stall.getAgeMillis());
+  }
+
+  TempoMemory memory(Assessment before) {
+    PlannerMemory wire = before.getMemory();
+    return new TempoMemory(
+        wire.getObservedMillis(),
+        wire.getRaiseWantedMillis(),
+        wire.getCalmMillis(),
+        wire.getUnchangedMillis(),
+        new TempoMemory.Hold(wire.getLowerAfterMillis(), wire.getRaises()),
+        before.getLeftOutIdsList().stream().map(cluster::name).collect(Collectors.toSet()));
+  }
+
+  static PlannerMemory toWire(TempoMemory memory, StallHistory history) {
+    return PlannerMemory.newBuilder()
+        .setObservedMillis(memory.observedMillis())
+        .setRaiseWantedMillis(memory.raiseWantedMillis())
+        .setCalmMillis(memory.calmMillis())
+        .setUnchangedMillis(memory.unchangedMillis())
+        .setLowerAfterMillis(memory.hold().lowerAfterMillis())
+        .setRaises(memory.hold().raises())
+        .setUndisturbedMillis(history.undisturbedMillis())
+        .addAllStalls(history.stalls())
+        .build();
+  }
+}

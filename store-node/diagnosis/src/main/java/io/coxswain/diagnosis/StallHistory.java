@@ -1,0 +1,108 @@
+package io.coxswain.diagnosis;
+
+import io.coxswain.api.telemetry.Assessment;
+import io.coxswain.api.telemetry.PlannerMemory;
+import io.coxswain.api.telemetry.WriteStall;
+import io.coxswain.api.telemetry.WriteStall.Kind;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/// The write stalls of the cluster under all its leaders. It travels in the assessment, so it survives the restart of any member.
+///
+/// Stalls that occur while a member starts or catches up count only until it has settled.
+///
+/// @param stalls the newest first
+/// @param undisturbedMillis since a member was last starting or catching up
+public record StallHistory(List<WriteStall> stalls, long undisturbedMillis) {
+
+  private static final int STALLS_OF_A_KIND_MAX = 32;
+  private static final long KEEP_MILLIS = 24 * 3_600_000;
+
+  /// A member's start disturbs its host before the member first reports.
+  private static final long START_MILLIS = 20_000;
+
+  /// etcd's leader waits up to this long under its default timeout, so clients expect it.
+  private static final long QUORUM_WAIT_MILLIS_MIN = 2000;
+
+  private static final long QUORUM_WAIT_MILLIS_MAX = 10_000;
+  private static final long RECENT_MILLIS = 5 * 60_000;
+
+  private record Key(long member, long id, boolean change) {
+
+    Key(WriteStall stall) {
+      this(stall.getMemberId(), stall.getId(), stall.getKind() == Kind.LEADER_CHANGE);
+    }
+  }
+
+  /// How long a leader should wait for a quorum before it steps down; 0 for one election timeout.
+  ///
+  /// A delay that hits all members lets no follower win an election, so the leader keeps its office if it waits. Stalls that ended with
+  /// another leader do not count, or each outage would double the wait.
+  public static long quorumWaitMillis(Assessment assessment) {
+    long longest =
+        assessment.getMemory().getStallsList().stream()
+            .filter(stall -> stall.getKind() == Kind.QUORUM_GAP)
+            .filter(stall -> stall.getAgeMillis() < RECENT_MILLIS)
+            .mapToLong(WriteStall::getMillis)
+            .max()
+            .orElse(0);
+    return assessment.getPolicy().getAutomatic()
+        ? Math.clamp(2 * longest, QUORUM_WAIT_MILLIS_MIN, QUORUM_WAIT_MILLIS_MAX)
+        : 0;
+  }
+
+  /// Ages the history in `before`, and adds the stalls that the members report.
+  static StallHistory after(
+      PlannerMemory before, ClusterTelemetry cluster, boolean disturbed, long elapsedMillis) {
+    long undisturbed = disturbed ? 0 : before.getUndisturbedMillis() + elapsedMillis;
+    Map<Key, WriteStall> all = new LinkedHashMap<>();
+    for (WriteStall stall : before.getStallsList()) {
+      all.put(new Key(stall), older(stall, elapsedMillis).build());
+    }
+    cluster
+        .members()
+        .forEach((id, member) -> {
+          for (WriteStall own : member.getStallsList()) {
+            WriteStall.Builder stall = older(own, member.getAgeMillis()).setMemberId(id);
+            stall.setDisturbed(stall.getAgeMillis() > undisturbed);
+            all.merge(new Key(stall.build()), stall.build(), StallHistory::updated);
+          }
+        });
+    List<WriteStall> current =
+        all.values().stream()
+            .map(stall ->
+                disturbed && stall.getAgeMillis() < START_MILLIS
+                    ? stall.toBuilder().setDisturbed(true).build()
+                    : stall)
+            .filter(stall -> disturbed || !stall.getDisturbed())
+            .filter(stall -> stall.getAgeMillis() < KEEP_MILLIS)
+            .filter(stall -> stall.getKind() != Kind.UNRECOGNIZED)
+            .sorted(Comparator.comparingLong(WriteStall::getAgeMillis))
+            .toList();
+    return new StallHistory(newestOfEachKind(current), undisturbed);
+  }
+
+  private static WriteStall.Builder older(WriteStall stall, long millis) {
+    return stall.toBuilder().setAgeMillis(stall.getAgeMillis() + millis);
+  }
+
+  /// A stall may have grown since it was first reported.
+  private static WriteStall updated(WriteStall known, WriteStall reported) {
+    return known.toBuilder().setKind(reported.getKind()).setMillis(reported.getMillis()).build();
+  }
+
+  private static List<WriteStall> newestOfEachKind(List<WriteStall> newestFirst) {
+    Map<Kind, Integer> counts = new EnumMap<>(Kind.class);
+    List<WriteStall> kept = new ArrayList<>();
+    for (WriteStall stall : newestFirst) {
+      if (counts.merge(stall.getKind(), 1, Integer::sum) <= STALLS_OF_A_KIND_MAX) {
+        kept.add(stall);
+      }
+    }
+    return kept;
+  }
+}

@@ -1,0 +1,140 @@
+package io.coxswain.server.timing;
+
+import io.coxswain.api.telemetry.WriteStall;
+import io.coxswain.api.telemetry.WriteStall.Kind;
+import io.coxswain.raft.MemberId;
+import io.coxswain.raft.Ready;
+import io.coxswain.raft.RoleKind;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongUnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/// Records the times in which this member led and could commit nothing, and how long its own elections took. The consensus lane feeds it,
+/// and any thread may read it.
+public final class StallLog {
+
+  /// Shorter stalls do not come near the shortest election timeout.
+  private static final long STALL_NANOS_MIN = Duration.ofMillis(150).toNanos();
+
+  /// The leader collects the stalls every two seconds, so this survives several lost rounds.
+  private static final long KEEP_NANOS = Duration.ofSeconds(30).toNanos();
+
+  /// One stall delays many heartbeats. What overlaps within this time is recorded once.
+  private static final long MERGE_NANOS = Duration.ofSeconds(1).toNanos();
+
+  private static final int STALLS_MAX = 32;
+
+  private final LongUnaryOperator pauseNanos;
+
+  /// The newest first.
+  private final ArrayDeque<Stall> stalls = new ArrayDeque<>();
+
+  /// When the next response of a quorum is due; meaningful while `inContact`.
+  private long dueNanos;
+
+  private boolean inContact;
+
+  /// Set from the loss of leadership until a leader is known.
+  private @Nullable Kind deposed;
+
+  private boolean hadLeader;
+  private @Nullable Long campaignNanos;
+  private long ledTerm;
+
+  private record Stall(Kind kind, long endNanos, long nanos) {}
+
+  /// @param pauseNanos gives, for a time, the length of a pause of this process that has just ended
+  StallLog(LongUnaryOperator pauseNanos) {
+    this.pauseNanos = pauseNanos;
+  }
+
+  /// This leader has heard from a follower.
+  ///
+  /// @param lateNanos by how much the quorum's response is overdue; negative while it is not due
+  void onContact(long nowNanos, long lateNanos) {
+    dueNanos = nowNanos - lateNanos;
+    inContact = true;
+  }
+
+  /// A quorum has responded after a delay.
+  void onGapEnded(long nowNanos, long delayNanos) {
+    if (delayNanos >= STALL_NANOS_MIN) {
+      boolean paused = wasPaused(nowNanos, delayNanos);
+      record(new Stall(paused ? Kind.LEADER_PAUSE : Kind.QUORUM_GAP, nowNanos, delayNanos));
+    }
+  }
+
+  /// Role, term or leader have changed.
+  public void onRole(Ready.RoleChange change, long nowNanos) {
+    if (inContact && change.role() != RoleKind.LEADER) {
+      inContact = false;
+      deposed = wasPaused(nowNanos, nowNanos - dueNanos) ? Kind.LEADER_PAUSE : Kind.LEADER_CUT_OFF;
+    }
+    if (change.leader() == MemberId.NONE) {
+      if (campaignNanos == null && hadLeader && change.role() != RoleKind.FOLLOWER) {
+        campaignNanos = nowNanos;
+      }
+      return;
+    }
+    boolean leads = change.role() == RoleKind.LEADER;
+    if (deposed != null && nowNanos - dueNanos >= STALL_NANOS_MIN) {
+      // If it was elected again, no other member could have done better.
+      record(new Stall(leads ? Kind.QUORUM_GAP : deposed, nowNanos, nowNanos - dueNanos));
+    }
+    deposed = null;
+    hadLeader = true;
+    ledTerm = leads ? change.term() : 0;
+    campaignNanos = leads ? campaignNanos : null;
+  }
+
+  /// The first entry of `term` is applied here.
+  public void onTermApplied(long term, long nowNanos) {
+    if (campaignNanos != null && term == ledTerm) {
+      add(new Stall(Kind.LEADER_CHANGE, nowNanos, nowNanos - campaignNanos));
+      campaignNanos = null;
+    }
+  }
+
+  private boolean wasPaused(long nowNanos, long stallNanos) {
+    return 2 * pauseNanos.applyAsLong(nowNanos) > stallNanos;
+  }
+
+  private synchronized void record(Stall next) {
+    Stall last = stalls.peekFirst();
+    boolean same =
+        last != null
+            && last.kind != Kind.LEADER_CHANGE
+            && next.endNanos - last.endNanos < Math.min(next.nanos, MERGE_NANOS);
+    if (last != null && same) {
+      stalls.removeFirst();
+      Kind kind = last.kind == Kind.QUORUM_GAP ? next.kind : last.kind;
+      add(new Stall(kind, last.endNanos, Math.max(last.nanos, next.nanos)));
+    } else {
+      add(next);
+    }
+  }
+
+  private synchronized void add(Stall stall) {
+    stalls.addFirst(stall);
+    if (stalls.size() > STALLS_MAX) {
+      stalls.removeLast();
+    }
+  }
+
+  /// The recent stalls, the newest first.
+  public synchronized List<WriteStall> stalls(long nowNanos) {
+    return stalls.stream()
+        .filter(stall -> nowNanos - stall.endNanos < KEEP_NANOS)
+        .map(stall ->
+            WriteStall.newBuilder()
+                .setKind(stall.kind)
+                .setId(stall.endNanos)
+                .setMillis(TimeUnit.NANOSECONDS.toMillis(stall.nanos))
+                .setAgeMillis(TimeUnit.NANOSECONDS.toMillis(nowNanos - stall.endNanos))
+                .build())
+        .toList();
+  }
+}

@@ -1,0 +1,68 @@
+package io.coxswain.tempo;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+
+/// A past stall that is expected to happen again.
+///
+/// @param perHour this stall's share of the rate at which stalls like it occur
+record ExpectedStall(Stall stall, double perHour) {
+
+  static final double HOUR_MILLIS = 3_600_000;
+
+  /// Fewer similar stalls are accidents. A host that froze once must not slow every failover.
+  private static final int REPEATS_MIN = 3;
+
+  /// A stall is evidence for those that are up to this much longer.
+  private static final double SIMILAR_FACTOR = 1.5;
+
+  /// A series has ended when it has been quiet for both this long and several of its usual intervals.
+  private static final long QUIET_MILLIS_MIN = 120_000;
+
+  private static final long QUIET_INTERVALS = 4;
+
+  /// Keeps the first few stalls of a burst from giving an unlimited rate.
+  private static final long SPAN_MILLIS_MIN = 15_000;
+
+  /// Selects the stalls that belong to a series which has not ended. Shorter stalls are not part of a long stall's series, so
+  /// ordinary noise does not keep old trouble in force.
+  static List<ExpectedStall> among(List<Stall> stalls) {
+    List<Stall> newestFirst =
+        stalls.stream()
+            .filter(stall -> stall.kind() != Stall.Kind.LEADER_CHANGE)
+            .sorted(Comparator.comparingLong(Stall::ageMillis))
+            .toList();
+    List<ExpectedStall> expected = new ArrayList<>();
+    for (Stall stall : newestFirst) {
+      List<Long> ages = new ArrayList<>();
+      for (Stall other : newestFirst) {
+        if (isEvidenceFor(other, stall)) {
+          ages.add(other.ageMillis());
+        }
+      }
+      if (ages.size() >= REPEATS_MIN && goesOn(ages)) {
+        long span = Math.max(ages.getLast(), SPAN_MILLIS_MIN);
+        expected.add(new ExpectedStall(stall, HOUR_MILLIS / span));
+      }
+    }
+    return expected;
+  }
+
+  private static boolean isEvidenceFor(Stall other, Stall stall) {
+    return other.kind().endsWithElection() == stall.kind().endsWithElection()
+        && SIMILAR_FACTOR * other.millis() >= stall.millis();
+  }
+
+  /// Uses the median interval, which the time between two bursts does not change.
+  private static boolean goesOn(List<Long> ages) {
+    if (ages.getFirst() < QUIET_MILLIS_MIN) {
+      return true;
+    }
+    long[] intervals = new long[ages.size() - 1];
+    Arrays.setAll(intervals, i -> ages.get(i + 1) - ages.get(i));
+    Arrays.sort(intervals);
+    return ages.getFirst() < QUIET_INTERVALS * intervals[(intervals.length - 1) / 2];
+  }
+}

@@ -1,0 +1,101 @@
+package io.coxswain.tempo;
+
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.DoubleStream;
+
+/// Predicts how many milliseconds an hour the recurring stalls cost under a given election timeout.
+///
+/// ```
+/// a stall of the leader, shorter than the timeout    its length
+/// a stall of the leader, longer than the timeout     the timeout + a leader change
+/// a quorum gap, longer than the timeout              a leader change
+/// ```
+///
+/// A quorum gap's own length is left out, because no timeout changes it. A leader change costs its measured duration, the profile's
+/// penalty, and a charge for delaying the expiry of leases.
+final class StallModel {
+
+  /// The next stall is not as long as an earlier one. These multiples of its length, with their probabilities, give the timeout a margin.
+  private static final double[] FACTORS = {0.8, 1, 1.25, 1.6};
+
+  private static final double[] PROBABILITIES = {0.25, 0.45, 0.2, 0.1};
+
+  /// The cost of a leader change is the median of this many.
+  private static final int CHANGES = 5;
+
+  /// Pre-vote, vote and first commit take a round trip each. The vote takes two fsyncs and the commit one.
+  private static final int STEPS_PER_CHANGE = 3;
+
+  /// A new leader needs about this long to record that an abandoned lease has aged. Under shorter terms it never expires.
+  private static final double LEASE_DELAY_MILLIS = 2000;
+
+  private final List<ExpectedStall> expected;
+  private final long heartbeatMillis;
+  private final double changeMillis;
+  private final long penaltyMillis;
+  private final boolean leases;
+
+  StallModel(Measurements measured, long heartbeatMillis, Profile profile) {
+    this.expected = ExpectedStall.among(measured.stalls());
+    this.heartbeatMillis = heartbeatMillis;
+    this.changeMillis = changeMillis(measured);
+    this.penaltyMillis = profile.changePenaltyMillis();
+    this.leases = measured.leases();
+  }
+
+  /// An estimate stands in for the changes that the last hour did not have.
+  private static double changeMillis(Measurements measured) {
+    double estimate = STEPS_PER_CHANGE * (measured.roundTripMillis() + measured.syncMillis());
+    DoubleStream recent =
+        measured.stalls().stream()
+            .filter(stall -> stall.kind() == Stall.Kind.LEADER_CHANGE)
+            .filter(stall -> stall.ageMillis() < ExpectedStall.HOUR_MILLIS)
+            .mapToDouble(Stall::millis);
+    return DoubleStream.concat(recent, DoubleStream.generate(() -> estimate))
+        .limit(CHANGES)
+        .sorted()
+        .toArray()[CHANGES / 2];
+  }
+
+  /// How long a leader change stops writes.
+  double changeMillis() {
+    return changeMillis;
+  }
+
+  /// The recurring stalls of the selected kinds, the newest first.
+  List<Stall> stalls(Predicate<Stall.Kind> kinds) {
+    return expected.stream()
+        .map(ExpectedStall::stall)
+        .filter(stall -> kinds.test(stall.kind()))
+        .toList();
+  }
+
+  double costMillis(long electionMillis) {
+    return costMillis(electionMillis, _ -> true);
+  }
+
+  /// The part of the cost that stalls of the selected kinds cause.
+  double costMillis(long electionMillis, Predicate<Stall.Kind> kinds) {
+    // When a stall begins, the followers' timers have run for half a heartbeat interval on average.
+    double detection = electionMillis - heartbeatMillis / 2.0;
+    double waiting = 0;
+    double changes = 0;
+    for (ExpectedStall one : expected) {
+      Stall.Kind kind = one.stall().kind();
+      for (int i = 0; kinds.test(kind) && i < FACTORS.length; i++) {
+        double rate = one.perHour() * PROBABILITIES[i];
+        double length = FACTORS[i] * one.stall().millis();
+        changes += length > detection ? rate : 0;
+        waiting += kind.endsWithElection() ? rate * Math.min(length, detection) : 0;
+      }
+    }
+    return waiting + changes * (changeMillis + penaltyMillis + leaseChargeMillis(changes));
+  }
+
+  /// Negligible while terms last many seconds, and the full delay when they are too short for any lease to age.
+  private double leaseChargeMillis(double changesPerHour) {
+    double lostShare = Math.min(1, changesPerHour * LEASE_DELAY_MILLIS / ExpectedStall.HOUR_MILLIS);
+    return leases ? LEASE_DELAY_MILLIS * lostShare * lostShare : 0;
+  }
+}
