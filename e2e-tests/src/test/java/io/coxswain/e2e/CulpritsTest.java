@@ -12,6 +12,7 @@ import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Objects;
 import java.util.concurrent.ForkJoinPool;
 import java.util.stream.IntStream;
@@ -28,12 +29,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// One cluster lives through all rows. Delays of links come before the pauses and losses that would explain them for five minutes.
 @EndToEnd(
-    "Each of the twelve findings is provoked, appears in HeartbeatHealthy and an Event, and"
+    "Each of the thirteen findings is provoked, appears in HeartbeatHealthy and an Event, and"
         + " clears.")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class CulpritsTest {
   private static final String CONDITION = "HeartbeatHealthy";
+
+  /// A member that has just started causes no finding about the network or about load.
+  private static final Duration WARM_UP = Duration.ofSeconds(60);
+
   private static final Duration NAMED_WITHIN = Duration.ofSeconds(100);
 
   private final KubernetesClient kubernetes = TestBed.connect();
@@ -50,6 +55,8 @@ timing: {mode: Fixed, heartbeatMillis: 50, electionMillis: 800}
 """);
     store.awaitSettled(3);
     store.awaitReason(CONDITION, "HeartbeatsInTime");
+    Instant warm = Instant.now().plus(WARM_UP);
+    Await.until("the end of the warm-up", WARM_UP.multipliedBy(2), Instant::now, warm::isBefore);
   }
 
   @AfterAll
@@ -63,7 +70,8 @@ timing: {mode: Fixed, heartbeatMillis: 50, electionMillis: 800}
   @ParameterizedTest(name = "{0}")
   @CsvSource({
     "TimingTooTight, 0, relay -stall 510ms",
-    "NetworkJitter, 1, relay -stall 680ms",
+    "UnknownDelay, 1, relay -stall 680ms",
+    "NetworkJitter, 1, congestion",
     "FlappingMember, 2, relay -stall 1500ms",
     "DamagedBytes, 1, relay -damage load/",
     "OneWayPath, 2, one-way",

@@ -2,6 +2,7 @@ package io.coxswain.cli.report;
 
 import io.coxswain.api.admin.DescribeResponse;
 import io.coxswain.api.etcd.AlarmType;
+import io.coxswain.api.telemetry.Assessment;
 import io.coxswain.api.telemetry.Finding;
 import io.coxswain.cli.report.ClusterReport.Member;
 import io.coxswain.cli.report.ClusterReport.Problem;
@@ -123,7 +124,11 @@ final class Problems {
   private void findings() {
     Optional<DescribeResponse> informant = facts.informant();
     if (informant.isPresent()) {
-      informant.get().getAssessment().getFindingsList().forEach(this::finding);
+      Assessment assessment = informant.get().getAssessment();
+      Stream.concat(
+              assessment.getFindingsList().stream(), assessment.getFurtherFindingsList().stream())
+          .sorted(Comparator.comparing(finding -> !finding.getHarmful()))
+          .forEach(this::finding);
       return;
     }
     Stream.ofNullable(facts.status().timing())

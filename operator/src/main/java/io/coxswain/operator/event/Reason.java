@@ -212,6 +212,10 @@ public enum Reason {
       Where.FINDING,
       "Client requests wait a long time in a member's queues.",
       "See [diagnosis](diagnosis.md#overloaded)."),
+  UNKNOWN_DELAY(
+      Where.FINDING,
+      "Messages between two members are repeatedly late, and no measurement shows where.",
+      "See [diagnosis](diagnosis.md#unknowndelay)."),
   TIMING_TOO_TIGHT(
       Where.FINDING,
       "The leader comes close to losing contact with its quorum, and no measurement explains why.",

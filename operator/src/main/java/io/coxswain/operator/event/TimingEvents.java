@@ -28,7 +28,7 @@ public final class TimingEvents {
               .formatted(after.heartbeatMillis(), after.electionMillis(), after.reason()));
     }
     for (TimingStatus.Finding old : findings(before)) {
-      if (findings(after).stream().noneMatch(now -> now.reason().equals(old.reason()))) {
+      if (findings(after).stream().noneMatch(now -> isSame(old, now))) {
         events.normal(
             subject,
             Reason.FINDING_ENDED,
@@ -38,17 +38,22 @@ public final class TimingEvents {
     }
     for (TimingStatus.Finding now : findings(after)) {
       if (findings(before).stream()
-          .noneMatch(old -> old.reason().equals(now.reason()) && old.harmful() == now.harmful())) {
+          .noneMatch(old -> isSame(old, now) && old.harmful() == now.harmful())) {
         begin(events, subject, now);
       }
     }
+  }
+
+  private static boolean isSame(TimingStatus.Finding one, TimingStatus.Finding other) {
+    return one.reason().equals(other.reason()) && one.culprit().equals(other.culprit());
   }
 
   private static void begin(
       EventWriter events, EventWriter.Subject subject, TimingStatus.Finding finding) {
     Reason reason = Reason.ofFinding(finding.reason());
     if (finding.harmful()) {
-      events.failure(subject, reason, finding.message(), finding.since(), 1);
+      events.failure(
+          subject, reason, finding.message(), finding.culprit() + " " + finding.since(), 1);
     } else {
       events.normal(subject, reason, finding.message());
     }

@@ -5,6 +5,7 @@ import io.coxswain.crd.v1alpha1.ImportStatus;
 import io.coxswain.crd.v1alpha1.StoreClusterStatus;
 import io.coxswain.crd.v1alpha1.TimingStatus;
 import io.coxswain.operator.event.Reason;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -49,7 +50,7 @@ public enum StatusChange {
             conditions(status)
                 .filter(condition -> condition.type().equals(MEASURED_CONDITION))
                 .map(Condition::status),
-            findings(status.timing()).map(TimingStatus.Finding::reason))
+            findings(status.timing()).map(finding -> finding.reason() + " " + finding.culprit()))
         .toList();
   }
 
@@ -118,11 +119,15 @@ public enum StatusChange {
         timing.leftOut(),
         findings(timing)
             .filter(TimingStatus.Finding::harmful)
-            .map(one -> new TimingStatus.Finding(one.reason(), "", true, "", ""))
+            .map(one -> new TimingStatus.Finding(one.reason(), one.culprit(), true, "", ""))
             .toList());
   }
 
+  /// In a fixed order, because similar members take turns as the worst.
   private static Stream<TimingStatus.Finding> findings(@Nullable TimingStatus timing) {
-    return Optional.ofNullable(timing).map(TimingStatus::findings).orElse(List.of()).stream();
+    return Optional.ofNullable(timing).map(TimingStatus::findings).orElse(List.of()).stream()
+        .sorted(
+            Comparator.comparing(TimingStatus.Finding::reason)
+                .thenComparing(TimingStatus.Finding::culprit));
   }
 }

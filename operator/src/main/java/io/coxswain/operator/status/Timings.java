@@ -120,14 +120,17 @@ final class Timings {
       return new Why(set.epoch(), set.timing(), Binding.FIXED.word(), "set in spec.timing", now);
     }
     TimingStatus before = input.view().status().timing();
-    if (before != null && before.epoch() == epoch) {
-      return new Why(epoch, inForce, before.binding(), before.reason(), before.changedAt());
-    }
     Optional<Tuning.Proposal> change =
         source
             .tuning()
             .flatMap(Tuning::change)
             .filter(last -> last.epoch() == epoch && last.sameBeat(inForce));
+    if (before != null && before.epoch() == epoch) {
+      return change
+          .filter(last -> supersedes(last, before))
+          .map(last -> new Why(epoch, inForce, last.binding(), last.reason(), before.changedAt()))
+          .orElse(new Why(epoch, inForce, before.binding(), before.reason(), before.changedAt()));
+    }
     if (change.isPresent()) {
       return new Why(epoch, inForce, change.get().binding(), change.get().reason(), now);
     }
@@ -139,6 +142,16 @@ final class Timings {
             ? "the values the members were started with"
             : "set outside the operator, or by an earlier operator version",
         now);
+  }
+
+  /// The leader may keep the same timeouts for another reason. A reason that differs only in its numbers is not worth a write.
+  private static boolean supersedes(Tuning.Proposal change, TimingStatus before) {
+    return !Binding.FIXED.word().equals(before.binding())
+        && !withoutNumbers(change.reason()).equals(withoutNumbers(before.reason()));
+  }
+
+  private static String withoutNumbers(@Nullable String reason) {
+    return reason == null ? "" : reason.replaceAll("[0-9.]+", "");
   }
 
   private static int applied(MemberReport report, long epoch) {

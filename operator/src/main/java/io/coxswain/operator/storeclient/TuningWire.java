@@ -7,7 +7,10 @@ import io.coxswain.api.telemetry.TimingPolicy;
 import io.coxswain.api.telemetry.TimingProposal;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// [Wire] for assessments. Everything is cut to what a status takes, which would else be refused as a whole.
 final class TuningWire {
@@ -32,7 +35,7 @@ final class TuningWire {
         wire.hasSettlesInMillis()
             ? Optional.of(Duration.ofMillis(wire.getSettlesInMillis()))
             : Optional.empty(),
-        wire.getFindingsList().stream().limit(FINDINGS_MAX).map(TuningWire::finding).toList(),
+        findings(wire),
         wire.getLeftOutIdsList().stream().map(MemberId::new).toList(),
         wire.getUnfitIdsList().stream().map(MemberId::new).toList(),
         wire.getComplete());
@@ -59,6 +62,15 @@ final class TuningWire {
                 Wire.cut(wire.getBinding(), WORD_MAX),
                 Wire.cut(wire.getReason(), REASON_MAX),
                 wire.getEpoch()));
+  }
+
+  /// If there are too many, the worst finding of each cause is kept.
+  private static List<Tuning.Finding> findings(Assessment wire) {
+    return Stream.concat(wire.getFindingsList().stream(), wire.getFurtherFindingsList().stream())
+        .limit(FINDINGS_MAX)
+        .sorted(Comparator.comparing(finding -> !finding.getHarmful()))
+        .map(TuningWire::finding)
+        .toList();
   }
 
   private static Tuning.Finding finding(Finding wire) {

@@ -21,8 +21,16 @@ public final class ModelTuning {
 
   /// From now on the diagnosis finds this too, of the third member.
   public void find(String cause, boolean harmful) {
-    findings.add(
-        new Tuning.Finding(cause, "config-2", harmful, Instant.EPOCH, "it shows " + cause));
+    find(cause, "config-2", harmful);
+  }
+
+  public void find(String cause, String culprit, boolean harmful) {
+    findings.add(new Tuning.Finding(cause, culprit, harmful, Instant.EPOCH, "it shows " + cause));
+  }
+
+  /// Ends the findings of one member or link.
+  public void clear(String culprit) {
+    findings.removeIf(finding -> finding.culprit().equals(culprit));
   }
 
   Outcome set(Tuning.Policy next) {

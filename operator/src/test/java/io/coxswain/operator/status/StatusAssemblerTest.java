@@ -132,6 +132,16 @@ class StatusAssemblerTest {
     assertThat(timing().recommended()).isNull();
     assertThat(timing().binding()).isEqualTo("Floor");
     assertThat(timing().reason()).isEqualTo("calm");
+
+    String changedAt = timing().changedAt();
+    cluster.advance(60_000);
+    for (String reason : List.of("10 x 78 ms", "10 x 79 ms")) {
+      cluster.tuning.target = Optional.of(new Tuning.Proposal(50, 800, "RoundTrip", reason, 2));
+      world.pass();
+      assertThat(timing().binding()).isEqualTo("RoundTrip");
+      assertThat(timing().reason()).as("numbers alone are not news").isEqualTo("10 x 78 ms");
+      assertThat(timing().changedAt()).isEqualTo(changedAt);
+    }
   }
 
   @Test

@@ -43,6 +43,15 @@ class StatusChangeTest {
   }
 
   @Test
+  void anotherCulpritOfTheSameCauseMatters() {
+    cluster.tuning.find("SlowDisk", "config-2", true);
+    world.pass();
+    cluster.tuning.clear("config-2");
+    cluster.tuning.find("SlowDisk", "config-1", true);
+    assertThat(next()).isEqualTo(StatusChange.MEANINGFUL);
+  }
+
+  @Test
   void aStoreThatFillsUpIsNewsOnce() {
     cluster.usedBytes = 350 << 20;
     assertThat(next()).isEqualTo(StatusChange.MEANINGFUL);

@@ -20,7 +20,9 @@ public enum Cause {
       "raise or remove the member's CPU limit, raise its CPU request, or move it to a host with"
           + " spare CPU"),
   LONG_PAUSES(
-      "LongPauses", "check for memory pressure, swapping, and VM pauses or live migrations"),
+      "LongPauses",
+      "check for VM pauses, live migrations and long garbage collections, and for swapping if there"
+          + " is memory pressure"),
   PACKET_LOSS(
       "PacketLoss",
       "check the network path for full queues and errors, and prioritize peer traffic with tc"),
@@ -31,6 +33,10 @@ public enum Cause {
       "check the network path for congestion, and prioritize peer traffic with tc"),
   OVERLOADED(
       "Overloaded", "send fewer or smaller concurrent requests, or give the members more CPU"),
+  UNKNOWN_DELAY(
+      "UnknownDelay",
+      "check any proxy between the members, such as a service mesh sidecar, then both hosts and the"
+          + " network path"),
   TIMING_TOO_TIGHT(
       "TimingTooTight", "set a longer election timeout, or enable automatic timeout tuning");
 
@@ -54,7 +60,13 @@ public enum Cause {
   /// Whether a longer election timeout makes it harmless.
   boolean isLateness() {
     return switch (this) {
-      case CPU_STARVED, LONG_PAUSES, PACKET_LOSS, NETWORK_SLOW, NETWORK_JITTER, TIMING_TOO_TIGHT ->
+      case CPU_STARVED,
+          LONG_PAUSES,
+          PACKET_LOSS,
+          NETWORK_SLOW,
+          NETWORK_JITTER,
+          UNKNOWN_DELAY,
+          TIMING_TOO_TIGHT ->
           true;
       case DAMAGED_BYTES, SPACE_EXCEEDED, ONE_WAY_PATH, SLOW_DISK, FLAPPING_MEMBER, OVERLOADED ->
           false;

@@ -1,9 +1,10 @@
 package io.coxswain.diagnosis;
 
 import io.coxswain.api.telemetry.LinkTelemetry;
+import io.coxswain.api.telemetry.Peaks;
 import io.coxswain.api.telemetry.Telemetry;
-import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -21,16 +22,7 @@ public record ClusterTelemetry(
     Map<Long, String> names,
     SortedMap<Long, Telemetry> members) {
   /// A member counts as starting for this long, while the JIT compiler warms up.
-  public static final Duration WARM_UP = Duration.ofSeconds(60);
-
-  /// A delay this little above a pause or a retransmission is put down to that.
-  static final double EXPLAINED_MARGIN = 1.25;
-
-  /// Linux retransmits after a round trip and this.
-  private static final double RTO_MARGIN_MILLIS = 200;
-
-  /// Up to this loss, two losses in a row are not expected.
-  private static final double RARE_LOSS = 1e-3;
+  public static final long WARM_UP_MILLIS = 60_000;
 
   /// A link, and who has measured it.
   record Link(long from, LinkTelemetry measured) {
@@ -52,7 +44,19 @@ public record ClusterTelemetry(
   /// reported is not known to be settling.
   public boolean isSettling(long id) {
     return members.containsKey(id)
-        && (of(id).getSettling() || of(id).getUptimeMillis() < WARM_UP.toMillis());
+        && (of(id).getSettling() || of(id).getUptimeMillis() < WARM_UP_MILLIS);
+  }
+
+  /// The size of recurring peaks, or 0 if one of these members is settling or the peaks ended while it was starting. Older members keep
+  /// the peaks of their start.
+  double recurringMillis(Peaks peaks, long... ids) {
+    boolean passing =
+        Arrays.stream(ids)
+            .filter(members::containsKey)
+            .anyMatch(id ->
+                isSettling(id)
+                    || peaks.getNewestAgeMillis() > of(id).getUptimeMillis() - WARM_UP_MILLIS);
+    return passing ? 0 : peaks.getRecurringMillis();
   }
 
   List<Link> links() {
@@ -78,37 +82,5 @@ public record ClusterTelemetry(
         && (id == self
             || of(self).getLinksList().stream()
                 .anyMatch(link -> link.getMemberId() == id && link.getConnected()));
-  }
-
-  /// How long a message may wait for its retransmissions, which back off by doubling.
-  double retransmissionMillis(Link link) {
-    LinkTelemetry measured = link.measured();
-    double rto =
-        Math.max(measured.getTcpRtoMillis(), measured.getRoundTripMillis() + RTO_MARGIN_MILLIS);
-    return measured.getLoss() <= 0 ? 0 : measured.getLoss() <= RARE_LOSS ? rto : 3 * rto;
-  }
-
-  /// The network's part of a round trip. A member that stands still most of the time answers most echoes late, and its own come
-  /// back at once: then the other direction tells.
-  double networkRoundTripMillis(Link link) {
-    double measured = link.measured().getRoundTripMillis();
-    if (measured > EXPLAINED_MARGIN * of(link.to()).getPauses().getRecentMillis()) {
-      return measured;
-    }
-    return of(link.to()).getLinksList().stream()
-        .filter(back -> back.getMemberId() == link.from() && back.hasRoundTripMillis())
-        .mapToDouble(LinkTelemetry::getRoundTripMillis)
-        .reduce(measured, Math::min);
-  }
-
-  /// The delay of an echo, or 0 if a pause of either end or a retransmission explains it.
-  double unexplained(Link link, double delayMillis) {
-    double pause =
-        Math.max(
-            of(link.from()).getPauses().getRecentMillis(),
-            of(link.to()).getPauses().getRecentMillis());
-    return delayMillis > EXPLAINED_MARGIN * Math.max(pause, retransmissionMillis(link))
-        ? delayMillis
-        : 0;
   }
 }

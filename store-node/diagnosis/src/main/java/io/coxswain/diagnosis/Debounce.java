@@ -7,7 +7,7 @@ import java.util.Optional;
 
 /// Keeps findings from flickering: one begins when it was seen for 6 s without a break, and ends when it was clearly absent for 20 s.
 ///
-/// @param next takes the findings
+/// @param next takes the findings that are only suspected
 record Debounce(Assessment before, Assessment.Builder next, long elapsedMillis, long unixMillis) {
   private static final long BEGIN_MILLIS = 6000;
 
@@ -18,23 +18,22 @@ record Debounce(Assessment before, Assessment.Builder next, long elapsedMillis, 
 
   /// @param beyond the finding by the limits themselves
   /// @param near the same by lower limits
-  void track(Cause cause, Optional<Finding> beyond, Optional<Finding> near) {
-    Optional<Finding> found = of(cause, before.getFindingsList());
+  /// @return the finding that holds after this round
+  Optional<Finding> track(Subject subject, Optional<Finding> beyond, Optional<Finding> near) {
+    Optional<Finding> found = of(subject, Findings.of(before));
     boolean worse =
         beyond.isPresent()
             && (found.isEmpty() || (beyond.get().getHarmful() && !found.get().getHarmful()));
-    Optional<Finding> begun = worse ? suspect(cause, beyond.orElseThrow()) : Optional.empty();
-    begun
-        .or(() -> found.flatMap(old -> carried(cause, old, beyond, near)))
-        .ifPresent(next::addFindings);
+    Optional<Finding> begun = worse ? suspect(subject, beyond.orElseThrow()) : Optional.empty();
+    return begun.or(() -> found.flatMap(old -> carried(subject.cause(), old, beyond, near)));
   }
 
-  private Optional<Finding> suspect(Cause cause, Finding seen) {
+  private Optional<Finding> suspect(Subject subject, Finding seen) {
     long lasted =
-        of(cause, before.getSuspectedList())
+        of(subject, before.getSuspectedList())
             .map(old -> old.getPendingMillis() + elapsedMillis)
             .orElse(0L);
-    if (lasted >= (cause == Cause.ONE_WAY_PATH ? PATH_BEGIN_MILLIS : BEGIN_MILLIS)) {
+    if (lasted >= (subject.cause() == Cause.ONE_WAY_PATH ? PATH_BEGIN_MILLIS : BEGIN_MILLIS)) {
       return Optional.of(seen.toBuilder().setSinceUnixMillis(unixMillis - lasted).build());
     }
     next.addSuspected(seen.toBuilder().setPendingMillis(lasted));
@@ -58,7 +57,7 @@ record Debounce(Assessment before, Assessment.Builder next, long elapsedMillis, 
         : Optional.of(old.toBuilder().setPendingMillis(pending).build());
   }
 
-  private static Optional<Finding> of(Cause cause, List<Finding> findings) {
-    return findings.stream().filter(finding -> finding.getCause().equals(cause.word())).findFirst();
+  private static Optional<Finding> of(Subject subject, List<Finding> findings) {
+    return findings.stream().filter(subject::matches).findFirst();
   }
 }

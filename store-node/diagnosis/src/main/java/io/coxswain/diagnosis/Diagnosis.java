@@ -5,10 +5,11 @@ import io.coxswain.api.telemetry.Finding;
 import io.coxswain.api.telemetry.TimingProposal;
 import io.coxswain.tempo.Binding;
 import java.util.Comparator;
-import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -16,31 +17,53 @@ import java.util.stream.Stream;
 ///
 /// @param plan with the policy, the target, and who is left out or unfit
 record Diagnosis(ClusterTelemetry cluster, Assessment plan) {
-  /// The worst of each cause.
-  Map<Cause, Finding> findings(Limits limits) {
-    Map<Cause, Finding> found = new EnumMap<>(Cause.class);
-    symptoms(limits)
+  private static final Set<Cause> ROUND_TRIP_CAUSES =
+      Set.of(Cause.NETWORK_SLOW, Cause.NETWORK_JITTER, Cause.UNKNOWN_DELAY);
+
+  /// One finding for each cause and culprit, the worst first.
+  Map<Subject, Finding> findings(Limits limits) {
+    List<Symptom> all = symptoms(limits).toList();
+    Map<Subject, Finding> found = new LinkedHashMap<>();
+    all.stream()
+        .filter(symptom -> symptom.cause() != Cause.TIMING_TOO_TIGHT || !isTuned(limits))
+        .filter(symptom -> all.stream().noneMatch(other -> explains(other, symptom)))
         .sorted(
             Comparator.comparing(Symptom::harmful).thenComparingDouble(Symptom::size).reversed())
-        .forEachOrdered(
-            symptom -> found.computeIfAbsent(symptom.cause(), _ -> finding(symptom, limits)));
-    // Late answers and long queues are only told when nothing explains them.
-    if (found.entrySet().stream()
-        .anyMatch(
-            one -> one.getKey().compareTo(Cause.OVERLOADED) < 0 && one.getValue().getHarmful())) {
-      found.remove(Cause.OVERLOADED);
-      found.remove(Cause.TIMING_TOO_TIGHT);
-    }
+        .forEachOrdered(symptom ->
+            found.computeIfAbsent(
+                new Subject(symptom.cause(), culprit(symptom)), _ -> finding(symptom, limits)));
     return found;
+  }
+
+  /// Whether tuning has chosen the timeouts in force, and wants no longer ones.
+  private boolean isTuned(Limits limits) {
+    return plan.getPolicy().getAutomatic()
+        && plan.getTarget().getElectionMillis() <= limits.electionMillis();
+  }
+
+  /// Long queues and late responses are reported only if nothing else explains them.
+  private static boolean explains(Symptom cause, Symptom effect) {
+    if (!cause.harmful() || cause.cause().compareTo(effect.cause()) >= 0) {
+      return false;
+    }
+    return effect.cause() == Cause.OVERLOADED
+        || effect.cause() == Cause.TIMING_TOO_TIGHT
+        || (effect.cause() == Cause.UNKNOWN_DELAY
+            && cause.cause() == Cause.OVERLOADED
+            && effect.members().containsAll(cause.members()));
+  }
+
+  /// A round trip is the same in both directions, so its two measurements make one finding.
+  private String culprit(Symptom symptom) {
+    Stream<String> names = symptom.members().stream().map(cluster::name);
+    return (ROUND_TRIP_CAUSES.contains(symptom.cause()) ? names.sorted() : names)
+        .collect(Collectors.joining(" to "));
   }
 
   private Stream<Symptom> symptoms(Limits limits) {
     Stream<Symptom> ofMembers =
         cluster.members().keySet().stream()
-            .flatMap(id ->
-                new MemberRules(
-                        id, cluster.name(id), cluster.of(id), cluster.voters().contains(id), limits)
-                    .symptoms());
+            .flatMap(id -> new MemberRules(cluster, id, limits).symptoms());
     Stream<Symptom> flapping =
         Elections.flapping(cluster).stream()
             .map(one ->
@@ -58,8 +81,7 @@ record Diagnosis(ClusterTelemetry cluster, Assessment plan) {
   private Finding finding(Symptom symptom, Limits limits) {
     return Finding.newBuilder()
         .setCause(symptom.cause().word())
-        .setCulprit(
-            symptom.members().stream().map(cluster::name).collect(Collectors.joining(" to ")))
+        .setCulprit(culprit(symptom))
         .setHarmful(symptom.harmful())
         .setEvidence(symptom.evidence())
         .setAction(action(symptom, limits))
@@ -80,7 +102,13 @@ record Diagnosis(ClusterTelemetry cluster, Assessment plan) {
               "the member may lead, but transfers leadership if its disk stalls and another voter"
                   + " is clearly faster");
       case FLAPPING_MEMBER -> unfit.orElse("the member is not a voter");
-      case CPU_STARVED, LONG_PAUSES, PACKET_LOSS, NETWORK_SLOW, NETWORK_JITTER, TIMING_TOO_TIGHT ->
+      case CPU_STARVED,
+          LONG_PAUSES,
+          PACKET_LOSS,
+          NETWORK_SLOW,
+          NETWORK_JITTER,
+          UNKNOWN_DELAY,
+          TIMING_TOO_TIGHT ->
           tuning(symptom, limits) + unfit.map(", and "::concat).orElse("");
     };
   }
@@ -103,9 +131,12 @@ record Diagnosis(ClusterTelemetry cluster, Assessment plan) {
     if (target.getBinding().equals(Binding.BOUND.word())) {
       return "the heartbeat interval and election timeout are capped at " + timing;
     }
-    return target.getElectionMillis() > limits.electionMillis()
-        ? "the leader is raising the heartbeat interval and election timeout to " + timing
-        : "the timeouts are not raised, because replacing a stalled leader costs less than waiting";
+    if (target.getElectionMillis() > limits.electionMillis()) {
+      return "the leader is raising the heartbeat interval and election timeout to " + timing;
+    }
+    return target.getBinding().equals(Binding.LEADER_STALL.word())
+        ? "the timeouts are not raised, because replacing a stalled leader costs less than waiting"
+        : "the leader does not raise the timeouts for it; its target is " + timing;
   }
 
   private Optional<String> among(Symptom symptom, List<Long> ids) {

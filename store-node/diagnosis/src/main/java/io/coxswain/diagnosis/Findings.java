@@ -4,43 +4,70 @@ import io.coxswain.api.telemetry.Assessment;
 import io.coxswain.api.telemetry.Finding;
 import io.coxswain.tempo.Profile;
 import io.coxswain.tempo.Timing;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /// Adds the findings of one round to an assessment.
 ///
 /// @param timing the timing in force
 /// @param elapsedMillis the time since the previous round
 /// @param unixMillis the wall-clock time, which only dates the findings
-record Findings(
+public record Findings(
     ClusterTelemetry cluster, Timing timing, Profile profile, long elapsedMillis, long unixMillis) {
+  /// Fewer writes that wait long tell of a disk, a CPU or a network, not of load.
+  public static final int MANY_WRITES = 200;
+
   /// A finding lasts until its measurement is below this share of the limit.
   private static final double LASTING_SCALE = 0.8;
+
+  /// All findings of an assessment, the harmful ones first.
+  public static List<Finding> of(Assessment assessment) {
+    return Stream.concat(
+            assessment.getFindingsList().stream(), assessment.getFurtherFindingsList().stream())
+        .sorted(Comparator.comparing(finding -> !finding.getHarmful()))
+        .toList();
+  }
 
   /// @param next has the policy, the target, the epoch, and the voters that are excluded or ineligible
   void addTo(Assessment.Builder next, Assessment before) {
     Diagnosis diagnosis = new Diagnosis(cluster, next.build());
     long heartbeat = Math.min(timing.heartbeatMillis(), next.getTarget().getHeartbeatMillis());
-    Map<Cause, Finding> beyond =
+    Map<Subject, Finding> beyond =
         diagnosis.findings(new Limits(heartbeat, timing.electionMillis(), profile, 1));
-    Map<Cause, Finding> near =
+    Map<Subject, Finding> near =
         before.getFindingsCount() == 0
             ? beyond
             : diagnosis.findings(
                 new Limits(heartbeat, timing.electionMillis(), profile, LASTING_SCALE));
+    // The worst come first within each cause, and those that are about to clear come last.
+    Set<Subject> subjects = new LinkedHashSet<>(beyond.keySet());
+    of(before).forEach(finding -> Subject.of(finding).ifPresent(subjects::add));
     Debounce debounce = new Debounce(before, next, elapsedMillis, unixMillis);
-    for (Cause cause : Cause.values()) {
-      debounce.track(
-          cause,
-          Optional.ofNullable(beyond.get(cause)),
-          Optional.ofNullable(near.getOrDefault(cause, beyond.get(cause))));
+    List<Finding> found = new ArrayList<>();
+    for (Subject subject :
+        subjects.stream().sorted(Comparator.comparing(Subject::cause)).toList()) {
+      debounce
+          .track(
+              subject,
+              Optional.ofNullable(beyond.get(subject)),
+              Optional.ofNullable(near.getOrDefault(subject, beyond.get(subject))))
+          .ifPresent(found::add);
     }
-    List<Finding> byHarm =
-        next.getFindingsList().stream()
-            .sorted(Comparator.comparing(finding -> !finding.getHarmful()))
-            .toList();
-    next.clearFindings().addAllFindings(byHarm);
+    found.sort(Comparator.comparing(finding -> !finding.getHarmful()));
+    Set<String> causes = new HashSet<>();
+    for (Finding finding : found) {
+      if (causes.add(finding.getCause())) {
+        next.addFindings(finding);
+      } else {
+        next.addFurtherFindings(finding);
+      }
+    }
   }
 }

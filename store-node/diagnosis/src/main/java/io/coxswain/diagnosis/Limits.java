@@ -14,13 +14,25 @@ record Limits(long heartbeatMillis, long electionMillis, Profile profile, double
   /// Lateness that etcd's default would not cover is worth knowing, also when the timing in force does.
   private static final double NOTABLE_MILLIS = 1000;
 
+  private static final double LATENESS_MARGIN = 1.25;
+
+  /// The share of the election timeout that a gap in the contact with a quorum may reach before it is a near miss.
+  private static final double NEAR_MISS_SHARE = 0.6;
+
   boolean exceeds(double value, double limit) {
     return value > scale * limit;
   }
 
   /// The election timeout that a delay asks for.
   double needed(double roundTripMillis, double delayMillis) {
-    return delayMillis > 0 ? 1.25 * (2 * heartbeatMillis + roundTripMillis + delayMillis) : 0;
+    return delayMillis > 0
+        ? LATENESS_MARGIN * (2 * heartbeatMillis + roundTripMillis + delayMillis)
+        : 0;
+  }
+
+  /// The election timeout under which such a delay of the contact with a quorum is no near miss.
+  double neededForContact(double delayMillis) {
+    return ((double) heartbeatMillis + delayMillis) / NEAR_MISS_SHARE;
   }
 
   boolean isNotable(double neededMillis) {

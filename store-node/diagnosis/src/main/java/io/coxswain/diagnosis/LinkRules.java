@@ -3,6 +3,7 @@ package io.coxswain.diagnosis;
 import static io.coxswain.diagnosis.Symptom.percent;
 import static io.coxswain.tempo.TempoFormula.millis;
 
+import io.coxswain.api.telemetry.LinkTelemetry;
 import io.coxswain.api.telemetry.Peaks;
 import io.coxswain.diagnosis.ClusterTelemetry.Link;
 import io.coxswain.tempo.Timing;
@@ -23,7 +24,9 @@ record LinkRules(ClusterTelemetry cluster, Limits limits) {
     return Stream.concat(
             cluster.links().stream().flatMap(link -> Stream.of(damage(link), oneWay(link))),
             cluster.votersLinks().stream()
-                .flatMap(link -> Stream.of(loss(link), distance(link), jitter(link))))
+                .filter(this::isSettled)
+                .flatMap(
+                    link -> Stream.of(loss(link), distance(link), jitter(link), unknown(link))))
         .flatMap(Optional::stream);
   }
 
@@ -47,7 +50,7 @@ record LinkRules(ClusterTelemetry cluster, Limits limits) {
 
   /// A member that nobody reaches or hears is down, which is no fault of a path.
   private Optional<Symptom> oneWay(Link link) {
-    if (link.measured().getConnected() || !isFresh(link)) {
+    if (link.measured().getConnected() || !isFresh(link) || !isSettled(link)) {
       return Optional.empty();
     }
     boolean heard = link.measured().getHeard();
@@ -69,6 +72,14 @@ record LinkRules(ClusterTelemetry cluster, Limits limits) {
                         heard ? "the other direction works" : "other members can connect")));
   }
 
+  private boolean isSettled(Link link) {
+    return !cluster.isSettling(link.from()) && !cluster.isSettling(link.to());
+  }
+
+  private LinkEvidence evidence(Link link) {
+    return new LinkEvidence(cluster, link, limits);
+  }
+
   private boolean isFresh(Link link) {
     return cluster.of(link.from()).getAgeMillis() < FRESH_MILLIS;
   }
@@ -76,7 +87,7 @@ record LinkRules(ClusterTelemetry cluster, Limits limits) {
   private Optional<Symptom> loss(Link link) {
     double loss = link.measured().getLoss();
     double needed =
-        limits.needed(link.measured().getRoundTripMillis(), cluster.retransmissionMillis(link));
+        limits.needed(evidence(link).distanceMillis(), evidence(link).retransmissionMillis());
     return link.measured().getLosing()
             && (limits.isNotable(needed) || limits.exceeds(loss, LOSS_NOTABLE))
         ? Optional.of(
@@ -89,7 +100,7 @@ record LinkRules(ClusterTelemetry cluster, Limits limits) {
   }
 
   private Optional<Symptom> distance(Link link) {
-    double roundTrip = cluster.networkRoundTripMillis(link);
+    double roundTrip = evidence(link).distanceMillis();
     double needed = limits.profile().roundTrips() * roundTrip;
     return limits.isNotable(needed)
         ? Optional.of(
@@ -102,17 +113,34 @@ record LinkRules(ClusterTelemetry cluster, Limits limits) {
   }
 
   private Optional<Symptom> jitter(Link link) {
+    return late(
+        Cause.NETWORK_JITTER, link, evidence(link).jitterMillis(), "TCP's round trips confirm it");
+  }
+
+  private Optional<Symptom> unknown(Link link) {
+    String kernel =
+        link.measured().getPath() == LinkTelemetry.Path.DIRECT
+            ? "TCP's round trips do not confirm it"
+            : "TCP's round trips may not cover the whole path";
+    return late(
+        Cause.UNKNOWN_DELAY,
+        link,
+        evidence(link).unknownMillis(),
+        "the cause is unknown: neither host explains it, and " + kernel);
+  }
+
+  private Optional<Symptom> late(Cause cause, Link link, double delay, String attribution) {
     double roundTrip = link.measured().getRoundTripMillis();
-    double delay = cluster.unexplained(link, link.measured().getDelays().getRecurringMillis());
     double needed = limits.needed(roundTrip, delay);
     return delay > Math.max(JITTER_MILLIS_MIN, roundTrip) && limits.isNotable(needed)
         ? Optional.of(
             limits.lateness(
-                Cause.NETWORK_JITTER,
+                cause,
                 ends(link),
                 needed,
-                "round trips %s repeatedly take %s instead of the usual %s"
-                    .formatted(way(link), millis(roundTrip + delay), millis(roundTrip))))
+                "round trips %s repeatedly take %s instead of %s (%s)"
+                    .formatted(
+                        way(link), millis(roundTrip + delay), millis(roundTrip), attribution)))
         : Optional.empty();
   }
 

@@ -1,32 +1,46 @@
 package io.coxswain.diagnosis;
 
-import static io.coxswain.diagnosis.Symptom.percent;
 import static io.coxswain.tempo.TempoFormula.millis;
 
 import io.coxswain.api.telemetry.DiskTelemetry;
-import io.coxswain.api.telemetry.HostTelemetry;
 import io.coxswain.api.telemetry.Peaks;
 import io.coxswain.api.telemetry.SpaceAlarm;
 import io.coxswain.api.telemetry.Telemetry;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Symptoms in what a member has measured of itself.
-record MemberRules(long id, String name, Telemetry measured, boolean votes, Limits limits) {
+final class MemberRules {
   /// etcd's hardware guide.
   private static final double SYNC_MILLIS_RECOMMENDED = 10;
 
-  private static final double THROTTLED_SHARE_MAX = 0.25;
-  private static final double STEAL_SHARE_MAX = 0.2;
-  private static final double PRESSURE_MAX = 0.5;
-  private static final double PRESSURE_NOTABLE = 0.1;
   private static final double BACKLOG_MILLIS_MAX = 500;
   private static final double SHORT_MILLIS = 100;
 
+  /// The number of waiting writes says nothing about an older backlog.
+  private static final long BACKLOG_AGE_MILLIS_MAX = 5000;
+
+  private final ClusterTelemetry cluster;
+  private final long id;
+  private final String name;
+  private final Telemetry measured;
+  private final HostEvidence host;
+  private final Limits limits;
+
+  MemberRules(ClusterTelemetry cluster, long id, Limits limits) {
+    this.cluster = cluster;
+    this.id = id;
+    this.name = cluster.name(id);
+    this.measured = cluster.of(id);
+    this.host = new HostEvidence(measured, limits);
+    this.limits = limits;
+  }
+
   Stream<Symptom> symptoms() {
-    return (votes
-            ? Stream.of(space(), disk(), backlog(), processor(), contact())
+    return (cluster.voters().contains(id)
+            ? Stream.of(space(), disk(), backlog(), cpu(), pauses(), contact())
             : Stream.of(space(), disk()))
         .flatMap(Optional::stream);
   }
@@ -50,7 +64,7 @@ record MemberRules(long id, String name, Telemetry measured, boolean votes, Limi
   /// Heartbeats don't wait for a disk; votes and writes do.
   private Optional<Symptom> disk() {
     DiskTelemetry disk = measured.getDisk();
-    double usual = beyondPauses(disk.getRecentMillis());
+    double usual = host.beyondHost(disk.getRecentMillis());
     double third = limits.electionMillis() / 3.0;
     double stall = Fitness.stallLimitMillis(limits.electionMillis());
     if (limits.exceeds(usual, third)) {
@@ -60,7 +74,7 @@ record MemberRules(long id, String name, Telemetry measured, boolean votes, Limi
           "takes %s per fsync, but elections need less than %s"
               .formatted(millis(usual), millis(third)));
     }
-    if (beyondPauses(disk.getStalls().getRecurringMillis()) > 0) {
+    if (host.beyondHost(disk.getStalls().getRecurringMillis()) > 0) {
       return slowDisk(
           true,
           disk.getStalls().getRecurringMillis(),
@@ -73,15 +87,14 @@ record MemberRules(long id, String name, Telemetry measured, boolean votes, Limi
                       ? ", which suggests exhausted burst credits or a noisy neighbor"
                       : ""));
     }
-    if (limits.exceeds(beyondPauses(disk.getUnsyncedMillis()), stall)) {
+    if (limits.exceeds(host.beyondHost(disk.getUnsyncedMillis()), stall)) {
       return slowDisk(
           true,
           disk.getUnsyncedMillis(),
           "has not completed an fsync for %s; the threshold is %s"
               .formatted(millis(disk.getUnsyncedMillis()), millis(stall)));
     }
-    // One slow minute is only worth a word if it may cost the lead.
-    double slow = usual > Fitness.HABIT_MILLIS_MIN ? usual : disk.getP99Millis();
+    double slow = usual > Fitness.HABIT_MILLIS_MIN ? usual : lastingSyncMillis();
     return limits.exceeds(slow, SYNC_MILLIS_RECOMMENDED)
         ? slowDisk(
             false,
@@ -90,91 +103,81 @@ record MemberRules(long id, String name, Telemetry measured, boolean votes, Limi
         : Optional.empty();
   }
 
-  /// Whatever is timed across a pause takes as long as that: then 0.
-  private double beyondPauses(double millis) {
-    Peaks pauses = measured.getPauses();
-    return millis
-            > ClusterTelemetry.EXPLAINED_MARGIN
-                * Math.max(pauses.getRecentMillis(), pauses.getRecurringMillis())
-        ? millis
-        : 0;
+  /// The p99 of the hour, as far as the last minute confirms it and the host does not explain it.
+  private double lastingSyncMillis() {
+    DiskTelemetry disk = measured.getDisk();
+    if (cluster.isSettling(id)) {
+      return 0;
+    }
+    if (disk.getRecentMillis() == 0) {
+      return host.beyondHost(disk.getP99Millis());
+    }
+    return host.beyondHost(Math.min(disk.getP99Millis(), disk.getRecentMillis()));
   }
 
   private Optional<Symptom> slowDisk(boolean harmful, double size, String what) {
     return found(
-        Cause.SLOW_DISK,
-        harmful,
-        size,
-        "the disk of " + name + " " + what + pressure("I/O", measured.getHost().getIoPressure()));
+        Cause.SLOW_DISK, harmful, size, "the disk of " + name + " " + what + host.ioPressure());
   }
 
-  private Optional<Symptom> processor() {
+  private Optional<Symptom> cpu() {
+    double pause = host.cpuPauseMillis();
+    return host.cpuShortage()
+        .map(shortage ->
+            limits.lateness(
+                Cause.CPU_STARVED,
+                List.of(id),
+                limits.needed(0, pause),
+                name + shortage + (pause > 0 ? " and pauses for " + millis(pause) : "")));
+  }
+
+  private Optional<Symptom> pauses() {
     double pause = measured.getPauses().getRecurringMillis();
     double needed = limits.needed(0, pause);
-    Optional<String> starved = starvation();
-    if (starved.isPresent()) {
-      return Optional.of(
-          limits.lateness(
-              Cause.CPU_STARVED,
-              List.of(id),
-              needed,
-              name + starved.get() + (pause > 0 ? " and pauses for " + millis(pause) : "")));
-    }
-    return pause > SHORT_MILLIS
-            && (limits.isNotable(needed) || limits.exceeds(pause, Fitness.HABIT_MILLIS_MIN))
+    boolean notable = limits.isNotable(needed) || limits.exceeds(pause, Fitness.HABIT_MILLIS_MIN);
+    return pause > SHORT_MILLIS && notable && !(host.isShortOfCpu() && host.cpuExplainsPauses())
         ? Optional.of(
             limits.lateness(
                 Cause.LONG_PAUSES,
                 List.of(id),
                 needed,
                 "%s repeatedly pauses for %s%s"
-                    .formatted(
-                        name,
-                        millis(pause),
-                        pressure("memory", measured.getHost().getMemoryPressure()))))
+                    .formatted(name, millis(pause), host.memoryPressure())))
         : Optional.empty();
   }
 
-  private Optional<String> starvation() {
-    HostTelemetry host = measured.getHost();
-    if (limits.exceeds(host.getThrottledShare(), THROTTLED_SHARE_MAX)) {
-      return Optional.of(
-          " is throttled in %s of its scheduling periods by a CPU limit of %dm"
-              .formatted(
-                  percent(host.getThrottledShare()), Math.round(1000 * host.getLimitCores())));
-    }
-    if (limits.exceeds(host.getStealShare(), STEAL_SHARE_MAX)) {
-      return Optional.of(
-          " loses %s of its host's CPU time to the hypervisor (steal time)"
-              .formatted(percent(host.getStealShare())));
-    }
-    return limits.exceeds(host.getCpuPressure(), PRESSURE_MAX)
-        ? Optional.of(" waits for CPU %s of the time".formatted(percent(host.getCpuPressure())))
-        : Optional.empty();
-  }
-
-  private static String pressure(String resource, double share) {
-    return share < PRESSURE_NOTABLE
-        ? ""
-        : " (it waits for %s %s of the time)".formatted(resource, percent(share));
-  }
-
+  /// A member that is short of CPU falls behind under any load, so the load is blamed only if many writes wait.
   private Optional<Symptom> backlog() {
-    double wait = beyondPauses(measured.getQueues().getBacklog().getRecurringMillis());
-    return limits.exceeds(wait, BACKLOG_MILLIS_MAX)
-        ? found(
-            Cause.OVERLOADED,
-            true,
-            wait,
-            "work waits for %s in the queues of %s; the threshold is %s"
-                .formatted(millis(wait), name, millis(BACKLOG_MILLIS_MAX)))
+    Peaks backlog = measured.getQueues().getBacklog();
+    double wait = cluster.recurringMillis(backlog, id);
+    if (wait <= host.pauseMillis() || !limits.exceeds(wait, BACKLOG_MILLIS_MAX)) {
+      return Optional.empty();
+    }
+    String evidence =
+        "work waits for %s in the queues of %s; the threshold is %s"
+            .formatted(millis(wait), name, millis(BACKLOG_MILLIS_MAX));
+    Optional<String> shortage = host.cpuShortage();
+    if (shortage.isEmpty()
+        || cluster.members().values().stream()
+            .anyMatch(member -> member.getQueues().getWrites() >= Findings.MANY_WRITES)) {
+      return found(Cause.OVERLOADED, true, wait, evidence);
+    }
+    return backlog.getNewestAgeMillis() < BACKLOG_AGE_MILLIS_MAX
+        ? found(Cause.CPU_STARVED, true, wait, name + shortage.get() + ", and " + evidence)
         : Optional.empty();
   }
 
   private Optional<Symptom> contact() {
-    double delay = measured.getContactDelays().getRecurringMillis();
-    double needed = (limits.heartbeatMillis() + delay) / 0.6;
-    return limits.exceeds(needed, (double) limits.electionMillis())
+    long[] voters = cluster.voters().stream().mapToLong(Long::longValue).toArray();
+    double delay = cluster.recurringMillis(measured.getContactDelays(), voters);
+    double ofCpu =
+        Arrays.stream(voters)
+            .mapToObj(voter -> new HostEvidence(cluster.of(voter), limits))
+            .filter(HostEvidence::isShortOfCpu)
+            .mapToDouble(HostEvidence::delayMillis)
+            .sum();
+    double needed = limits.neededForContact(delay);
+    return delay > ofCpu && limits.exceeds(needed, (double) limits.electionMillis())
         ? Optional.of(
             limits.lateness(
                 Cause.TIMING_TOO_TIGHT,

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coxswain.api.telemetry.Campaign.Trigger;
 import io.coxswain.api.telemetry.Finding;
+import io.coxswain.api.telemetry.LinkTelemetry.Path;
 import io.coxswain.api.telemetry.WriteStall;
 import java.util.Random;
 import java.util.stream.LongStream;
@@ -31,7 +32,6 @@ class DiagnosisTest {
         yield "from a to c fail, although the other direction works";
       }
       case SLOW_DISK -> {
-        patient.member(2).getDiskBuilder().setRecentMillis(200);
         patient.member(3).getDiskBuilder().setP99Millis(4).setStalls(recurring(900));
         yield "c had 48 fsyncs above 500 ms in an hour, with a p99 of 4.0 ms, which suggests"
             + " exhausted burst credits or a noisy neighbor";
@@ -72,8 +72,16 @@ class DiagnosisTest {
         yield "c caused 9 of the 10 unplanned elections";
       }
       case NETWORK_JITTER -> {
-        patient.link(1, 2).setDelays(recurring(600));
+        patient
+            .link(1, 2)
+            .setPath(Path.DIRECT)
+            .setDelays(recurring(600))
+            .setTcpDelays(recurring(370));
         yield "from a to b repeatedly take 601 ms";
+      }
+      case UNKNOWN_DELAY -> {
+        patient.link(1, 2).setDelays(recurring(600));
+        yield "the cause is unknown";
       }
       case OVERLOADED -> {
         patient.member(1).getQueuesBuilder().setBacklog(recurring(2000));

@@ -33,6 +33,7 @@ final class Patient {
               .setMemberId(to)
               .setConnected(true)
               .setHeard(true)
+              .setPath(LinkTelemetry.Path.OPAQUE)
               .setRoundTripMillis(0.5);
         }
       }
@@ -109,6 +110,6 @@ final class Patient {
             epoch++;
           });
     }
-    return assessment.getFindingsList();
+    return Findings.of(assessment);
   }
 }

@@ -19,10 +19,9 @@ public final class DiskMeter {
 
   private final Clock clock;
   private final SlidingHistogram syncs;
-  private final SlidingHistogram lastMinute;
+  private volatile SlidingHistogram lastMinute;
   private final AtomicLong longestSyncNanos = new AtomicLong();
-  private final PeakLog stalls =
-      new PeakLog(Duration.ofMillis(Fitness.STALL_MILLIS), Duration.ofHours(1));
+  private final SettledPeaks stalls = new SettledPeaks(Duration.ofMillis(Fitness.STALL_MILLIS));
 
   /// Batches handed to the log writer and not on disk yet. Guarded by itself.
   private final ArrayDeque<Handed> waiting = new ArrayDeque<>();
@@ -32,8 +31,20 @@ public final class DiskMeter {
   public DiskMeter(Clock clock) {
     this.persistedNanos = clock.nanoTime();
     this.clock = clock;
-    this.lastMinute = new SlidingHistogram(clock, Duration.ofSeconds(15).toNanos(), 4);
+    this.lastMinute = ofAMinute(clock);
     this.syncs = SlidingHistogram.ofAnHour(clock);
+  }
+
+  private static SlidingHistogram ofAMinute(Clock clock) {
+    return new SlidingHistogram(clock, Duration.ofSeconds(15).toNanos(), 4);
+  }
+
+  /// The slow fsyncs of a settling member are forgotten together with the pauses that may explain them.
+  void settling(boolean settling) {
+    if (stalls.isSettling() && !settling) {
+      lastMinute = ofAMinute(clock);
+    }
+    stalls.settling(settling);
   }
 
   /// A sync has ended.

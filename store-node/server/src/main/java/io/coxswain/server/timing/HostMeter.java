@@ -68,6 +68,9 @@ public final class HostMeter {
             .setCpuPressure(pressure("cpu"))
             .setIoPressure(pressure("io"))
             .setMemoryPressure(pressure("memory"))
+            .setHostCpuPressure(hostPressure("cpu"))
+            .setHostIoPressure(hostPressure("io"))
+            .setHostMemoryPressure(hostPressure("memory"))
             .build();
     return latest;
   }
@@ -94,9 +97,13 @@ public final class HostMeter {
             number(words(group + "/cpu.cfs_period_us"), 0));
   }
 
-  /// Of the group alone: the machine's would blame this member for its neighbours' waiting.
+  /// Of the control group, which only version 2 reports.
   private double pressure(String resource) {
     return after(words(group + "/" + resource + ".pressure"), "avg10") / 100;
+  }
+
+  private double hostPressure(String resource) {
+    return after(words("/proc/pressure/" + resource), "avg10") / 100;
   }
 
   private static double ratio(double part, double whole) {

@@ -11,9 +11,15 @@ public record Meters(
     HostMeter host,
     CampaignLog campaigns,
     StallLog stalls) {
+  /// Sets whether the member is starting or catching up. The pauses and fsync stalls of that time are forgotten when it ends.
+  public void settling(boolean settling) {
+    pauses.settling(settling);
+    disk.settling(settling);
+  }
+
   /// @param files where the kernel tells of the host
   public static Meters of(Clock clock, HostFiles files) {
-    PauseMonitor pauses = new PauseMonitor(clock);
+    PauseMonitor pauses = new PauseMonitor(clock, files);
     pauses.settling(true);
     StallLog stalls = new StallLog(pauses::justNowNanos);
     return new Meters(

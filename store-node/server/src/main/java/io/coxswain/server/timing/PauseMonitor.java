@@ -3,10 +3,8 @@ package io.coxswain.server.timing;
 import io.coxswain.api.telemetry.Peaks;
 import io.coxswain.server.lane.Lane;
 import io.coxswain.server.world.Clock;
-import java.time.Duration;
+import io.coxswain.server.world.HostFiles;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
 /// Measures pauses of this process by a thread that wakes every 10 ms: garbage collection, throttling, a
 /// run queue, a frozen machine.
@@ -20,11 +18,9 @@ public final class PauseMonitor implements Lane<Void> {
 
   private final Clock clock;
   private final SlidingHistogram pauses;
-  private final PeakLog peaks = new PeakLog(PeakLog.NOISE, Duration.ofHours(1));
+  private final SettledPeaks peaks = new SettledPeaks(PeakLog.NOISE);
+  private final RunQueueMeter runQueue;
   private final AtomicLong longestNanos = new AtomicLong();
-
-  /// Takes the pauses instead while the member is settling, and is dropped afterwards.
-  private volatile @Nullable PeakLog whileSettling;
 
   private volatile long wakeAtNanos;
 
@@ -34,7 +30,8 @@ public final class PauseMonitor implements Lane<Void> {
   /// The first waking tells how long it took to start, not how late it is.
   private boolean started;
 
-  public PauseMonitor(Clock clock) {
+  public PauseMonitor(Clock clock, HostFiles files) {
+    this.runQueue = new RunQueueMeter(files);
     this.clock = clock;
     this.pauses = SlidingHistogram.ofAnHour(clock);
     this.wakeAtNanos = clock.nanoTime() + PERIOD_NANOS;
@@ -62,7 +59,8 @@ public final class PauseMonitor implements Lane<Void> {
     started = true;
     pauses.record(late, 1 + late / PERIOD_NANOS);
     longestNanos.accumulateAndGet(late, Math::max);
-    Objects.requireNonNullElse(whileSettling, peaks).record(now, late);
+    peaks.record(now, late);
+    runQueue.woke(now, late);
     long before = fadingNanos;
     fadingNanos = Math.max(late, before - PERIOD_NANOS);
     wakeAtNanos = now + PERIOD_NANOS;
@@ -79,20 +77,19 @@ public final class PauseMonitor implements Lane<Void> {
     return longestNanos.getAndSet(0);
   }
 
-  /// The long ones of the last hour. Thread-safe.
-  /// Sets whether the member is starting or catching up. The pauses of that time are forgotten when it ends. For one thread.
-  public void settling(boolean settling) {
-    if (settling != (whileSettling != null)) {
-      whileSettling = settling ? new PeakLog(PeakLog.NOISE, Duration.ofHours(1)) : null;
-    }
+  void settling(boolean settling) {
+    peaks.settling(settling);
+    runQueue.settling(settling);
   }
 
-  /// The long pauses of the last hour. While the member is settling, the pauses of that time instead if they are worse. Thread-safe.
+  /// The long pauses of the last hour. Thread-safe.
   public Peaks peaks(long nowNanos) {
-    Peaks settled = peaks.summary(nowNanos);
-    PeakLog passing = whileSettling;
-    Peaks recent = passing == null ? settled : passing.summary(nowNanos);
-    return recent.getRecentMillis() > settled.getRecentMillis() ? recent : settled;
+    return peaks.summary(nowNanos);
+  }
+
+  /// The part of the pauses that was spent waiting for a CPU.
+  public RunQueueMeter runQueue() {
+    return runQueue;
   }
 
   /// The length of a pause that has just ended, whichever thread wakes first.

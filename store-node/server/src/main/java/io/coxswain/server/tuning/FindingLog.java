@@ -5,17 +5,20 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Logs when a finding begins and when it ends.
+/// Logs when a finding begins and when it ends, for each member and link.
 final class FindingLog {
   private static final Logger LOG = LoggerFactory.getLogger(FindingLog.class);
 
   private FindingLog() {}
 
+  private static boolean isSame(Finding one, Finding other) {
+    return one.getCause().equals(other.getCause()) && one.getCulprit().equals(other.getCulprit());
+  }
+
   static void changes(List<Finding> before, List<Finding> after) {
     for (Finding now : after) {
       if (before.stream()
-          .noneMatch(old ->
-              old.getCause().equals(now.getCause()) && old.getHarmful() == now.getHarmful())) {
+          .noneMatch(old -> isSame(old, now) && old.getHarmful() == now.getHarmful())) {
         (now.getHarmful() ? LOG.atWarn() : LOG.atInfo())
             .addKeyValue("cause", now.getCause())
             .addKeyValue("culprit", now.getCulprit())
@@ -26,7 +29,7 @@ final class FindingLog {
       }
     }
     for (Finding old : before) {
-      if (after.stream().noneMatch(now -> now.getCause().equals(old.getCause()))) {
+      if (after.stream().noneMatch(now -> isSame(old, now))) {
         LOG.atInfo()
             .addKeyValue("cause", old.getCause())
             .addKeyValue("culprit", old.getCulprit())

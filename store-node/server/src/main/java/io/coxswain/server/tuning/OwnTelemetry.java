@@ -3,12 +3,14 @@ package io.coxswain.server.tuning;
 import io.coxswain.api.telemetry.QueueTelemetry;
 import io.coxswain.api.telemetry.SpaceAlarm;
 import io.coxswain.api.telemetry.Telemetry;
+import io.coxswain.diagnosis.Findings;
 import io.coxswain.raft.MemberId;
 import io.coxswain.raft.RaftStatus;
 import io.coxswain.server.consensus.PendingRequests;
 import io.coxswain.server.peer.LinkFigures;
 import io.coxswain.server.timing.Meters;
 import io.coxswain.server.timing.PeakLog;
+import io.coxswain.server.timing.RunQueueMeter;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -20,9 +22,6 @@ import java.util.function.Supplier;
 /// Reads the meters of this member. For the [Tuner]'s lane.
 public final class OwnTelemetry {
   private static final double NANOS_PER_MILLI = 1e6;
-
-  /// A few writes that wait long tell of a disk or a network, not of load.
-  private static final int MANY_WRITES = 200;
 
   private final Meters meters;
   private final Supplier<Map<Long, LinkFigures>> links;
@@ -69,13 +68,15 @@ public final class OwnTelemetry {
             status.installingSnapshot(),
             applyNanos > 0);
     onSettling.accept(isSettling);
-    meters.pauses().settling(isSettling);
+    meters.settling(isSettling);
+    RunQueueMeter runQueue = meters.pauses().runQueue();
     Telemetry.Builder own =
         Telemetry.newBuilder()
             .setSettling(isSettling)
             .setUptimeMillis(TimeUnit.NANOSECONDS.toMillis(nowNanos - startNanos))
             .setDisk(meters.disk().telemetry(nowNanos))
-            .setHost(meters.host().telemetry(nowNanos))
+            .setHost(
+                meters.host().telemetry(nowNanos).toBuilder().setRunQueueShare(runQueue.share()))
             .setPauses(meters.pauses().peaks(nowNanos))
             .setContactDelays(meters.contact().delays(nowNanos))
             .setTimerShare(meters.campaigns().timerShare(nowNanos))
@@ -83,6 +84,7 @@ public final class OwnTelemetry {
             .addAllStalls(meters.stalls().stalls(nowNanos))
             .setQueues(queues(status, queuedNanos, applyNanos, isSettling, nowNanos));
     new TreeMap<>(links.get()).values().forEach(link -> own.addLinks(link.telemetry()));
+    runQueue.waits(nowNanos).ifPresent(own::setCpuWaits);
     spaceAlarm.get().ifPresent(own::setSpaceAlarm);
     return own;
   }
@@ -98,7 +100,7 @@ public final class OwnTelemetry {
   private QueueTelemetry queues(
       RaftStatus status, long queuedNanos, long applyNanos, boolean isSettling, long nowNanos) {
     long writeNanos = writes.oldestNanos(nowNanos);
-    boolean many = writes.size() >= MANY_WRITES && status.leader() != MemberId.NONE;
+    boolean many = writes.size() >= Findings.MANY_WRITES && status.leader() != MemberId.NONE;
     if (!isSettling) {
       backlog.record(nowNanos, Math.max(Math.max(queuedNanos, applyNanos), many ? writeNanos : 0));
     }

@@ -8,7 +8,8 @@ import java.time.Duration;
 /// A member catches up after a start, a snapshot or a time without a leader, until it applies entries as fast as they arrive. Falling behind
 /// at any other time is overload, and so is catching up without end.
 final class Settling {
-  private static final long WARM_UP_NANOS = ClusterTelemetry.WARM_UP.toNanos();
+  private static final long WARM_UP_NANOS =
+      Duration.ofMillis(ClusterTelemetry.WARM_UP_MILLIS).toNanos();
 
   /// Longer than an ordinary election.
   private static final long CUT_OFF_NANOS = Duration.ofSeconds(5).toNanos();

@@ -8,6 +8,7 @@ import io.coxswain.api.telemetry.Telemetry;
 import io.coxswain.api.telemetry.TimingPolicy;
 import io.coxswain.diagnosis.Assessor;
 import io.coxswain.diagnosis.ClusterTelemetry;
+import io.coxswain.diagnosis.Findings;
 import io.coxswain.diagnosis.Fitness;
 import io.coxswain.diagnosis.StallHistory;
 import io.coxswain.raft.MemberId;
@@ -252,7 +253,7 @@ public final class Tuner implements Lane<Tuner.Event> {
     boolean newer = heard.getVersion() > before.getPolicy().getVersion() && isSound(heard);
     assessment = next.toBuilder().setPolicy(newer ? heard : before.getPolicy()).build();
     actions.rankLast(next.getUnfitIdsList());
-    FindingLog.changes(before.getFindingsList(), next.getFindingsList());
+    FindingLog.changes(Findings.of(before), Findings.of(next));
   }
 
   private static boolean isSound(TimingPolicy policy) {

@@ -1,8 +1,11 @@
 package io.coxswain.server.tuning;
 
 import io.coxswain.api.telemetry.Campaign;
+import io.coxswain.api.telemetry.Finding;
+import io.coxswain.api.telemetry.LinkTelemetry;
 import io.coxswain.api.telemetry.Telemetry;
 import io.coxswain.diagnosis.Cause;
+import io.coxswain.diagnosis.Findings;
 import io.coxswain.raft.MemberId;
 import io.coxswain.server.metrics.Metric;
 import io.coxswain.server.metrics.Metrics;
@@ -32,10 +35,19 @@ public final class TuningMetrics {
           () ->
               tuner.assessment().getFindingsList().stream()
                   .filter(finding -> finding.getCause().equals(cause.word()))
-                  .mapToInt(finding -> finding.getHarmful() ? 2 : 1)
+                  .mapToDouble(TuningMetrics::severity)
                   .sum(),
           cause.word());
     }
+    metrics.computeEach(
+        Metric.CULPRIT,
+        () ->
+            Findings.of(tuner.assessment()).stream()
+                .collect(
+                    Collectors.toMap(
+                        finding -> List.of(finding.getCause(), finding.getCulprit()),
+                        TuningMetrics::severity,
+                        Math::max)));
     for (Campaign.Trigger trigger :
         EnumSet.complementOf(EnumSet.of(Campaign.Trigger.UNRECOGNIZED))) {
       metrics.compute(
@@ -46,9 +58,14 @@ public final class TuningMetrics {
     bind(metrics, tuner::telemetry);
   }
 
+  private static double severity(Finding finding) {
+    return finding.getHarmful() ? 2 : 1;
+  }
+
   private static void bind(Metrics metrics, Supplier<Telemetry> own) {
     metrics.compute(Metric.TIMER_SHARE, () -> own.get().getTimerShare());
     metrics.compute(Metric.THROTTLED, () -> own.get().getHost().getThrottledShare());
+    metrics.compute(Metric.RUN_QUEUE, () -> own.get().getHost().getRunQueueShare());
     metrics.compute(Metric.STEAL, () -> own.get().getHost().getStealShare());
     metrics.compute(Metric.PRESSURE, () -> own.get().getHost().getCpuPressure(), "cpu");
     metrics.compute(Metric.PRESSURE, () -> own.get().getHost().getIoPressure(), "io");
@@ -66,6 +83,15 @@ public final class TuningMetrics {
         () -> own.get().getQueues().getWriteMillis() / MILLIS_PER_SECOND,
         "write");
 
+    metrics.computeEach(
+        Metric.DISTANCE,
+        () ->
+            own.get().getLinksList().stream()
+                .filter(LinkTelemetry::hasRoundTripMillis)
+                .collect(
+                    Collectors.toMap(
+                        link -> List.of(MemberId.format(link.getMemberId())),
+                        link -> link.getRoundTripMillis() / MILLIS_PER_SECOND)));
     metrics.computeEach(
         Metric.TCP_ROUND_TRIP,
         () ->

@@ -42,6 +42,7 @@ class HostMeterTest {
         group + "/io.pressure",
         "some avg10=12.50 avg60=1.00 avg300=0.00 total=5\nfull avg10=3.00\n");
     files.put("/proc/stat", "cpu  10 0 10 10 0 0 0 0 0 0\ncpu0 1");
+    files.put("/proc/pressure/cpu", "some avg10=75.00 avg60=1.00 avg300=0.00 total=5\n");
     HostMeter meter = meter();
     assertThat(meter.telemetry(0).getThrottledShare()).isZero();
     files.put(group + "/cpu.stat", "usage_usec 9\nnr_periods 150\nnr_throttled 140\n");
@@ -53,6 +54,7 @@ class HostMeterTest {
                 .setLimitCores(0.2)
                 .setStealShare(0.3)
                 .setIoPressure(0.125)
+                .setHostCpuPressure(0.75)
                 .build());
   }
 

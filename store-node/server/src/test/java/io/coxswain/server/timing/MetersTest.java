@@ -12,7 +12,7 @@ class MetersTest {
 
   @Test
   void aRarePauseCountsForTheTimeItTook() {
-    PauseMonitor meter = new PauseMonitor(clock);
+    PauseMonitor meter = new PauseMonitor(clock, _ -> new byte[0]);
     for (int minute = 0; minute < 4; minute++) {
       for (int i = 0; i < 6000; i++) {
         wakeLate(meter, 0);
@@ -27,7 +27,7 @@ class MetersTest {
 
   @Test
   void theTimeItTakesToStartIsNoPause() {
-    PauseMonitor meter = new PauseMonitor(clock);
+    PauseMonitor meter = new PauseMonitor(clock, _ -> new byte[0]);
     clock.advanceSeconds(2);
     assertThat(meter.wake()).isZero();
     assertThat(meter.figures().maxNanos()).isZero();

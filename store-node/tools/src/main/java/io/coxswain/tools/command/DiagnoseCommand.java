@@ -7,6 +7,7 @@ import io.coxswain.api.admin.Timing;
 import io.coxswain.api.telemetry.Assessment;
 import io.coxswain.api.telemetry.Finding;
 import io.coxswain.client.Connection;
+import io.coxswain.diagnosis.Findings;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -47,11 +48,11 @@ final class DiagnoseCommand implements Callable<Integer> {
     }
     System.out.printf(
         "findings: %d%s%n",
-        assessment.getFindingsCount(),
+        Findings.of(assessment).size(),
         assessment.getComplete()
             ? ""
             : "; incomplete, because there is no leader or a voter has not reported");
-    assessment.getFindingsList().forEach(DiagnoseCommand::print);
+    Findings.of(assessment).forEach(DiagnoseCommand::print);
     return assessment.getComplete()
             && assessment.getFindingsList().stream().noneMatch(Finding::getHarmful)
         ? 0

@@ -122,7 +122,7 @@ final class SimulatedBootstrap {
             begun.clock,
             cluster.world().split(),
             begun.memory);
-    Meters measured = Meters.of(begun.clock, _ -> new byte[0]);
+    Meters measured = Meters.of(begun.clock, path -> cluster.kernels().read(host.name(), path));
     long self = begun.identity.memberId();
     WriteAheadLog.Opened log = begun.plan.open();
     SafetyObserver judge = host.hasLostItsDisk() ? new SafetyObserver(_ -> {}) : host.witness();

@@ -42,6 +42,8 @@ public final class SimulatedCluster {
   private RevisionOrder revisions = new RevisionOrder();
   private final WorldEvents events = new WorldEvents();
 
+  private SimulatedKernels kernels = new SimulatedKernels.Silent(this);
+
   public SimulatedCluster(long seed) {
     world = new SimulatedWorld(seed);
     network = new SimulatedNetwork(world);
@@ -50,6 +52,15 @@ public final class SimulatedCluster {
 
   public SimulatedWorld world() {
     return world;
+  }
+
+  SimulatedKernels kernels() {
+    return kernels;
+  }
+
+  /// Replaces the kernels of all hosts, which by default report nothing.
+  public void runOn(SimulatedKernels model) {
+    kernels = model;
   }
 
   public SimulatedNetwork network() {

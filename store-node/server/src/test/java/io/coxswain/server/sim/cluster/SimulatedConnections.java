@@ -171,17 +171,20 @@ final class SimulatedConnections {
     if (connection != null && isOver(connection)) {
       connection.broke();
     } else if (connection != null && cluster.canTalk(host.name(), connection.name)) {
-      long roundTrip = roundTripNanos(connection.name);
       boolean peerSettling = lifeOf(id).filter(other -> other.links.isSettling()).isPresent();
       cluster
-          .world()
-          .after(
-              roundTrip,
-              () ->
-                  outside(
-                      () -> meter(id).answered(alive().clock.showing(), roundTrip, peerSettling)));
+          .kernels()
+          .probe(
+              host.name(), connection.name, echo -> outside(() -> measure(id, echo, peerSettling)));
     }
     dial(id);
+  }
+
+  private void measure(long id, SimulatedKernels.Echo echo, boolean peerSettling) {
+    long now = alive().clock.showing();
+    meter(id).inspected(now, echo.kernel(), echo.direct());
+    meter(id).answered(now, echo.roundTripNanos(), peerSettling);
+    meter(id).retransmitted(now, echo.retransmissions());
   }
 
   /// Whether its end has come to notice.

@@ -27,7 +27,7 @@ final class TunedCluster {
     all.add("--initial-cluster=a=http://a:2380,b=http://b:2380,c=http://c:2380");
     List.of("a", "b", "c").forEach(name -> cluster.add(name, all).start());
     cluster.await("a cluster", cluster::converged);
-    seconds(ClusterTelemetry.WARM_UP.toSeconds() + 10);
+    seconds(ClusterTelemetry.WARM_UP_MILLIS / 1000 + 10);
   }
 
   void seconds(long count) {

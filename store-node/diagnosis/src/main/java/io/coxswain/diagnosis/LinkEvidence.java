@@ -1,0 +1,85 @@
+package io.coxswain.diagnosis;
+
+import static io.coxswain.diagnosis.HostEvidence.EXPLAINED_MARGIN;
+
+import io.coxswain.api.telemetry.LinkTelemetry;
+import io.coxswain.api.telemetry.LinkTelemetry.Path;
+import io.coxswain.diagnosis.ClusterTelemetry.Link;
+
+/// Attributes the delays on a link to the network, to the hosts at its ends, or to neither. The network is blamed only on evidence.
+record LinkEvidence(ClusterTelemetry cluster, Link link, Limits limits) {
+  /// Linux waits for a round trip and this long before it retransmits.
+  private static final double RTO_MARGIN_MILLIS = 200;
+
+  /// Up to this loss rate, two losses in a row are not expected.
+  private static final double RARE_LOSS = 1e-3;
+
+  /// Delayed acknowledgements alone can raise the kernel's estimate this far.
+  private static final double KERNEL_NOISE_MILLIS = 80;
+
+  /// The kernel smooths its round trips, so it shows only a part of each delay.
+  private static final double KERNEL_SHARE_MIN = 0.33;
+
+  /// The network's part of the round trip.
+  double distanceMillis() {
+    LinkTelemetry measured = link.measured();
+    double millis = measured.getRoundTripMillis();
+    if (measured.getPath() == Path.DIRECT || millis > hostsMillis()) {
+      return millis;
+    }
+    // The hosts could have caused it, so the opposite direction has to agree.
+    double agreed =
+        cluster.of(link.to()).getLinksList().stream()
+            .filter(back -> back.getMemberId() == link.from() && back.hasRoundTripMillis())
+            .mapToDouble(LinkTelemetry::getRoundTripMillis)
+            .reduce(millis, Math::min);
+    // An older member sends a median, which a busy host raises in both directions.
+    return measured.getPath() == Path.PATH_UNSPECIFIED
+        ? Math.min(agreed, measured.getTcpRoundTripMillis())
+        : agreed;
+  }
+
+  /// How long a message may wait for its retransmissions, which back off by doubling.
+  double retransmissionMillis() {
+    LinkTelemetry measured = link.measured();
+    double rto = Math.max(measured.getTcpRtoMillis(), distanceMillis() + RTO_MARGIN_MILLIS);
+    double loss = measured.getLoss();
+    return loss <= 0 ? 0 : loss <= RARE_LOSS ? rto : 3 * rto;
+  }
+
+  /// The recurring delay of the echoes if the kernel's round trips confirm it, and otherwise 0. A pause as long as the delay still rules
+  /// the network out, because a frozen VM or a preempted thread that holds the socket also delays the kernel.
+  double jitterMillis() {
+    double delay = delayMillis();
+    double kernel = link.measured().getTcpDelays().getRecurringMillis();
+    boolean confirmed = kernel > Math.max(KERNEL_NOISE_MILLIS, KERNEL_SHARE_MIN * delay);
+    return confirmed && delay > Math.max(sender().pauseMillis(), receiver().pauseMillis())
+        ? delay
+        : 0;
+  }
+
+  /// The recurring delay of the echoes if neither the network nor the hosts account for it, and otherwise 0.
+  double unknownMillis() {
+    double delay = delayMillis();
+    return jitterMillis() == 0 && delay > hostsMillis() ? delay : 0;
+  }
+
+  /// The recurring delay of the echoes, or 0 if retransmissions explain it.
+  private double delayMillis() {
+    double delay = cluster.recurringMillis(link.measured().getDelays(), link.from(), link.to());
+    return delay > EXPLAINED_MARGIN * retransmissionMillis() ? delay : 0;
+  }
+
+  /// An echo waits at both ends.
+  private double hostsMillis() {
+    return sender().delayMillis() + receiver().delayMillis();
+  }
+
+  private HostEvidence sender() {
+    return new HostEvidence(cluster.of(link.from()), limits);
+  }
+
+  private HostEvidence receiver() {
+    return new HostEvidence(cluster.of(link.to()), limits);
+  }
+}

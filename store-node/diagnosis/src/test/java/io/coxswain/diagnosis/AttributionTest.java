@@ -1,0 +1,144 @@
+package io.coxswain.diagnosis;
+
+import static io.coxswain.diagnosis.Patient.recurring;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.coxswain.api.telemetry.Finding;
+import io.coxswain.api.telemetry.LinkTelemetry.Path;
+import io.coxswain.api.telemetry.Peaks;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Which member or link is blamed for a delay.
+class AttributionTest {
+  private final Patient patient = new Patient();
+
+  private List<String> named() {
+    return patient.after(30).stream()
+        .map(finding -> finding.getCause() + " " + finding.getCulprit())
+        .toList();
+  }
+
+  /// On a host with cgroup v1 and no CPU limit.
+  private void onBusyHost(long id, double waitMillis) {
+    patient
+        .member(id)
+        .setPauses(recurring(waitMillis))
+        .setCpuWaits(recurring(waitMillis))
+        .getHostBuilder()
+        .setHostCpuPressure(0.95)
+        .setRunQueueShare(0.4);
+  }
+
+  @Test
+  void everythingThatABusyHostDelaysIsBlamedOnItsCpu() {
+    onBusyHost(2, 150);
+    patient.member(2).setPauses(recurring(300)).getQueuesBuilder().setBacklog(recurring(8000));
+    patient
+        .member(2)
+        .getDiskBuilder()
+        .setP99Millis(400)
+        .setRecentMillis(600)
+        .setStalls(recurring(700));
+    patient.member(1).setContactDelays(recurring(400));
+    patient.link(1, 2).setPath(Path.DIRECT).setDelays(recurring(700)).setTcpDelays(recurring(60));
+    assertThat(named()).containsExactly("CpuStarved b");
+    assertThat(patient.assessment.getFindings(0).getEvidence())
+        .contains("waits for CPU 40 % of the time on a host with a CPU pressure of 95 %");
+  }
+
+  @Test
+  void aMemberThatGetsItsCpuIsNotStarvedByThePressureOfOthers() {
+    patient
+        .member(2)
+        .setCpuWaits(Peaks.getDefaultInstance())
+        .getHostBuilder()
+        .setHostCpuPressure(0.95);
+    patient.member(3).getHostBuilder().setHostCpuPressure(0.95);
+    assertThat(named()).as("c has no run-queue figures").containsExactly("CpuStarved c");
+  }
+
+  @Test
+  void otherCausesAreStillNamedOnABusyHost() {
+    onBusyHost(2, 40);
+    onBusyHost(3, 40);
+    patient.member(2).setPauses(recurring(900));
+    patient.member(3).getDiskBuilder().setRecentMillis(400);
+    assertThat(named())
+        .containsExactly("SlowDisk c", "LongPauses b", "CpuStarved b", "CpuStarved c");
+  }
+
+  @Test
+  void manyWaitingWritesAreOverloadEvenOnABusyHost() {
+    onBusyHost(1, 40);
+    patient.member(1).getQueuesBuilder().setBacklog(recurring(2000)).setWrites(1500);
+    assertThat(named()).containsExactly("Overloaded a", "CpuStarved a");
+  }
+
+  @Test
+  void theNetworkIsNotBlamedForADelayThatTheKernelDoesNotSee() {
+    patient.link(2, 1).setPath(Path.DIRECT).setDelays(recurring(600)).setTcpDelays(recurring(45));
+    patient.link(1, 2).setPath(Path.DIRECT).setDelays(recurring(500));
+    assertThat(named()).containsExactly("UnknownDelay a to b");
+  }
+
+  @Test
+  void theMedianOfOlderMembersIsNoDistanceUnlessTheKernelAgrees() {
+    for (long id = 1; id <= 2; id++) {
+      patient.member(id).setPauses(recurring(190));
+      patient.link(id, 3 - id).clearPath().setRoundTripMillis(192).setTcpRoundTripMillis(13);
+    }
+    assertThat(named()).isEmpty();
+    patient.link(1, 2).setTcpRoundTripMillis(190);
+    assertThat(named()).containsExactly("NetworkSlow a to b");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aSettlingMemberCausesNoFindingAboutTheNetworkOrTheLoad(boolean saysSo) {
+    patient.member(2).setSettling(saysSo).setUptimeMillis(saysSo ? 600_000 : 40_000);
+    patient.member(2).getQueuesBuilder().setBacklog(recurring(8421));
+    patient.member(1).setContactDelays(recurring(400));
+    patient.link(1, 2).setRoundTripMillis(1731).setLoss(0.05).setLosing(true);
+    patient.link(2, 3).setDelays(recurring(1000));
+    patient.link(3, 2).setConnected(false);
+    assertThat(named()).isEmpty();
+  }
+
+  @Test
+  void thePeaksThatAnOlderMemberKeepsFromItsStartDoNotCount() {
+    Peaks ofTheStart = recurring(8421).toBuilder().setNewestAgeMillis(20_000).build();
+    patient.member(2).setUptimeMillis(70_000).getQueuesBuilder().setBacklog(ofTheStart);
+    patient.link(1, 2).setDelays(ofTheStart);
+    assertThat(named()).isEmpty();
+  }
+
+  @Test
+  void twoSlowDisksAreBothNamedEachWithItsOwnStart() {
+    patient.member(2).getDiskBuilder().setRecentMillis(200);
+    patient.after(60);
+    patient.member(3).getDiskBuilder().setRecentMillis(900);
+    assertThat(patient.after(10))
+        .extracting(Finding::getCulprit, Finding::getSinceUnixMillis)
+        .containsExactly(tuple("c", 62_000L), tuple("b", 2000L));
+    assertThat(patient.assessment.getFindingsList())
+        .as("older members and operators expect each cause once")
+        .hasSize(1);
+
+    patient.member(2).clearDisk();
+    assertThat(patient.after(30))
+        .extracting(Finding::getCulprit, Finding::getSinceUnixMillis)
+        .containsExactly(tuple("c", 62_000L));
+  }
+
+  @Test
+  void aFindingClaimsNoRaiseUnlessTheTargetIsHigher() {
+    patient.tune();
+    onBusyHost(2, 40);
+    patient.member(2).getQueuesBuilder().setBacklog(recurring(8000));
+    assertThat(patient.after(10).getFirst().getAction()).startsWith("the leader does not raise");
+  }
+}

@@ -1,0 +1,93 @@
+package io.coxswain.server.timing;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import io.coxswain.api.telemetry.Peaks;
+import io.coxswain.server.world.HostFiles;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/// Measures how long the thread of the [PauseMonitor] waits for a CPU, by the kernel's scheduler statistics. That tells the pauses of a busy
+/// host from those of a frozen process. Fed by that thread, and read by any.
+public final class RunQueueMeter {
+  /// The time on a CPU, the time on a run queue, and the number of time slices of the calling thread.
+  private static final String SCHEDSTAT = "/proc/thread-self/schedstat";
+
+  /// The most time before a pause whose waits can be counted towards it.
+  private static final long READ_NANOS = 200_000_000;
+
+  private static final long SAMPLE_NANOS = 5_000_000_000L;
+  private static final int SAMPLES_MAX = 6;
+
+  private final HostFiles files;
+  private final SettledPeaks waits = new SettledPeaks(PeakLog.NOISE);
+  private final ArrayDeque<Reading> samples = new ArrayDeque<>();
+  private Optional<Reading> last = Optional.empty();
+  private OptionalLong triedNanos = OptionalLong.empty();
+  private volatile boolean available;
+  private volatile double share;
+
+  private record Reading(long atNanos, long waitedNanos) {}
+
+  RunQueueMeter(HostFiles files) {
+    this.files = files;
+  }
+
+  /// Called by the monitor's thread each time that it wakes.
+  void woke(long nowNanos, long lateNanos) {
+    boolean paused = available && lateNanos > PeakLog.NOISE.toNanos();
+    long interval = available ? READ_NANOS : SAMPLE_NANOS;
+    if (!paused && triedNanos.isPresent() && nowNanos - triedNanos.getAsLong() < interval) {
+      return;
+    }
+    triedNanos = OptionalLong.of(nowNanos);
+    Optional<Reading> before = last;
+    last = read(nowNanos);
+    available = last.isPresent();
+    if (last.isPresent() && before.isPresent()) {
+      waits.record(
+          nowNanos, Math.min(lateNanos, last.get().waitedNanos - before.get().waitedNanos));
+    }
+    last.ifPresent(this::sample);
+  }
+
+  private void sample(Reading now) {
+    if (!samples.isEmpty() && now.atNanos - samples.getLast().atNanos < SAMPLE_NANOS) {
+      return;
+    }
+    if (!samples.isEmpty()) {
+      Reading first = samples.size() < SAMPLES_MAX ? samples.getFirst() : samples.removeFirst();
+      double waited = (double) (now.waitedNanos - first.waitedNanos);
+      share = Math.clamp(waited / (double) (now.atNanos - first.atNanos), 0, 1);
+    }
+    samples.add(now);
+  }
+
+  private Optional<Reading> read(long nowNanos) {
+    try {
+      String[] fields = new String(files.read(SCHEDSTAT), US_ASCII).strip().split(" ", -1);
+      // A kernel that keeps no statistics reports zeros.
+      return fields.length < 3 || fields[2].equals("0")
+          ? Optional.empty()
+          : Optional.of(new Reading(nowNanos, Long.parseLong(fields[1])));
+    } catch (IOException | NumberFormatException unavailable) {
+      return Optional.empty();
+    }
+  }
+
+  void settling(boolean settling) {
+    waits.settling(settling);
+  }
+
+  /// The part of each pause that was spent waiting for a CPU. Empty if the kernel does not report it.
+  public Optional<Peaks> waits(long nowNanos) {
+    return available ? Optional.of(waits.summary(nowNanos)) : Optional.empty();
+  }
+
+  /// The share of the last 30 s that was spent waiting for a CPU.
+  public double share() {
+    return share;
+  }
+}

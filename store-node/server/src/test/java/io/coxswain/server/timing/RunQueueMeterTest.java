@@ -1,0 +1,61 @@
+package io.coxswain.server.timing;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import io.coxswain.server.platform.SystemFiles;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class RunQueueMeterTest {
+  private static final long MILLI = 1_000_000;
+
+  private long nowNanos;
+  private long waitedNanos;
+  private final RunQueueMeter meter =
+      new RunQueueMeter(_ -> ("7 " + waitedNanos + " 9\n").getBytes(US_ASCII));
+
+  private void wake(long lateMillis, long waitedMillis) {
+    nowNanos += (10 + lateMillis) * MILLI;
+    waitedNanos += waitedMillis * MILLI;
+    meter.woke(nowNanos, lateMillis * MILLI);
+  }
+
+  @Test
+  void aPauseCountsOnlyAsFarAsItWasSpentOnARunQueue() {
+    for (int i = 0; i < 1000; i++) {
+      wake(10, 10);
+    }
+    assertThat(meter.share()).isCloseTo(0.5, within(0.01));
+    wake(300, 300);
+    wake(2000, 0);
+    assertThat(meter.waits(nowNanos).orElseThrow().getLongestMillis()).isEqualTo(300);
+  }
+
+  @Test
+  void theWaitsOfASettlingMemberAreForgotten() {
+    meter.settling(true);
+    wake(0, 0);
+    wake(300, 300);
+    assertThat(meter.waits(nowNanos).orElseThrow().getCount()).isOne();
+    meter.settling(false);
+    assertThat(meter.waits(nowNanos).orElseThrow().getCount()).isZero();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "0 0 0\n", "1 many 3\n"})
+  void aKernelWithoutStatisticsGivesNoEvidence(String text) {
+    RunQueueMeter blind = new RunQueueMeter(_ -> text.getBytes(US_ASCII));
+    blind.woke(0, 0);
+    assertThat(blind.waits(0)).isEmpty();
+  }
+
+  @Test
+  void readsTheStatisticsOfThisKernel() {
+    RunQueueMeter real = new RunQueueMeter(new SystemFiles());
+    real.woke(0, 0);
+    assertThat(real.waits(0)).isPresent();
+  }
+}
