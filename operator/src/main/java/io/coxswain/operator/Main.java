@@ -8,6 +8,7 @@ import io.coxswain.operator.metrics.OperatorMetrics;
 import io.coxswain.operator.observe.ApiErrors;
 import io.coxswain.operator.schema.DefinitionCheck;
 import io.coxswain.operator.storeclient.GrpcStoreAdmin;
+import io.coxswain.operator.storeclient.MemberDeadlines;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.Operator;
@@ -24,12 +25,6 @@ import org.slf4j.LoggerFactory;
 /// The operator's process.
 public final class Main {
   private static final Logger LOG = LoggerFactory.getLogger(Main.class);
-
-  /// A member answers in milliseconds or is in trouble; a pass asks all of them at once.
-  private static final Duration ASK_DEADLINE = Duration.ofSeconds(2);
-
-  /// A change waits for a quorum's disks, perhaps through an election.
-  private static final Duration ACT_DEADLINE = Duration.ofSeconds(10);
 
   private static final Duration RIGHTS_RECHECK = Duration.ofSeconds(5);
 
@@ -73,7 +68,7 @@ public final class Main {
     Operator operator = new Operator(overrider -> configure(overrider, client, election));
     GrpcStoreAdmin store =
         new GrpcStoreAdmin(
-            ASK_DEADLINE, ACT_DEADLINE, new MetricCollectingClientInterceptor(metrics.registry()));
+            MemberDeadlines.IN_CLUSTER, new MetricCollectingClientInterceptor(metrics.registry()));
     StoreClusterController controller =
         new StoreClusterController(client, store, settings.plan(), Clock.systemUTC(), metrics);
     controller.register(operator, settings.watchNamespaces());

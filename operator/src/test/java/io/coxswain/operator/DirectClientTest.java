@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpServer;
 import io.coxswain.operator.storeclient.Endpoint;
 import io.coxswain.operator.storeclient.GrpcStoreAdmin;
+import io.coxswain.operator.storeclient.MemberDeadlines;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
@@ -104,8 +105,7 @@ class DirectClientTest {
             // Nobody listens there.
           }
         });
-    try (GrpcStoreAdmin store =
-        new GrpcStoreAdmin(Duration.ofSeconds(10), Duration.ofSeconds(10))) {
+    try (GrpcStoreAdmin store = new GrpcStoreAdmin(MemberDeadlines.all(Duration.ofSeconds(10)))) {
       assertThat(store.describe(new Endpoint("127.0.0.1", 1)).answer()).isEmpty();
     }
     assertThat(asked).isEmpty();

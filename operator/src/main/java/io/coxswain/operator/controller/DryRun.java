@@ -9,16 +9,15 @@ import io.coxswain.operator.resource.Ownership;
 import io.coxswain.operator.schema.UntypedStoreCluster;
 import io.coxswain.operator.storeclient.Endpoint;
 import io.coxswain.operator.storeclient.GrpcStoreAdmin;
+import io.coxswain.operator.storeclient.MemberDeadlines;
 import io.coxswain.operator.storeclient.StoreAdmin;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Clock;
-import java.time.Duration;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
 /// Observes and plans as a pass does, and changes nothing: for `kubectl coxswain plan`, which runs outside of the operator.
 public final class DryRun {
-  private static final Duration ASK_DEADLINE = Duration.ofSeconds(10);
 
   private DryRun() {}
 
@@ -30,7 +29,7 @@ public final class DryRun {
       UnaryOperator<Endpoint> route,
       PlanSettings settings) {
     try (NodeWatch nodes = new NodeWatch(client, () -> 0);
-        StoreAdmin store = new GrpcStoreAdmin(ASK_DEADLINE, ASK_DEADLINE)) {
+        StoreAdmin store = new GrpcStoreAdmin(MemberDeadlines.PORT_FORWARD)) {
       if (Rights.mayWatch(client, new Rights.Kind("", "nodes"), "")) {
         nodes.start().toCompletableFuture().join();
       }
@@ -38,7 +37,7 @@ public final class DryRun {
           new Observer(
               client,
               nodes,
-              new MemberPoll(store, Thread::startVirtualThread, route, ASK_DEADLINE),
+              new MemberPoll(store, Thread::startVirtualThread, route),
               Ownership.WORDS,
               Clock.systemUTC(),
               () -> 0);

@@ -81,17 +81,22 @@ final class StepRunner {
         case Step.ChangePeerUrl(String _, var id, String url, long index) ->
             change(view, index, new MembershipChange.ChangePeerUrl(id, url));
         case Step.MoveLeader(String _, var to) ->
-            atLeader(view, leader -> store.transferLeadership(leader, to), _ -> new Outcome.Done());
+            atLeader(
+                view,
+                leader -> store(view).transferLeadership(leader, to),
+                _ -> new Outcome.Done());
         case Step.SetTiming set -> retime(view, set);
         case Step.SetTimingPolicy(var policy) ->
             atLeader(
-                view, leader -> store.setTimingPolicy(leader, policy), _ -> new Outcome.Done());
+                view,
+                leader -> store(view).setTimingPolicy(leader, policy),
+                _ -> new Outcome.Done());
         case Step.ChangeUsers(var task) -> changeUsers(view, task);
         case Step.ConfigureSpace(String pod, var settings) ->
             at(
                 view,
                 Optional.of(pod),
-                member -> store.configureSpace(member, settings),
+                member -> store(view).configureSpace(member, settings),
                 _ -> new Outcome.Done());
       };
     } catch (KubernetesClientException refused) {
@@ -151,7 +156,7 @@ final class StepRunner {
 
   private Outcome change(ClusterView view, long expectedIndex, MembershipChange change) {
     return atLeader(
-        view, leader -> store.change(leader, expectedIndex, change), _ -> new Outcome.Done());
+        view, leader -> store(view).change(leader, expectedIndex, change), _ -> new Outcome.Done());
   }
 
   /// One after the other, until one is refused. What is left is found by the next look.
@@ -161,7 +166,7 @@ final class StepRunner {
     }
     for (AuthChange change : task.changes()) {
       Outcome outcome =
-          atLeader(view, leader -> store.change(leader, change), _ -> new Outcome.Done());
+          atLeader(view, leader -> store(view).change(leader, change), _ -> new Outcome.Done());
       if (outcome.refusal().isPresent()) {
         return outcome;
       }
@@ -173,8 +178,18 @@ final class StepRunner {
     Timing timing = set.timing();
     return atLeader(
         view,
-        leader -> store.setTiming(leader, set.expectedEpoch(), timing),
+        leader -> store(view).setTiming(leader, set.expectedEpoch(), timing),
         epoch -> new Outcome.Retimed(epoch, timing));
+  }
+
+  /// The client, with deadlines for the longest election timeout that a member reports.
+  private StoreAdmin store(ClusterView view) {
+    return store.following(
+        view.answers().values().stream()
+            .flatMap(answer -> answer.answer().stream())
+            .mapToLong(report -> report.timing().millis().electionMillis())
+            .max()
+            .orElse(0));
   }
 
   private static <T> Outcome atLeader(

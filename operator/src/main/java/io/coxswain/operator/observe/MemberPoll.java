@@ -10,7 +10,6 @@ import io.coxswain.operator.view.ClusterMemory;
 import io.coxswain.operator.view.LeaderView;
 import io.coxswain.operator.view.PodView;
 import io.coxswain.operator.view.StoreAccess;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -28,27 +27,22 @@ import org.jspecify.annotations.Nullable;
 
 /// Asks every member at once, each with its own deadline.
 public final class MemberPoll {
-  /// How much longer than the leader a member may take to answer.
-  private static final Duration AFTER_THE_LEADER = Duration.ofMillis(500);
 
   private final StoreAdmin store;
   private final Executor executor;
   private final UnaryOperator<Endpoint> route;
-  private final Duration afterTheLeader;
 
   /// @param executor runs as many calls at once as a cluster has members
   public MemberPoll(StoreAdmin store, Executor executor) {
-    this(store, executor, UnaryOperator.identity(), AFTER_THE_LEADER);
+    this(store, executor, UnaryOperator.identity());
   }
 
   /// For members that are reached from outside of their network.
   ///
   /// @param route from a pod's endpoint to the one that is called
-  /// @param afterTheLeader how much longer than the leader a member may take to answer
-  public MemberPoll(
-      StoreAdmin store, Executor executor, UnaryOperator<Endpoint> route, Duration afterTheLeader) {
+  public MemberPoll(StoreAdmin store, Executor executor, UnaryOperator<Endpoint> route) {
     this.route = route;
-    this.afterTheLeader = afterTheLeader;
+
     this.store = store;
     this.executor = executor;
   }
@@ -63,7 +57,11 @@ public final class MemberPoll {
   /// What each pod's member answers, by pod. Once one that leads has answered, the others are not waited
   /// for much longer: a leader must be in status within two seconds, also when the one before it is
   /// silent.
-  SortedMap<String, Answer<MemberReport>> ask(Collection<PodView> pods, StoreAccess access) {
+  ///
+  /// @param electionMillis as the status has it
+  SortedMap<String, Answer<MemberReport>> ask(
+      Collection<PodView> pods, StoreAccess access, long electionMillis) {
+    StoreAdmin timed = store.following(electionMillis);
     Map<String, Answer<MemberReport>> answers = new ConcurrentHashMap<>();
     CompletableFuture<@Nullable Void> leaderAnswered = new CompletableFuture<>();
     List<CompletableFuture<?>> calls = new ArrayList<>();
@@ -75,7 +73,7 @@ public final class MemberPoll {
         calls.add(
             CompletableFuture.runAsync(
                 () -> {
-                  Answer<MemberReport> answer = store.describe(endpoint.get());
+                  Answer<MemberReport> answer = timed.describe(endpoint.get());
                   answers.put(pod.name(), answer);
                   if (answer.answer().filter(report -> report.raft().leading()).isPresent()) {
                     leaderAnswered.complete(null);
@@ -88,7 +86,7 @@ public final class MemberPoll {
         leaderAnswered.thenRunAsync(
             () -> {},
             CompletableFuture.delayedExecutor(
-                afterTheLeader.toMillis(), TimeUnit.MILLISECONDS, executor));
+                timed.deadlines().afterTheLeader().toMillis(), TimeUnit.MILLISECONDS, executor));
     CompletableFuture.anyOf(
             CompletableFuture.allOf(calls.toArray(CompletableFuture[]::new)), enough)
         .join();
@@ -139,11 +137,18 @@ public final class MemberPoll {
             .filter(seen -> seen.clusterId().equals(report.clusterId()))
             .map(ClusterMemory.SeenAuth::state)
             .filter(state -> now.equals(Optional.of(state.summary())))
-            .or(() -> now.flatMap(_ -> endpoint).flatMap(member -> store.auth(member).answer()));
+            .or(() ->
+                now.flatMap(_ -> endpoint)
+                    .flatMap(member -> following(report).auth(member).answer()));
+  }
+
+  private StoreAdmin following(MemberReport report) {
+    return store.following(report.timing().millis().electionMillis());
   }
 
   private boolean proven(MemberReport report, Optional<Endpoint> endpoint) {
-    Optional<ReadProof> proof = endpoint.flatMap(member -> store.confirm(member).answer());
+    Optional<ReadProof> proof =
+        endpoint.flatMap(member -> following(report).confirm(member).answer());
     return proof
         .filter(read -> read.memberId().equals(report.memberId()))
         .filter(read -> read.term() == report.raft().term())

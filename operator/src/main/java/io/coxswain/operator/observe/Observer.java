@@ -1,6 +1,7 @@
 package io.coxswain.operator.observe;
 
 import io.coxswain.crd.v1alpha1.StoreClusterStatus;
+import io.coxswain.crd.v1alpha1.TimingStatus;
 import io.coxswain.operator.schema.StoreClusterReader;
 import io.coxswain.operator.schema.UntypedStoreCluster;
 import io.coxswain.operator.storeclient.Answer;
@@ -210,8 +211,10 @@ public final class Observer {
     StoreClusterView cluster = found.cluster();
     OwnedObjects belongings = found.belongings();
     StoreAccess access = StoreAccess.of(names, belongings.secrets());
+    TimingStatus timing = cluster.status().timing();
     SortedMap<String, Answer<MemberReport>> answers =
-        members.ask(belongings.pods().values(), access);
+        members.ask(
+            belongings.pods().values(), access, timing == null ? 0 : timing.electionMillis());
     Optional<String> clusterId =
         cluster
             .annotations()

@@ -34,6 +34,9 @@ final class StoreContainer {
   /// The store answers a read that found no leader after 5 s and two election timeouts, which is
   /// within this as long as they are short. A read that meets an election waits for the next
   /// leader: with [#READY_FAILURES] in a row, one slow election doesn't empty the client Service.
+  ///
+  /// The probe must not depend on the timing, because a changed template restarts the pods. It need not: a read that outlasts one probe
+  /// answers the next, so the member stays ready while its reads take less than two of these timeouts.
   private static final int READY_SECONDS_MAX = 8;
 
   private static final int READY_FAILURES = 2;

@@ -25,8 +25,6 @@ final class Channels implements AutoCloseable {
   /// A member whose machine is gone says no goodbye, and a stream on which it would tell of a new leader waits for ever. Members take a ping every 5 s.
   private static final long PING_SECONDS = 30;
 
-  private static final long PONG_SECONDS_MAX = 10;
-
   /// Describes of large clusters stay far below this.
   static final int INBOUND_BYTES_MAX = 4 << 20;
 
@@ -53,7 +51,7 @@ final class Channels implements AutoCloseable {
         .proxyDetector(_ -> null)
         .idleTimeout(IDLE_SECONDS, TimeUnit.SECONDS)
         .keepAliveTime(PING_SECONDS, TimeUnit.SECONDS)
-        .keepAliveTimeout(PONG_SECONDS_MAX, TimeUnit.SECONDS)
+        .keepAliveTimeout(MemberDeadlines.PING.toMillis(), TimeUnit.MILLISECONDS)
         .maxInboundMessageSize(INBOUND_BYTES_MAX)
         .intercept(interceptors)
         .build();

@@ -26,17 +26,26 @@ import java.util.function.Supplier;
 /// rest. Safe for any number of threads.
 public final class GrpcStoreAdmin implements StoreAdmin {
   private final Channels channels;
-  private final Duration askDeadline;
-  private final Duration actDeadline;
+  private final MemberDeadlines deadlines;
 
-  /// @param askDeadline bounds questions, which are asked again soon
-  /// @param actDeadline bounds acts, which wait for a quorum's disks
   /// @param interceptors of all calls
-  public GrpcStoreAdmin(
-      Duration askDeadline, Duration actDeadline, ClientInterceptor... interceptors) {
-    this.channels = new Channels(List.of(interceptors));
-    this.askDeadline = askDeadline;
-    this.actDeadline = actDeadline;
+  public GrpcStoreAdmin(MemberDeadlines deadlines, ClientInterceptor... interceptors) {
+    this(new Channels(List.of(interceptors)), deadlines);
+  }
+
+  private GrpcStoreAdmin(Channels channels, MemberDeadlines deadlines) {
+    this.channels = channels;
+    this.deadlines = deadlines;
+  }
+
+  @Override
+  public MemberDeadlines deadlines() {
+    return deadlines;
+  }
+
+  @Override
+  public StoreAdmin following(long electionMillis) {
+    return new GrpcStoreAdmin(channels, deadlines.following(electionMillis));
   }
 
   @Override
@@ -45,7 +54,7 @@ public final class GrpcStoreAdmin implements StoreAdmin {
         Wire.report(
             call(
                 member,
-                askDeadline,
+                deadlines.query(),
                 AdminGrpc.getDescribeMethod(),
                 DescribeRequest.getDefaultInstance())));
   }
@@ -54,7 +63,7 @@ public final class GrpcStoreAdmin implements StoreAdmin {
   public Answer<ReadProof> confirm(Endpoint member) {
     return ask(() -> {
       ResponseHeader header =
-          call(member, askDeadline, KVGrpc.getRangeMethod(), Wire.PROBE).getHeader();
+          call(member, deadlines.query(), KVGrpc.getRangeMethod(), Wire.PROBE).getHeader();
       return new ReadProof(new MemberId(header.getMemberId()), header.getRaftTerm());
     });
   }
@@ -78,7 +87,7 @@ public final class GrpcStoreAdmin implements StoreAdmin {
         Wire.membership(
             call(
                     leader,
-                    actDeadline,
+                    deadlines.change(),
                     AdminGrpc.getChangeMembershipMethod(),
                     Wire.request(expectedMembershipIndex, change))
                 .getMembership()));
@@ -90,7 +99,7 @@ public final class GrpcStoreAdmin implements StoreAdmin {
         new MemberId(
             call(
                     leader,
-                    actDeadline,
+                    deadlines.change(),
                     AdminGrpc.getTransferLeadershipMethod(),
                     TransferLeadershipRequest.newBuilder().setTargetId(target.value()).build())
                 .getLeaderId()));
@@ -99,7 +108,11 @@ public final class GrpcStoreAdmin implements StoreAdmin {
   @Override
   public Answer<Tuning.Policy> setTimingPolicy(Endpoint leader, Tuning.Policy policy) {
     return ask(() -> {
-      call(leader, actDeadline, AdminGrpc.getSetTimingPolicyMethod(), TuningWire.request(policy));
+      call(
+          leader,
+          deadlines.change(),
+          AdminGrpc.getSetTimingPolicyMethod(),
+          TuningWire.request(policy));
       return policy;
     });
   }
@@ -109,7 +122,7 @@ public final class GrpcStoreAdmin implements StoreAdmin {
     return ask(() ->
         call(
                 member,
-                actDeadline,
+                deadlines.change(),
                 AdminGrpc.getSetTimingMethod(),
                 Wire.request(expectedEpoch, timing))
             .getTiming()
@@ -120,7 +133,11 @@ public final class GrpcStoreAdmin implements StoreAdmin {
   public Answer<SpaceSettings> configureSpace(Endpoint member, SpaceSettings settings) {
     return ask(() ->
         Wire.settings(
-            call(member, actDeadline, AdminGrpc.getConfigureSpaceMethod(), Wire.request(settings))
+            call(
+                    member,
+                    deadlines.change(),
+                    AdminGrpc.getConfigureSpaceMethod(),
+                    Wire.request(settings))
                 .getSettings()));
   }
 
@@ -130,7 +147,7 @@ public final class GrpcStoreAdmin implements StoreAdmin {
         AuthWire.state(
             call(
                 member,
-                askDeadline,
+                deadlines.query(),
                 AdminGrpc.getDescribeAuthMethod(),
                 DescribeAuthRequest.getDefaultInstance())));
   }
@@ -149,7 +166,7 @@ public final class GrpcStoreAdmin implements StoreAdmin {
     return ClientCalls.blockingUnaryCall(
         channels.to(member),
         asked.method(),
-        CallOptions.DEFAULT.withDeadlineAfter(actDeadline.toMillis(), TimeUnit.MILLISECONDS),
+        CallOptions.DEFAULT.withDeadlineAfter(deadlines.change().toMillis(), TimeUnit.MILLISECONDS),
         asked.request());
   }
 

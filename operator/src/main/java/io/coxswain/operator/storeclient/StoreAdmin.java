@@ -5,6 +5,14 @@ import java.util.function.Consumer;
 
 /// The calls the operator makes to store members. Each blocks until its own deadline at most.
 public interface StoreAdmin extends AutoCloseable {
+  /// The deadlines of its calls.
+  MemberDeadlines deadlines();
+
+  /// The same client with deadlines for a cluster that has this election timeout. Both share their connections, so close only this one.
+  ///
+  /// @param electionMillis 0 if it is not known
+  StoreAdmin following(long electionMillis);
+
   /// Everything the member knows of itself and its peers.
   Answer<MemberReport> describe(Endpoint member);
 

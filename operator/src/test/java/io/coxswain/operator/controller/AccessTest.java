@@ -27,6 +27,7 @@ import io.coxswain.operator.resource.DesiredObjects;
 import io.coxswain.operator.resource.StatefulSets;
 import io.coxswain.operator.resource.VolumeMark;
 import io.coxswain.operator.storeclient.GrpcStoreAdmin;
+import io.coxswain.operator.storeclient.MemberDeadlines;
 import io.coxswain.operator.storeclient.MemberId;
 import io.coxswain.operator.view.BackupView;
 import io.coxswain.operator.view.ClusterMemory;
@@ -195,7 +196,7 @@ class AccessTest {
   }
 
   private static ClusterView observe(KubernetesClient client, NodeWatch nodes) {
-    try (GrpcStoreAdmin store = new GrpcStoreAdmin(Duration.ofSeconds(1), Duration.ofSeconds(1))) {
+    try (GrpcStoreAdmin store = new GrpcStoreAdmin(MemberDeadlines.all(Duration.ofSeconds(1)))) {
       Observer observer =
           new Observer(
               client,

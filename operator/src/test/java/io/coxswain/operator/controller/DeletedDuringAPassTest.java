@@ -11,6 +11,7 @@ import io.coxswain.operator.observe.Observer;
 import io.coxswain.operator.plan.Planner;
 import io.coxswain.operator.resource.Ownership;
 import io.coxswain.operator.storeclient.GrpcStoreAdmin;
+import io.coxswain.operator.storeclient.MemberDeadlines;
 import io.coxswain.operator.view.ClusterNames;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.processing.event.source.inbound.SimpleInboundEventSource;
@@ -27,7 +28,7 @@ class DeletedDuringAPassTest {
     try (HeardLog log = new HeardLog();
         RecordingApiServer server = new RecordingApiServer();
         KubernetesClient client = server.client();
-        GrpcStoreAdmin store = new GrpcStoreAdmin(Duration.ofSeconds(1), Duration.ofSeconds(1));
+        GrpcStoreAdmin store = new GrpcStoreAdmin(MemberDeadlines.all(Duration.ofSeconds(1)));
         OperatorMetrics metrics = new OperatorMetrics("1.2.3")) {
       server.clusters().add("config", "\"spec\":{\"storage\":{\"size\":\"1Gi\"}}");
       server.before(

@@ -4,6 +4,7 @@ import io.coxswain.operator.metrics.ApiRequestTimer;
 import io.coxswain.operator.metrics.OperatorMetrics;
 import io.coxswain.operator.model.ModelWorld;
 import io.coxswain.operator.storeclient.GrpcStoreAdmin;
+import io.coxswain.operator.storeclient.MemberDeadlines;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.Operator;
 import java.io.IOException;
@@ -17,7 +18,7 @@ public final class RunningOperator implements AutoCloseable {
   private final OperatorMetrics metrics = new OperatorMetrics("1.2.3");
   private final KubernetesClient client = server.client(new ApiRequestTimer(metrics));
   private final GrpcStoreAdmin store =
-      new GrpcStoreAdmin(Duration.ofSeconds(1), Duration.ofSeconds(1));
+      new GrpcStoreAdmin(MemberDeadlines.all(Duration.ofSeconds(1)));
   private final StoreClusterController controller =
       new StoreClusterController(client, store, ModelWorld.SETTINGS, Clock.systemUTC(), metrics);
   private final Operator operator =

@@ -23,6 +23,7 @@ import io.coxswain.operator.resource.StatefulSets;
 import io.coxswain.operator.status.Outcome;
 import io.coxswain.operator.status.StatusAssembler;
 import io.coxswain.operator.storeclient.GrpcStoreAdmin;
+import io.coxswain.operator.storeclient.MemberDeadlines;
 import io.coxswain.operator.view.AuxiliaryView;
 import io.coxswain.operator.view.ClusterMemory;
 import io.coxswain.operator.view.ClusterNames;
@@ -104,7 +105,7 @@ class ServerSideApplyTest {
         new KubernetesClientBuilder()
             .withConfig(Config.fromKubeconfig(new File(kubeconfig)))
             .build();
-    store = new GrpcStoreAdmin(Duration.ofSeconds(1), Duration.ofSeconds(1));
+    store = new GrpcStoreAdmin(MemberDeadlines.all(Duration.ofSeconds(1)));
     client
         .resource(
             new NamespaceBuilder()

@@ -7,6 +7,7 @@ import io.coxswain.operator.observe.NodeWatch;
 import io.coxswain.operator.observe.Observer;
 import io.coxswain.operator.resource.ConfigMaps;
 import io.coxswain.operator.storeclient.GrpcStoreAdmin;
+import io.coxswain.operator.storeclient.MemberDeadlines;
 import io.coxswain.operator.view.ClusterMemory;
 import io.coxswain.operator.view.ClusterNames;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -28,7 +29,7 @@ class StoreTaskWatchTest {
   private final RecordingApiServer server = new RecordingApiServer();
   private final KubernetesClient client = server.client();
   private final GrpcStoreAdmin store =
-      new GrpcStoreAdmin(Duration.ofSeconds(1), Duration.ofSeconds(1));
+      new GrpcStoreAdmin(MemberDeadlines.all(Duration.ofSeconds(1)));
   private final NodeWatch nodes = new NodeWatch(client, () -> 0);
   private final Observer observer =
       new Observer(

@@ -9,6 +9,7 @@ import io.coxswain.operator.storeclient.AuthChange;
 import io.coxswain.operator.storeclient.AuthState;
 import io.coxswain.operator.storeclient.Endpoint;
 import io.coxswain.operator.storeclient.Lead;
+import io.coxswain.operator.storeclient.MemberDeadlines;
 import io.coxswain.operator.storeclient.MemberId;
 import io.coxswain.operator.storeclient.MemberReport;
 import io.coxswain.operator.storeclient.MembershipChange;
@@ -20,12 +21,15 @@ import io.coxswain.operator.view.PodView;
 import io.coxswain.operator.view.StoreAccess;
 import io.coxswain.operator.view.TemplateMark;
 import io.coxswain.tempo.Timing;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -37,21 +41,39 @@ class MemberPollTest {
   @Test
   @Timeout(60)
   void aSilentMemberDoesNotHoldUpTheNewsOfALeader() {
-    ModelCluster cluster = ModelCluster.atRest(3);
-    Answer<MemberReport> leads =
-        ModelViews.of(cluster).answers().values().stream()
-            .filter(said -> said.answer().filter(report -> report.raft().leading()).isPresent())
-            .findFirst()
-            .orElseThrow();
+    Answer<MemberReport> leads = leadersReport();
     CountDownLatch never = new CountDownLatch(1);
     try (ExecutorService calls = Executors.newVirtualThreadPerTaskExecutor()) {
       SortedMap<String, Answer<MemberReport>> answers =
-          new MemberPoll(new Members(leads, never), calls).ask(PODS, StoreAccess.PLAINTEXT);
+          new MemberPoll(new Members(leads, never, MemberDeadlines.IN_CLUSTER), calls)
+              .ask(PODS, StoreAccess.PLAINTEXT, 0);
       assertThat(answers.get("config-0")).isEqualTo(leads);
       assertThat(answers.get("config-1")).isInstanceOf(Answer.Unreachable.class);
       assertThat(answers.get("config-2")).isInstanceOf(Answer.NotAsked.class);
       never.countDown();
     }
+  }
+
+  @Test
+  @Timeout(60)
+  void aFarMemberIsAwaitedWhenTheElectionTimeoutIsLong() {
+    CountDownLatch far = new CountDownLatch(1);
+    MemberDeadlines impatient = MemberDeadlines.all(Duration.ZERO);
+    CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS).execute(far::countDown);
+    try (ExecutorService calls = Executors.newVirtualThreadPerTaskExecutor()) {
+      SortedMap<String, Answer<MemberReport>> answers =
+          new MemberPoll(new Members(leadersReport(), far, impatient), calls)
+              .ask(PODS, StoreAccess.PLAINTEXT, 15_000);
+
+      assertThat(answers.get("config-1")).isEqualTo(new Answer.Unreachable<>("too late"));
+    }
+  }
+
+  private static Answer<MemberReport> leadersReport() {
+    return ModelViews.of(ModelCluster.atRest(3)).answers().values().stream()
+        .filter(said -> said.answer().filter(report -> report.raft().leading()).isPresent())
+        .findFirst()
+        .orElseThrow();
   }
 
   private static PodView pod(String name, String address) {
@@ -70,7 +92,14 @@ class MemberPollTest {
   }
 
   /// The first answers at once, the others when they are let.
-  private record Members(Answer<MemberReport> first, CountDownLatch others) implements StoreAdmin {
+  private record Members(
+      Answer<MemberReport> first, CountDownLatch others, MemberDeadlines deadlines)
+      implements StoreAdmin {
+    @Override
+    public StoreAdmin following(long electionMillis) {
+      return new Members(first, others, deadlines.following(electionMillis));
+    }
+
     @Override
     public Answer<MemberReport> describe(Endpoint member) {
       if (member.host().equals("10.0.0.1")) {

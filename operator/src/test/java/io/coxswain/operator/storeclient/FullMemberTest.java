@@ -21,7 +21,7 @@ class FullMemberTest {
   private final ServerSocket port = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
   private final Endpoint member = new Endpoint("127.0.0.1", port.getLocalPort());
   private final GrpcStoreAdmin store =
-      new GrpcStoreAdmin(Duration.ofSeconds(30), Duration.ofSeconds(30));
+      new GrpcStoreAdmin(MemberDeadlines.all(Duration.ofSeconds(30)));
   private final List<String> asked = new CopyOnWriteArrayList<>();
 
   FullMemberTest() throws IOException {}

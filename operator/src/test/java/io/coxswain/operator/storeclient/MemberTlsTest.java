@@ -38,7 +38,7 @@ class MemberTlsTest {
       Issuer.authority("CN=test", now.minusSeconds(60), now.plusSeconds(600));
   private final SSLServerSocket port = listen(issue(List.of(SERVICE), Usage.SERVER));
   private final GrpcStoreAdmin store =
-      new GrpcStoreAdmin(Duration.ofSeconds(30), Duration.ofSeconds(30));
+      new GrpcStoreAdmin(MemberDeadlines.all(Duration.ofSeconds(30)));
 
   MemberTlsTest() throws IOException, GeneralSecurityException {
     Thread.startVirtualThread(this::serve);

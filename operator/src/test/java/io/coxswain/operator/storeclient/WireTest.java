@@ -61,8 +61,7 @@ class WireTest {
 
   @Test
   void aMemberThatIsNotThere() {
-    try (GrpcStoreAdmin store =
-        new GrpcStoreAdmin(Duration.ofSeconds(30), Duration.ofSeconds(30))) {
+    try (GrpcStoreAdmin store = new GrpcStoreAdmin(MemberDeadlines.all(Duration.ofSeconds(30)))) {
       // Nothing listens on port 1.
       assertThat(store.describe(new Endpoint("127.0.0.1", 1)).silence())
           .isEqualTo("cannot connect to it");
