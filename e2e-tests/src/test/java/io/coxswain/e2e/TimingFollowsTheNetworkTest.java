@@ -6,7 +6,6 @@ import io.coxswain.crd.v1alpha1.StoreClusterStatus;
 import io.coxswain.crd.v1alpha1.TimingStatus;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
-import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
@@ -53,18 +52,5 @@ class TimingFollowsTheNetworkTest {
 
   private static boolean settled(StoreClusterStatus status) {
     return StoreUnderTest.is(status, "Available", "True") && "3/3".equals(status.ready());
-  }
-
-  /// The fault relay between all members, taken away at the end.
-  private record SlowLinks(int roundTripMillis) implements AutoCloseable {
-    static SlowLinks of(int millisEachWay) {
-      Commands.run(List.of(TestBed.script("delay"), Integer.toString(millisEachWay))).ok();
-      return new SlowLinks(2 * millisEachWay);
-    }
-
-    @Override
-    public void close() {
-      Commands.run(List.of(TestBed.script("delay"), "off")).ok();
-    }
   }
 }
