@@ -52,6 +52,7 @@ nav:
       - docs/reference/storetask.md
       - docs/reference/storebackup.md
       - Objects, ports and RBAC: docs/reference/objects.md
+      - Deadlines: docs/reference/deadlines.md
       - kubectl coxswain: docs/cli.md
       - docs/conditions.md
       - docs/flags.md
