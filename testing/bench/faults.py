@@ -143,7 +143,7 @@ class Relays:
     """One before each member's peer port. Every byte arrives `seconds` +- `jitter` later, in order."""
 
     def __init__(self, members):
-        self.seconds = self.jitter = 0
+        self.seconds = self.jitter = 0.0
         self.loop = asyncio.new_event_loop()
         for member in members:
             member.relay_port = free_port()
