@@ -8,6 +8,7 @@
 ///
 /// Invariants:
 /// - A delay that the current election timeout tolerates is never reported as harmful.
+/// - The network is blamed only on evidence ([LinkEvidence]), and never while a member at either end is starting or catching up.
 /// - Members with similar measurements are never ineligible to lead.
 ///
 /// Start reading at [Assessor], then [Cause].
