@@ -18,6 +18,7 @@ final class ClientVerbs {
     verbs.put("propose", ClientVerbs::propose);
     verbs.put("conf", ClientVerbs::conf);
     verbs.put("retime", ClientVerbs::retime);
+    verbs.put("await-quorum", ClientVerbs::awaitQuorum);
     verbs.put("widen", ClientVerbs::widen);
     verbs.put("read", ClientVerbs::read);
     verbs.put("transfer", ClientVerbs::transfer);
@@ -64,6 +65,11 @@ final class ClientVerbs {
   /// `widen 2 election=3s`: 2 alone waits longer.
   private static void widen(ScriptWorld world, Command command) {
     world.member(command.member()).feed(new Input.WidenTimer(command.nanos("election", 0)));
+  }
+
+  /// `await-quorum 1 for=2s`: as the leader, 1 steps down later.
+  private static void awaitQuorum(ScriptWorld world, Command command) {
+    world.member(command.member()).feed(new Input.AwaitQuorum(command.nanos("for", 0)));
   }
 
   /// `read 1 id=7`
