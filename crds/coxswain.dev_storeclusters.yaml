@@ -889,11 +889,11 @@ spec:
                     - "Observe"
                     type: "string"
                   profile:
-                    description: "Trade-off between failover time and spurious elections.\
-                      \ Standard: a timeout of at least ten round trips, as etcd recommends,\
-                      \ aiming at one spurious election in 30 days. Fast: five round\
-                      \ trips and heartbeats from 20 ms, aiming at one a day. Default:\
-                      \ Standard."
+                    description: "Trade-off between failover time and leader changes.\
+                      \ Standard: a timeout of ten round trips, as etcd recommends,\
+                      \ unless recurring stalls call for another. Fast: five round\
+                      \ trips, heartbeats from 20 ms, and a leader change for a smaller\
+                      \ gain. Default: Standard."
                     enum:
                     - "Fast"
                     - "Standard"

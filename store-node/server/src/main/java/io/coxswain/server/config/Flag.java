@@ -291,8 +291,7 @@ enum Flag {
       Kind.TEXT,
       "standard",
       "Timeout tuning profile: 'standard' or 'fast'. 'fast' allows election timeouts"
-          + " of five round trips instead of ten and tolerates one unnecessary election a"
-          + " day."),
+          + " of five round trips instead of ten and changes the leader for a smaller gain."),
   SNAPSHOT_BYTES_PER_SECOND(
       Group.COXSWAIN,
       Kind.NUMBER,
