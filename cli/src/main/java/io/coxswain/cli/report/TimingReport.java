@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 /// The result of `timing`: a cluster's timeouts, and up to an hour of their history. Times are in RFC 3339, by this machine's clock.
 ///
 /// @param tuned whether the leader changes the timeouts; otherwise it only recommends the target
+/// @param reason why the leader keeps the timeouts in force; null unless tuning chose them
 /// @param target null if the timeouts in force fit the measurements, or nothing was assessed yet
 /// @param epochs the oldest first; the first was in force when the history begins, and each further one is a change
 /// @param roundTrips one series for each pair of members, with the points of both
@@ -15,6 +16,7 @@ public record TimingReport(
     String at,
     Timeouts current,
     boolean tuned,
+    @Nullable String reason,
     @Nullable Target target,
     List<Epoch> epochs,
     List<Series> roundTrips,

@@ -40,9 +40,12 @@ public final class TimingReports {
   private final List<MemberHistory> members;
 
   private record Seen(Instant at, TimingEpoch epoch) {
+    /// The earlier reason explains the change. A later one may say why the leader keeps the timeouts.
     Seen merge(Seen other) {
-      return new Seen(
-          at.isBefore(other.at) ? at : other.at, epoch.getReason().isEmpty() ? other.epoch : epoch);
+      if (other.at.isBefore(at)) {
+        return other.merge(this);
+      }
+      return epoch.getReason().isEmpty() ? new Seen(at, other.epoch) : this;
     }
 
     Timeouts timeouts() {
@@ -78,6 +81,7 @@ public final class TimingReports {
         text(now),
         merged.inForce().timeouts(),
         informant.getAssessment().getPolicy().getAutomatic(),
+        epoch(merged.inForce()).reason(),
         merged.target().orElse(null),
         merged.epochs(),
         merged.roundTrips(),
@@ -127,13 +131,15 @@ public final class TimingReports {
   }
 
   private List<Epoch> epochs() {
-    TreeMap<Long, Seen> byEpoch = new TreeMap<>(Map.of(inForce().epoch().getEpoch(), inForce()));
+    TreeMap<Long, Seen> byEpoch = new TreeMap<>();
     for (MemberHistory member : members) {
       for (TimingEpoch epoch : member.kept().getEpochsList()) {
         byEpoch.merge(
             epoch.getEpoch(), new Seen(member.timeOf(epoch.getAgeMillis()), epoch), Seen::merge);
       }
     }
+    // Last, so that its reason counts only if no history has one.
+    byEpoch.merge(inForce().epoch().getEpoch(), inForce(), Seen::merge);
     List<Seen> ordered = new ArrayList<>();
     for (Seen seen : byEpoch.descendingMap().values()) {
       // A member that catches up sees old epochs after the cluster has replaced them.

@@ -45,6 +45,10 @@ public final class TimingScreen {
                     words(report.current()),
                     report.tuned() ? "tuned by the leader" : "not tuned")));
     line("etcd flags", Tone.PLAIN, report.current().etcdFlags());
+    String reason = report.reason();
+    if (reason != null && !reason.equals(report.epochs().getLast().reason())) {
+      line("Tuning basis", Tone.PLAIN, reason);
+    }
     Target target = report.target();
     if (target == null) {
       return;

@@ -183,6 +183,21 @@ class TimingScreenTest {
   }
 
   @Test
+  void aChangeKeepsItsReasonWhenTheLeaderHasANewOne() {
+    described
+        .get(1)
+        .getAssessmentBuilder()
+        .getChangeBuilder()
+        .setEpoch(2)
+        .setHeartbeatMillis(200)
+        .setElectionMillis(2000)
+        .setReason("recurring stalls");
+
+    assertThat(screen(Style.PLAIN))
+        .contains("Tuning basis  recurring stalls", "to 200/2000: " + REASON);
+  }
+
+  @Test
   void aSilentMemberIsNamedAndSilenceOfAllIsAnError() {
     List<Reply<MemberHistory>> replies = replies();
     replies.set(2, Reply.silent("config-2", "the request timed out"));

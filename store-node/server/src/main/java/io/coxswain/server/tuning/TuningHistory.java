@@ -108,9 +108,11 @@ public final class TuningHistory {
     }
     // The proposal can arrive after the change. A manual change can also take the proposal's epoch,
     // so the values must match too.
+    // The first reason stays: the leader later rewrites it to say why it keeps the timeouts.
     Dated<TimingEpoch> last = epochs.removeLast();
     TimingEpoch.Builder epoch = last.value().toBuilder();
-    if (proposal.getEpoch() == epoch.getEpoch()
+    if (epoch.getReason().isEmpty()
+        && proposal.getEpoch() == epoch.getEpoch()
         && proposal.getHeartbeatMillis() == epoch.getHeartbeatMillis()
         && proposal.getElectionMillis() == epoch.getElectionMillis()) {
       epoch.setBinding(proposal.getBinding()).setReason(proposal.getReason());

@@ -114,10 +114,11 @@ class TuningHistoryTest {
   }
 
   @Test
-  void aReasonThatArrivesLateIsAddedAndOutlivesTheNextProposal() {
+  void aReasonThatArrivesLateIsAddedAndThenKept() {
     history.inForce(timing(2, 2000), NONE);
     clock.advanceSeconds(2);
     history.inForce(timing(2, 2000), proposal(2, 2000));
+    history.inForce(timing(2, 2000), proposal(2, 2000).toBuilder().setReason("rewritten").build());
     history.inForce(timing(2, 2000), proposal(3, 4000));
     assertThat(history.describe().getEpochsList())
         .extracting(TimingEpoch::getAgeMillis, TimingEpoch::getReason)
