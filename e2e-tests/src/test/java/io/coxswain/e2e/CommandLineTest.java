@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -35,8 +36,20 @@ class CommandLineTest {
             .redirectErrorStream(true)
             .start();
     try {
-      assertThat(three.inputReader(UTF_8).lines().anyMatch(line -> line.contains("are ready")))
-          .isTrue();
+      List<String> printed = new ArrayList<>();
+      Iterator<String> lines = three.inputReader(UTF_8).lines().iterator();
+      while (printed.stream().noneMatch(line -> line.contains("are ready")) && lines.hasNext()) {
+        printed.add(lines.next());
+      }
+      assertThat(String.join("\n", printed))
+          .containsSubsequence(
+              "the leader raised the election timeout",
+              "ROUND TRIP",
+              "the delay is removed",
+              "are ready");
+      assertThat(run(TestBed.etcdctl(), "member", "list").ok())
+          .as("the peer URLs, without relays")
+          .contains("127.0.0.1:23801", "127.0.0.1:23802", "127.0.0.1:23803");
       assertThat(coxswain("move-leader", "--to", "two").ok()).contains("two is the leader");
       assertThat(coxswain("status").ok()).containsPattern("two +leader").contains("three");
       topNamesWhatIsBusyAndLarge();

@@ -49,6 +49,9 @@ final class Relay implements AutoCloseable {
   private void relay(Socket dialled) {
     try (dialled;
         Socket onward = new Socket()) {
+      // Nagle's algorithm would add a delay of its own to small messages.
+      dialled.setTcpNoDelay(true);
+      onward.setTcpNoDelay(true);
       String from = dialers.of(dialled.getPort());
       onward.connect(
           new InetSocketAddress(InetAddress.getLoopbackAddress(), targetPort), CONNECT_MILLIS_MAX);

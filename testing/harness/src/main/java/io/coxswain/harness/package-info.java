@@ -4,7 +4,8 @@
 ///   member, with a gRPC client. [ProcessCluster] is several members that know each other.
 /// - [FreePorts] reserves loopback ports, also against other test processes.
 /// - [Poller] waits for a condition, and fails early when a process exits unexpectedly.
-/// - [Relay] forwards TCP connections to a member's peer port, and cuts, delays or resets them as [LinkRules] says.
+/// - [Relay] forwards TCP connections to a member's peer port, and cuts, delays or resets them as [LinkRules] says. [PeerDelay]
+///   puts relays into a running cluster for `deploy/local/three`.
 /// - [RealEtcd] runs etcd for comparisons. [Prerequisite] fails a test when such a tool is missing, unless the run excludes the tool
 ///   with `-Dcoxswain.without`.
 ///
