@@ -34,8 +34,6 @@ import java.util.Optional;
 
 /// Kubernetes' objects, cut down to what decisions rest on.
 final class Views {
-  private static final int LAST_ERROR_CHARACTERS_MAX = 400;
-
   private Views() {}
 
   static StatefulSetView of(StatefulSet set) {
@@ -112,17 +110,7 @@ final class Views {
   private static Optional<String> lastError(ContainerStatus container) {
     return Optional.ofNullable(container.getLastState())
         .flatMap(last -> Optional.ofNullable(last.getTerminated()))
-        .map(ended ->
-            "exit code %d: %s"
-                .formatted(
-                    ended.getExitCode(),
-                    Optional.ofNullable(ended.getMessage())
-                        .or(() -> Optional.ofNullable(ended.getReason()))
-                        .orElse("no message")))
-        .map(text ->
-            text.length() <= LAST_ERROR_CHARACTERS_MAX
-                ? text
-                : text.substring(text.length() - LAST_ERROR_CHARACTERS_MAX));
+        .map(TerminationMessage::of);
   }
 
   static VolumeView of(

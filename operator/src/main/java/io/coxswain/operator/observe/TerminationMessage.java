@@ -1,0 +1,63 @@
+package io.coxswain.operator.observe;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/// Says in one line why a member's container terminated. The kubelet reports the end of the container's logs, which may begin in the middle
+/// of a JSON record and says nothing about a kill.
+final class TerminationMessage {
+  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final int CAUSE_CHARACTERS_MAX = 400;
+
+  /// The exit code of a member that has logged a fatal error.
+  private static final int EXIT_FAILED = 1;
+
+  private TerminationMessage() {}
+
+  static String of(ContainerStateTerminated end) {
+    String cause = cause(end);
+    // The end is kept, because the error code stands there.
+    return "exit code %d: %s"
+        .formatted(
+            end.getExitCode(), cause.substring(Math.max(0, cause.length() - CAUSE_CHARACTERS_MAX)));
+  }
+
+  private static String cause(ContainerStateTerminated end) {
+    String reason = Objects.requireNonNullElse(end.getReason(), "no message");
+    if (reason.equals("OOMKilled")) {
+      return "OOMKilled (see docs/troubleshooting.md)";
+    }
+    List<String> lines = Objects.requireNonNullElse(end.getMessage(), "").strip().lines().toList();
+    if (lines.isEmpty()) {
+      return reason;
+    }
+    if (Objects.equals(end.getExitCode(), EXIT_FAILED)) {
+      return lastLoggedError(lines).orElseGet(() -> String.join(" ", lines));
+    }
+    // The JVM prints its own failures as plain text. A log record is only what came before the
+    // kill.
+    return parse(lines.getLast()).isObject() ? reason : lines.getLast();
+  }
+
+  private static Optional<String> lastLoggedError(List<String> lines) {
+    return lines.reversed().stream()
+        .map(TerminationMessage::parse)
+        .filter(record -> record.path("level").asText().equals("error"))
+        .map(record -> record.path("msg").asText())
+        .findFirst();
+  }
+
+  private static JsonNode parse(String line) {
+    try {
+      return JSON.readTree(line);
+    } catch (JsonProcessingException notARecord) {
+      return MissingNode.getInstance();
+    }
+  }
+}
