@@ -26,9 +26,14 @@ public final class ToolSupport {
   public static boolean printVersionIfRequested(List<String> arguments) {
     boolean requested = arguments.contains("--version") || arguments.contains("-version");
     if (requested) {
-      System.out.print(Version.text(ApiVersion.SERVER));
+      System.out.print(version());
     }
     return requested;
+  }
+
+  /// The output of `--version`.
+  public static String version() {
+    return Version.text(ApiVersion.SERVER);
   }
 
   /// Sends log messages of level info and above to stderr, as plain text.

@@ -25,6 +25,10 @@ public final class Commands {
     // The JDK's HTTP server has no other switches.
     System.setProperty("jdk.httpserver.maxConnections", "200");
     System.setProperty("sun.net.httpserver.nodelay", "true");
+    return commandLine().execute(arguments.toArray(String[]::new));
+  }
+
+  static CommandLine commandLine() {
     CommandSpec backupSpec = CommandSpec.create();
     backupSpec
         .usageMessage()
@@ -38,6 +42,7 @@ public final class Commands {
     CommandSpec program =
         CommandSpec.create()
             .name("coxswain-store")
+            .version(ToolSupport.version().lines().toArray(String[]::new))
             .scopeType(CommandLine.ScopeType.INHERIT)
             .mixinStandardHelpOptions(true);
     return new CommandLine(program)
@@ -53,8 +58,7 @@ public final class Commands {
                     .formatted(
                         wrong.getMessage(),
                         wrong.getCommandLine().getCommandSpec().qualifiedName())))
-        .setExecutionExceptionHandler((failed, _, _) -> fail(Failures.words(failed)))
-        .execute(arguments.toArray(String[]::new));
+        .setExecutionExceptionHandler((failed, _, _) -> fail(Failures.words(failed)));
   }
 
   private static Schedule schedule(String text) {
