@@ -65,6 +65,11 @@ public record MemoryPlan(long limitBytes, long heapBytes, long directBytes) {
     return Math.clamp(limitBytes / 8, 64 * MIB, 1024 * MIB);
   }
 
+  /// The size of the process when the heap, the sockets' buffers and RocksDB are full. Their minimums add up to more than a limit below 342 MiB.
+  public long neededBytes() {
+    return heapBytes + directBytes + rocksBytes() + JVM_MIB * MIB;
+  }
+
   /// Promised to nobody: for what none of the other parts has foreseen.
   public long reserveBytes() {
     return limitBytes / 20;

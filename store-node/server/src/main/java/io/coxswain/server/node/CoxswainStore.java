@@ -92,6 +92,17 @@ public final class CoxswainStore {
         .addKeyValue("election-timeout", config.timing().electionMillis())
         .addKeyValue("quota-backend-bytes", config.limits().quotaBytes())
         .log("starting a member of the store");
+    long limit = ProcessWorld.memoryLimitBytes();
+    if (limit > 0 && ProcessWorld.planOfThisProcess().neededBytes() > limit) {
+      log.atWarn()
+          .addKeyValue("bytes", limit)
+          .addKeyValue(
+              "remedy",
+              "raise the limit to 384Mi or more, and do not override -Xmx; see docs/production.md")
+          .log(
+              "the memory limit is too low for the heap and buffers, so this member can be"
+                  + " OOM-killed under load");
+    }
     // Linking the toString of its records would be a quarter of the work of a start.
     log.atDebug().addKeyValue("config", config).log("all settings");
     AtomicBoolean stoppable = new AtomicBoolean();

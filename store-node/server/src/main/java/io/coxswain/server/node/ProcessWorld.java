@@ -81,8 +81,13 @@ record ProcessWorld(
   static MemoryPlan planOfThisProcess() {
     long heap = Runtime.getRuntime().maxMemory();
     long direct = PlatformDependent.estimateMaxDirectMemory();
-    long limit = Long.getLong("coxswain.memory.mib", 0) << 20;
+    long limit = memoryLimitBytes();
     return MemoryPlan.of(limit >= heap ? limit : 2 * heap + direct, heap, direct);
+  }
+
+  /// The limit that the launcher found, or 0 without a launcher.
+  static long memoryLimitBytes() {
+    return Long.getLong("coxswain.memory.mib", 0) << 20;
   }
 
   /// The disk with its writes of the log timed, and a part of it held back for the log.

@@ -32,6 +32,15 @@ class MemoryPlanTest {
   }
 
   @Test
+  void onlyLimitsBelow342MibAreOvercommitted() {
+    for (long limit = 64; limit <= 16_384; limit++) {
+      assertThat(MemoryPlan.forLimit(limit).neededBytes() > limit * MIB)
+          .as("%d MiB", limit)
+          .isEqualTo(limit < 342);
+    }
+  }
+
+  @Test
   void aQuarterOfTheHeapIsLeftToTheCollector() {
     MemoryPlan plan = MemoryPlan.DEFAULT;
     long shares = 0;
