@@ -515,7 +515,8 @@ spec:
                   resources:
                     description: "CPU and memory of the store container. Default:\
                       \ requests of 100m and 384Mi, and a memory limit of 768Mi, which\
-                      \ is raised if the request is larger."
+                      \ is raised if the request is larger. A limit of 256Mi is accepted,\
+                      \ but use 384Mi or more: under load, a member needs up to 342Mi."
                     properties:
                       limits:
                         description: "Maximum resources that the container may use."
@@ -585,9 +586,9 @@ spec:
                         \ : quantity(self.requests.memory)).compareTo(type(self.limits.memory)\
                         \ == int ? quantity('0').add(self.limits.memory) : quantity(self.limits.memory))\
                         \ <= 0))"
-                    - message: "resources.limits.memory must be at least 256Mi, or\
-                        \ members are OOM-killed under load; remove the field to use\
-                        \ the default of 768Mi"
+                    - message: "resources.limits.memory must be at least 256Mi, and\
+                        \ members can be OOM-killed below 342Mi; set 384Mi or more,\
+                        \ or remove the field to use the default of 768Mi"
                       rule: "!has(self.limits) || !has(self.limits.memory) || !(type(self.limits.memory)\
                         \ == int || isQuantity(self.limits.memory)) || !(type(self.limits.memory)\
                         \ == int ? quantity('0').add(self.limits.memory) : quantity(self.limits.memory)).isLessThan(quantity('256Mi'))"

@@ -27,7 +27,8 @@ public final class Messages {
   public static final String MEMORY_LIMIT_TOO_LOW =
       "resources.limits.memory must be at least "
           + PodSpec.MEMORY_LIMIT_MIN
-          + ", or members are OOM-killed under load; remove the field to use the default of 768Mi";
+          + ", and members can be OOM-killed below 342Mi; set 384Mi or more, or remove the field to"
+          + " use the default of 768Mi";
   public static final String RESERVED_VARIABLE =
       "env cannot set POD_NAME or ETCD_ variables other than ETCD_LOG_LEVEL and ETCD_METRICS,"
           + " because the operator configures the members; use spec.store and spec.timing instead";

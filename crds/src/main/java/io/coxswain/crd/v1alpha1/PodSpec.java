@@ -26,7 +26,9 @@ import org.jspecify.annotations.Nullable;
 public record PodSpec(
     @JsonPropertyDescription(
             "CPU and memory of the store container. Default: requests of 100m and 384Mi, and a"
-                + " memory limit of 768Mi, which is raised if the request is larger.")
+                + " memory limit of 768Mi, which is raised if the request is larger. A limit of"
+                + " 256Mi is accepted, but use 384Mi or more: under load, a member needs up to"
+                + " 342Mi.")
         @Nullable Resources resources,
     @JsonPropertyDescription("Additional pod labels. They cannot override the operator's own.")
         @Nullable Map<String, String> labels,
