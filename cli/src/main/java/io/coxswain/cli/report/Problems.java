@@ -11,6 +11,7 @@ import io.coxswain.crd.v1alpha1.MemberStatus;
 import io.coxswain.crd.v1alpha1.StoreCluster;
 import io.coxswain.crd.v1alpha1.TimingStatus;
 import io.coxswain.operator.event.Reason;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -98,27 +99,47 @@ final class Problems {
       return;
     }
     for (Member member : silent) {
-      String lastWords =
+      String termination =
           facts.memberStatuses().stream()
               .filter(status -> status.name().equals(member.name()))
               .map(MemberStatus::lastError)
               .filter(Objects::nonNull)
               .map("; termination message: %s"::formatted)
               .collect(Collectors.joining());
-      add("MemberSilent", member.name(), member.silence() + lastWords, howToLook(member.name()));
+      add(
+          "MemberSilent",
+          member.name(),
+          member.silence() + termination,
+          howToLook(member.name(), termination));
     }
   }
 
-  private String howToLook(String member) {
+  private String howToLook(String member, String termination) {
     return facts
         .resource()
         .map(StoreCluster::getMetadata)
         .map(cluster ->
-            "If it does not recover, run kubectl describe pod %2$s -n %1$s and kubectl logs. If its node or disk is permanently lost, run: kubectl coxswain replace %3$s %2$s -n %1$s"
-                .formatted(cluster.getNamespace(), member, cluster.getName()))
+            "If it does not recover, run kubectl describe pod %2$s -n %1$s and kubectl logs %2$s -n %1$s --previous. %3$s"
+                .formatted(
+                    cluster.getNamespace(), member, lastResort(cluster, member, termination)))
         .orElse(
             "Check that its process is running and reachable. If it exited, its logs give the"
                 + " reason.");
+  }
+
+  /// Replacing a member does not give it more memory, and needs a quorum.
+  private String lastResort(ObjectMeta cluster, String member, String termination) {
+    if (termination.contains("OOMKilled") || termination.contains("OutOfMemoryError")) {
+      return "It ran out of memory: check spec.pod.resources.limits.memory, and Java options in"
+          + " spec.pod.env. docs/troubleshooting.md lists the causes.";
+    }
+    return facts
+            .condition("Available")
+            .filter(one -> one.reason().equals(Reason.QUORUM_LOST.pascalCase()))
+            .isPresent()
+        ? "Keep its PVC: the cluster has no quorum."
+        : "If its node or disk is permanently lost, run: kubectl coxswain replace %s %s -n %s"
+            .formatted(cluster.getName(), member, cluster.getNamespace());
   }
 
   private void findings() {

@@ -15,6 +15,8 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// The commands of `kubectl coxswain` that reach real members through the port forwarding of a mock API server.
 @ExtendWith(SharedMembers.Resolver.class)
@@ -88,6 +90,32 @@ class KubernetesCommandsIT {
     assertThat(cli.run("status").error()).contains("does not have the StoreCluster CRD");
     cluster.api.fail("storeclusters", 403);
     assertThat(cli.run("status").error()).contains("docs/cli.md lists the RBAC permissions");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "exit code 137: OOMKilled, QuorumHealthy, spec.pod.resources.limits.memory",
+    "exit code 3: java.lang.OutOfMemoryError, QuorumHealthy, spec.pod.resources.limits.memory",
+    "exit code 1: [DATA_MISSING], QuorumLost, Keep its PVC"
+  })
+  void diagnoseSuggestsNoReplacementThatCannotHelp(String lastError, String reason, String remedy) {
+    cluster.update(
+        """
+        status:
+          members: [{name: config-2, role: Voter, phase: Running, lastError: "%s"}]
+          conditions: [{type: Available, status: "%s", reason: %s, message: as observed}]
+        """
+            .formatted(lastError, reason.equals("QuorumLost") ? "False" : "True", reason));
+    cluster.owned(
+        "v1",
+        "Pod",
+        "config-2",
+        "status: {containerStatuses: [{restartCount: 4, state: {waiting: {reason:"
+            + " CrashLoopBackOff}}}]}");
+
+    assertThat(cli.run("diagnose", "config").out())
+        .containsIgnoringWhitespaces(remedy)
+        .doesNotContain("replace config");
   }
 
   @Test

@@ -22,7 +22,7 @@ public enum Reason {
       Where.AVAILABLE,
       "Too few members respond to form a quorum. Writes and linearizable reads fail.",
       "Bring the named members back. Do not delete PVCs: they hold the only copies of the data. If"
-          + " members are permanently lost, follow the [quorum recovery"
+          + " members are permanently lost, follow [the quorum recovery"
           + " runbook](runbooks/quorum-lost.md)."),
   NO_LEADER(
       Where.AVAILABLE_AND_DEGRADED,
@@ -41,8 +41,8 @@ public enum Reason {
           + " rejected.",
       "Raise spec.store.quota or spec.storage.size: writes resume when the data uses less than 80%"
           + " of the new quota. Or delete keys, compact, and run etcdctl alarm disarm. If the"
-          + " message says that the keys have filled their memory, [add"
-          + " memory](runbooks/more-memory.md)."),
+          + " message says that the keys have filled their memory, add memory (see"
+          + " [the runbook](runbooks/more-memory.md))."),
 
   RECONCILED(Where.PROGRESSING, "The cluster matches its spec.", "Nothing."),
   SCALING_OUT(
@@ -163,8 +163,8 @@ public enum Reason {
       Where.DEGRADED,
       "The data uses 80% of the quota, or the keys use 80% of their memory. At 100%, writes are"
           + " rejected.",
-      "Raise the field that the message names (no restart is needed), [add"
-          + " memory](runbooks/more-memory.md), or delete keys."),
+      "Raise the field that the message names (no restart is needed), add memory (see"
+          + " [the runbook](runbooks/more-memory.md)), or delete keys."),
 
   HEARTBEATS_IN_TIME(
       Where.HEARTBEAT, "Heartbeats arrive well within the election timeout.", "Nothing."),

@@ -44,7 +44,7 @@ final class BootstrapCluster implements Rule {
                   new Decision.Act(
                       new Step.CreateStatefulSet(replicas),
                       Reason.BOOTSTRAPPING,
-                      "starting %d members".formatted(replicas))));
+                      "starting %d member%s".formatted(replicas, replicas == 1 ? "" : "s"))));
     }
     if (view.bootstrapped()) {
       return Optional.empty();

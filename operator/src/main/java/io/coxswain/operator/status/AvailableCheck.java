@@ -67,7 +67,9 @@ final class AvailableCheck implements ConditionCheck {
 
   private static String waitedFor(ClusterView view) {
     return view.hindrances().isEmpty()
-        ? "not responding: " + SilentMembers.of(view).orElse("none")
+        ? SilentMembers.of(view)
+            .map(silent -> "not responding: " + silent)
+            .orElse("see the condition Progressing")
         : Finding.hindered(view.hindrances());
   }
 

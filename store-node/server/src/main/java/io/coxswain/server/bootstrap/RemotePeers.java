@@ -129,9 +129,9 @@ public final class RemotePeers implements Bootstrap.Census {
     if (known.getPublished() || known.getBorn()) {
       throw new StoreFault(
           FaultCode.DATA_MISSING,
-          "The data directory is empty",
-          "member %x reports that member %x has run before, so its data was lost"
-              .formatted(answer.getMemberId(), memberId),
+          "Member %x has lost its data".formatted(memberId),
+          "its data directory is empty although member %x reports that it has run before"
+              .formatted(answer.getMemberId()),
           "Restore the data directory, or remove this member from the cluster, add a new"
               + " one and start it with an empty data directory.");
     }
