@@ -40,9 +40,10 @@ public final class LostData {
         .isPresent();
   }
 
-  /// Whether a member has found its volume empty, but not yet often enough for [#isVolumeEmpty].
+  /// Whether a member has found its volume empty, but not yet often enough for [#isVolumeEmpty], or is looking again at this moment. A
+  /// quorum recovery deletes a running pod, and its restart count and termination message with it.
   public static boolean isVolumeEmptyUnconfirmed(PodView pod) {
-    return pod.restarts() < ATTEMPTS_MIN
+    return (pod.restarts() < ATTEMPTS_MIN || pod.running())
         && reported(pod).filter(loss -> loss.code().equals(NOTHING_THERE)).isPresent();
   }
 

@@ -22,6 +22,9 @@ public final class LostVolumes {
   /// Fresh volumes, with the member that finds nothing there.
   private final Map<String, MemberId> emptied = new HashMap<>();
 
+  /// The pods whose container is in the middle of another attempt to start, by name, with their UIDs.
+  private final Map<String, String> attempts = new HashMap<>();
+
   LostVolumes(ModelCluster cluster) {
     this.cluster = cluster;
   }
@@ -52,6 +55,24 @@ public final class LostVolumes {
           member.up = false;
           emptied.put(fresh.uid(), member.id);
         });
+  }
+
+  /// The kubelet starts a container that cannot start, and it runs until [#endAttempts()].
+  public void beginAttempt(String pod) {
+    attempts.put(pod, Objects.requireNonNull(cluster.pods.get(pod)).uid());
+  }
+
+  public void endAttempts() {
+    attempts.clear();
+  }
+
+  boolean isAttempting(String pod) {
+    return attempts.containsKey(pod);
+  }
+
+  /// A pod that was recreated during an attempt has not been restarted yet.
+  int restartsOf(String pod, String uid) {
+    return attempts.getOrDefault(pod, uid).equals(uid) ? restarts : 0;
   }
 
   /// Whether the member of a pod has been given a fresh volume.

@@ -87,10 +87,10 @@ public final class ModelViews {
         made.uid(),
         cluster.nodes.of(name),
         Optional.of("10.0.0.1"),
-        cluster.runs(name),
+        cluster.runs(name) || cluster.lost.isAttempting(name),
         ready,
         cluster.stuck.contains(made.uid()),
-        ending.isPresent() ? cluster.lost.restarts : 0,
+        ending.isPresent() ? cluster.lost.restartsOf(name, made.uid()) : 0,
         ending,
         made.template());
   }

@@ -115,6 +115,20 @@ class RecoverQuorumTaskTest {
     assertThat(cluster.voters()).hasSize(5);
   }
 
+  /// The recovery deletes pods that are running, and their restart counts with them.
+  @Test
+  void aFreshVolumeIsNotKeptWhenItsContainerHappensToBeRunning() {
+    List.of("n1", "n2", "n3").forEach(node -> cluster.nodes.put(node, "a", false, false));
+    List.of("config-0", "config-1", "config-3", "config-4").forEach(cluster.lost::empty);
+    cluster.lost.beginAttempt("config-1");
+    ask(null);
+    acts(LONG);
+    cluster.lost.endAttempts();
+    acts(10 * LONG);
+    assertThat(answer().phase()).isEqualTo(Phase.SUCCEEDED);
+    assertThat(cluster.voters()).hasSize(5);
+  }
+
   @Test
   void aKubeletThatStopsRestartingDoesNotBlockTheRecovery() {
     cluster.lost.restarts = 2;
