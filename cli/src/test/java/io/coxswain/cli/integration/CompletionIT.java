@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,7 +29,7 @@ class CompletionIT {
   void bashCompletesCommandsAndFlags(@TempDir Path directory)
       throws IOException, InterruptedException {
     Path script = directory.resolve("completion.bash");
-    Files.writeString(script, Programs.run(BIN.resolve("coxswain").toString(), "completion"));
+    Files.writeString(script, run(BIN.resolve("coxswain").toString(), "completion"));
 
     assertThat(lines("bash", "-c", PRESS_TAB, "bash", script.toString(), "coxswain", "rest"))
         .containsExactlyInAnyOrder("restart", "restore");
@@ -44,6 +45,13 @@ class CompletionIT {
   }
 
   private static List<String> lines(String... command) throws IOException, InterruptedException {
-    return Programs.run(command).lines().toList();
+    return run(command).lines().toList();
+  }
+
+  /// Without a cache directory, the launcher does not build its class archive in the background.
+  private static String run(String... command) throws IOException, InterruptedException {
+    return Programs.run(
+        Stream.concat(Stream.of("env", "XDG_CACHE_HOME=/dev/null"), Stream.of(command))
+            .toArray(String[]::new));
   }
 }
