@@ -4,39 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.coxswain.api.error.WireError;
-import io.coxswain.api.etcd.LeaseCheckpoint;
 import io.coxswain.server.contract.RequestFailed;
-import io.coxswain.server.lane.Crank;
 import io.coxswain.server.lane.Mailbox;
 import io.coxswain.server.lease.LeaseReads.TimeToLive;
-import io.coxswain.server.memory.MemoryPlan;
-import io.coxswain.server.world.FakeClock;
-import io.coxswain.server.world.StateStore;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/// A leader's lessor, its clock, and a log that applies what the test lets it apply.
-class LessorTest {
-  private static final long ELECTION_SECONDS = 1;
-  private static final Duration RETRY = Duration.ofSeconds(3);
-
-  private final FakeClock clock = new FakeClock();
-  private final Crank<Lessor.Event> crank = new Crank<>(clock, 100_000);
-  private final FakeMember member = new FakeMember();
-  private final LeaseStore book =
-      new LeaseStore(() -> crank.offer(new Lessor.Event.Look()), MemoryPlan.DEFAULT);
-  private final Lessor lessor = new Lessor(crank, book, member, clock, () -> RETRY, true);
-  private final StateStore.Batch batch = new DiscardedBatch();
-
-  LessorTest() {
-    crank.run(lessor);
-  }
+class LessorTest extends LessorFixture {
 
   @Test
   void aLeaseThatNobodyRenewsIsRevokedWhenItsTimeIsUp() {
@@ -286,151 +263,6 @@ class LessorTest {
     assertThat(member.revocations).isEmpty();
   }
 
-  @Test
-  void theNextLeaderGoesByTheLastCheckpoint() {
-    lead(5);
-    grant(1, 3600);
-    grant(2, 59);
-    pass(30);
-    assertThat(member.checkpoints).isEmpty();
-    pass(30);
-    assertThat(applyCheckpoints()).containsExactly("1: 3540");
-
-    lead(6);
-    pass(3540);
-    assertThat(member.revoked).doesNotContain(1L);
-    pass(ELECTION_SECONDS);
-    assertThat(member.revoked).contains(1L);
-  }
-
-  @Test
-  void aRenewalIsAnsweredWhenACheckpointOnItsWayIsCleared() {
-    lead(5);
-    grant(1, 3600);
-    pass(60);
-    CompletableFuture<Long> failing = lessor.renew(1);
-    settle();
-    member.applied.completeExceptionally(new RequestFailed(WireError.TIMEOUT));
-    settle();
-    assertThat(failure(failing)).isEqualTo(WireError.TIMEOUT);
-
-    CompletableFuture<Long> renewal = lessor.renew(1);
-    settle();
-    assertThat(member.rounds).isEmpty();
-    assertThat(applyCheckpoints()).containsExactly("1: 3540", "1: 0", "1: 0");
-    member.confirm();
-    settle();
-    assertThat(renewal).isCompletedWithValue(3600L);
-
-    var _ = lessor.renew(1);
-    settle();
-    assertThat(member.checkpoints).isEmpty();
-  }
-
-  @Test
-  void aLeaderWithoutTheGateGivesTheWholeTimeAndStillClears() {
-    grant(1, 3600);
-    book.checkpoint(batch, 1, 5);
-    Lessor without = new Lessor(crank, book, member, clock, () -> RETRY, false);
-    crank.run(without);
-    lead(5);
-    pass(3000);
-    var _ = without.renew(1);
-    settle();
-    assertThat(member.revoked).isEmpty();
-    assertThat(applyCheckpoints()).containsExactly("1: 0");
-  }
-
-  @Test
-  void aCheckpointThatMeetsALaterLeaseOfItsIdIsTakenBack() {
-    lead(5);
-    grant(1, 100);
-    pass(60);
-    revoke(1);
-    grant(1, 3600);
-    assertThat(applyCheckpoints()).containsExactly("1: 40");
-    pass(30);
-    assertThat(applyCheckpoints()).containsExactly("1: 0");
-  }
-
-  @Test
-  void afterShortTermsALeaderWithoutTheGateWritesCheckpointsUntilItHasLasted() {
-    crank.run(new Lessor(crank, book, member, clock, () -> RETRY, false));
-    lead(5, 10_000_000_000L);
-    grant(1, 3600);
-    grant(2, 4);
-    pass(1);
-    assertThat(applyCheckpoints()).containsExactly("1: 3599");
-
-    pass(100);
-    applyCheckpoints();
-    pass(1000);
-    assertThat(member.checkpoints).isEmpty();
-  }
-
-  @Test
-  void withoutTheGateACheckpointOfAnEarlierLeaseOfItsIdTakesNoTimeAway() {
-    crank.run(new Lessor(crank, book, member, clock, () -> RETRY, false));
-    lead(5, 10_000_000_000L);
-    grant(1, 10);
-    pass(1);
-    revoke(1);
-    grant(1, 3600);
-    assertThat(applyCheckpoints()).containsExactly("1: 9");
-
-    lead(6);
-    pass(3599);
-    assertThat(member.revoked).isEmpty();
-  }
-
-  /// Those that were proposed, as text.
-  private List<String> applyCheckpoints() {
-    List<LeaseCheckpoint> proposed = List.copyOf(member.checkpoints);
-    member.checkpoints.clear();
-    proposed.forEach(one -> book.checkpoint(batch, one.getID(), one.getRemainingTTL()));
-    book.announce();
-    member.applied.complete(null);
-    settle();
-    return proposed.stream().map(one -> one.getID() + ": " + one.getRemainingTTL()).toList();
-  }
-
-  private void lead(long term) {
-    lead(term, Long.MAX_VALUE);
-  }
-
-  private void lead(long term, long recentTermNanos) {
-    crank.offer(new Lessor.Event.Led(term, ELECTION_SECONDS * 1_000_000_000L, recentTermNanos));
-    settle();
-  }
-
-  private void grant(long id, long ttlSeconds) {
-    book.grant(batch, id, ttlSeconds);
-    book.announce();
-    settle();
-  }
-
-  private void revoke(long id) {
-    book.revoke(batch, id);
-    book.announce();
-    settle();
-  }
-
-  private void pass(long seconds) {
-    clock.advanceSeconds(seconds);
-    settle();
-  }
-
-  private void settle() {
-    crank.untilIdle();
-  }
-
-  private static @Nullable WireError failure(CompletableFuture<?> future) {
-    if (!future.isCompletedExceptionally()) {
-      return null;
-    }
-    return ((RequestFailed) future.exceptionNow()).error();
-  }
-
   /// A lane that looks at once when it is told to.
   private final class RunningMailbox implements Mailbox<Lessor.Event> {
     @Override
@@ -451,58 +283,5 @@ class LessorTest {
     public int size() {
       return crank.size();
     }
-  }
-
-  /// The member around the lessor.
-  private static final class FakeMember implements LeaseAuthority {
-    private final List<CompletableFuture<Void>> rounds = new ArrayList<>();
-    private final List<String> revocations = new ArrayList<>();
-    private final List<Long> revoked = new ArrayList<>();
-    private final List<LeaseCheckpoint> checkpoints = new ArrayList<>();
-    private CompletableFuture<Void> applied = new CompletableFuture<>();
-
-    @Override
-    public CompletableFuture<Void> confirmLead() {
-      CompletableFuture<Void> round = new CompletableFuture<>();
-      rounds.add(round);
-      return round;
-    }
-
-    @Override
-    public void proposeRevocations(long term, List<Long> leaseIds) {
-      revocations.add("term " + term + ": " + leaseIds);
-      revoked.addAll(leaseIds);
-    }
-
-    @Override
-    public void proposeCheckpoints(long term, List<LeaseCheckpoint> proposed) {
-      checkpoints.addAll(proposed);
-    }
-
-    @Override
-    public CompletableFuture<Void> applyCheckpoints(List<LeaseCheckpoint> proposed) {
-      checkpoints.addAll(proposed);
-      applied = new CompletableFuture<>();
-      return applied;
-    }
-
-    void confirm() {
-      rounds.getLast().complete(null);
-    }
-  }
-
-  /// The lessor never looks at what is stored.
-  private static final class DiscardedBatch implements StateStore.Batch {
-    @Override
-    public void put(StateStore.Family family, byte[] key, byte[] value) {}
-
-    @Override
-    public void delete(StateStore.Family family, byte[] key) {}
-
-    @Override
-    public void deleteRange(StateStore.Family family, byte[] from, byte[] to) {}
-
-    @Override
-    public void close() {}
   }
 }
