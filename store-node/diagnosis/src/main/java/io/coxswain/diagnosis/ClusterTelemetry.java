@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
+import java.util.NavigableMap;
 
 /// The telemetry of all members, as one of them has collected it.
 ///
@@ -20,7 +20,7 @@ public record ClusterTelemetry(
     boolean leads,
     List<Long> voters,
     Map<Long, String> names,
-    SortedMap<Long, Telemetry> members) {
+    NavigableMap<Long, Telemetry> members) {
   /// A member counts as starting for this long, while the JIT compiler warms up.
   public static final long WARM_UP_MILLIS = 60_000;
 

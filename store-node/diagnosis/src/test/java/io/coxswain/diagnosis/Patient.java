@@ -11,13 +11,13 @@ import io.coxswain.api.telemetry.WriteStall;
 import io.coxswain.tempo.Timing;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
-import java.util.SortedMap;
 import java.util.TreeMap;
 
 /// Three voters `a`, `b` and `c` with the ids 1 to 3, healthy at first, as `a` sees them while it leads.
 final class Patient {
-  private final SortedMap<Long, Telemetry.Builder> members = new TreeMap<>();
+  private final NavigableMap<Long, Telemetry.Builder> members = new TreeMap<>();
   Timing timing = new Timing(50, 500, 50);
   Assessment assessment = Assessment.getDefaultInstance();
   private long epoch = 1;
@@ -89,7 +89,7 @@ final class Patient {
   }
 
   ClusterTelemetry telemetry() {
-    SortedMap<Long, Telemetry> built = new TreeMap<>();
+    NavigableMap<Long, Telemetry> built = new TreeMap<>();
     members.forEach((id, member) -> built.put(id, member.build()));
     return new ClusterTelemetry(
         1, true, List.of(1L, 2L, 3L), Map.of(1L, "a", 2L, "b", 3L, "c"), built);

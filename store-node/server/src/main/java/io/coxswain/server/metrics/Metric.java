@@ -391,21 +391,14 @@ public enum Metric {
       GAUGE,
       "coxswain_cpu_steal_ratio",
       "Fraction of CPU time stolen by the hypervisor in the last 30 s."),
-  RUN_QUEUE(
-      GAUGE,
-      "coxswain_cpu_wait_ratio",
-      "Fraction of the last 30 s that a thread of the member waited for a CPU."),
+  RUN_QUEUE(GAUGE, "coxswain_cpu_wait_ratio", "Fraction of the last 30 s spent waiting for a CPU."),
   PRESSURE(
       GAUGE,
       "coxswain_pressure_ratio",
       "Fraction of time stalled on a resource (PSI, 10 s average).",
       "resource"),
   QUEUE_AGE(GAUGE, "coxswain_queue_age_seconds", "Age of the oldest item in a queue.", "queue"),
-  DISTANCE(
-      GAUGE,
-      "coxswain_peer_distance_seconds",
-      "Round-trip time to a member without the delays of the two hosts.",
-      "To"),
+  DISTANCE(GAUGE, "coxswain_peer_distance_seconds", "Round-trip time without host delays.", "To"),
   TCP_ROUND_TRIP(
       GAUGE, "coxswain_peer_tcp_rtt_seconds", "Kernel TCP round-trip time to a member.", "To"),
   DAMAGED_SNAPSHOTS(

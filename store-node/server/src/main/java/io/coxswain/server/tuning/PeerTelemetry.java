@@ -9,7 +9,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -37,7 +37,7 @@ final class PeerTelemetry {
         .removeIf(answer ->
             nowNanos - answer.getValue().askedNanos > KEEP_NANOS
                 || !status.conf().contains(answer.getKey()));
-    SortedMap<Long, Telemetry> all = new TreeMap<>(Map.of(status.id(), own));
+    NavigableMap<Long, Telemetry> all = new TreeMap<>(Map.of(status.id(), own));
     answers.forEach((id, answer) ->
         all.put(
             id,
