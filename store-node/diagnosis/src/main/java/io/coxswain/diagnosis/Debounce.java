@@ -14,6 +14,9 @@ record Debounce(Assessment before, Assessment.Builder next, long elapsedMillis, 
   /// Names and connections of a member that has just started take a while.
   private static final long PATH_BEGIN_MILLIS = 20_000;
 
+  /// A quorum that has moved away responds late until the distance has followed.
+  private static final long CONTACT_BEGIN_MILLIS = 16_000;
+
   private static final long END_MILLIS = 20_000;
 
   /// @param beyond the finding by the limits themselves
@@ -33,11 +36,19 @@ record Debounce(Assessment before, Assessment.Builder next, long elapsedMillis, 
         of(subject, before.getSuspectedList())
             .map(old -> old.getPendingMillis() + elapsedMillis)
             .orElse(0L);
-    if (lasted >= (subject.cause() == Cause.ONE_WAY_PATH ? PATH_BEGIN_MILLIS : BEGIN_MILLIS)) {
+    if (lasted >= beginMillis(subject.cause())) {
       return Optional.of(seen.toBuilder().setSinceUnixMillis(unixMillis - lasted).build());
     }
     next.addSuspected(seen.toBuilder().setPendingMillis(lasted));
     return Optional.empty();
+  }
+
+  private static long beginMillis(Cause cause) {
+    return switch (cause) {
+      case ONE_WAY_PATH -> PATH_BEGIN_MILLIS;
+      case TIMING_TOO_TIGHT -> CONTACT_BEGIN_MILLIS;
+      default -> BEGIN_MILLIS;
+    };
   }
 
   private Optional<Finding> carried(

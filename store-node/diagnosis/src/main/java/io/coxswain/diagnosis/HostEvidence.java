@@ -22,6 +22,7 @@ record HostEvidence(Telemetry measured, Limits limits) {
   /// Below this, the pressure of the host is that of other processes.
   private static final double RUN_QUEUE_SHARE_NOTABLE = 0.05;
 
+  private static final double RUNNING_SHARE_MIN = 0.1;
   private static final double WAIT_MILLIS_MAX = 100;
 
   /// Shorter waits for a CPU are not recorded.
@@ -76,7 +77,7 @@ record HostEvidence(Telemetry measured, Limits limits) {
       return isShortOfCpu();
     }
     return measured.getCpuWaits().getCount() > 0
-        && measured.getPauses().getRecurringMillis() <= WAITS_IN_A_ROW * wait;
+        && measured.getPauses().getRecurringMillis() <= waitsInARow() * wait;
   }
 
   /// The recurring pause that the CPU shortage causes.
@@ -92,8 +93,7 @@ record HostEvidence(Telemetry measured, Limits limits) {
 
   /// The longest delay of work inside the member that its pauses and its waits for a CPU explain.
   double delayMillis() {
-    double waits =
-        isShortOfCpu() ? WAITS_IN_A_ROW * Math.max(WAIT_MILLIS_MIN, cpuPauseMillis()) : 0;
+    double waits = isShortOfCpu() ? waitsInARow() * Math.max(WAIT_MILLIS_MIN, cpuPauseMillis()) : 0;
     return Math.max(pauseMillis(), waits);
   }
 
@@ -121,6 +121,12 @@ record HostEvidence(Telemetry measured, Limits limits) {
     return ofHost >= PRESSURE_NOTABLE
         ? " (the %s pressure of its host is %s)".formatted(resource, percent(ofHost))
         : "";
+  }
+
+  /// The less of a CPU the member gets, the more often one task is preempted before it ends.
+  private double waitsInARow() {
+    double running = Math.max(RUNNING_SHARE_MIN, 1 - measured.getHost().getRunQueueShare());
+    return Math.max(WAITS_IN_A_ROW, 2 / running);
   }
 
   private boolean isThrottled() {

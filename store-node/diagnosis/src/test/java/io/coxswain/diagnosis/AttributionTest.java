@@ -51,6 +51,14 @@ class AttributionTest {
   }
 
   @Test
+  void aMemberThatGetsAlmostNoCpuPausesForManyWaitsInARow() {
+    onBusyHost(2, 380);
+    patient.member(2).setPauses(recurring(1863)).getHostBuilder().setRunQueueShare(0.8);
+    patient.link(2, 3).setPath(Path.DIRECT).setDelays(recurring(3742));
+    assertThat(named()).containsExactly("CpuStarved b");
+  }
+
+  @Test
   void aMemberThatGetsItsCpuIsNotStarvedByThePressureOfOthers() {
     patient
         .member(2)

@@ -11,6 +11,7 @@ import java.time.Duration;
 public final class ContactMeter {
   private final SlidingHistogram peaks;
   private final PeakLog delays = new PeakLog(PeakLog.NOISE, Duration.ofHours(1));
+  private volatile boolean settling;
   private final Clock clock;
   private final StallLog stalls;
 
@@ -30,7 +31,7 @@ public final class ContactMeter {
   public void observe(long gapNanos) {
     long now = clock.nanoTime();
     if (gapNanos < rising) {
-      delays.record(now, rising - usualNanos);
+      delays.record(now, settling ? 0 : rising - usualNanos);
       stalls.onGapEnded(now, rising - usualNanos);
       peaks.record(rising);
     }
@@ -54,6 +55,11 @@ public final class ContactMeter {
   /// Peaks of the last hour, of all times this member led in it.
   public Figures figures() {
     return peaks.figures();
+  }
+
+  /// Sets whether a voter is starting or catching up. The gaps of that time are left out of [#delays].
+  public void settling(boolean anyVoter) {
+    settling = anyVoter;
   }
 
   /// A heartbeat interval and a round trip take so long from now on.

@@ -218,6 +218,8 @@ public final class Tuner implements Lane<Tuner.Event> {
 
   private void assess(RaftStatus status, long elapsedNanos, long nowNanos) {
     ClusterTelemetry cluster = others.with(telemetry, status, member.members().get(), nowNanos);
+    boolean settling = cluster.voters().stream().anyMatch(cluster::isSettling);
+    member.measured().meters().contact().settling(settling);
     var timing = status.timing().current();
     boolean changing =
         membershipChanged

@@ -95,9 +95,9 @@ final class Injection {
         .anyMatch(finding -> is(finding, fault.cause) && blamesVictim(finding));
   }
 
-  /// The busy cores are a true finding for every member while it is informational. So are the elections that the victim causes.
+  /// The busy cores are a true finding for every member. So are the elections that the victim causes.
   private boolean isWrong(Finding finding) {
-    if (is(finding, Cause.CPU_STARVED) && !finding.getHarmful()) {
+    if (is(finding, Cause.CPU_STARVED)) {
       return false;
     }
     return !blamesVictim(finding)
