@@ -35,8 +35,11 @@ public final class TempoFormula {
     this.heartbeat = Math.max(bounds.heartbeatMillisMin(), Ladder.heartbeatAtLeast(roundTrip));
   }
 
-  /// Such as `0.4 ms` or `120 ms`.
+  /// Such as `0.03 ms`, `0.4 ms` or `120 ms`.
   public static String millis(double value) {
+    if (value > 0 && value < 0.1) {
+      return Math.ceil(value * 100) / 100.0 + " ms";
+    }
     return value < 10 ? Math.round(value * 10) / 10.0 + " ms" : Math.round(value) + " ms";
   }
 
