@@ -38,24 +38,16 @@ public record TimingSpec(
         @Default("Auto")
         @Nullable Mode mode,
     @JsonPropertyDescription("Heartbeat interval in milliseconds. Only for mode Fixed.")
-        @Min(10)
-        @Max(10000)
-        @Nullable Integer heartbeatMillis,
+        @Min(10) @Max(10000) @Nullable Integer heartbeatMillis,
     @JsonPropertyDescription(
             "Election timeout in milliseconds: how long a follower waits without a heartbeat before"
                 + " it starts an election. At least 5 times heartbeatMillis. Only for mode Fixed.")
-        @Min(50)
-        @Max(50000)
-        @Nullable Integer electionMillis,
+        @Min(50) @Max(50000) @Nullable Integer electionMillis,
     @JsonPropertyDescription(
             "The shortest heartbeat interval that Auto may choose, in milliseconds.")
-        @Min(20)
-        @Max(10000)
-        @Nullable Integer minHeartbeatMillis,
+        @Min(20) @Max(10000) @Nullable Integer minHeartbeatMillis,
     @JsonPropertyDescription("The longest election timeout that Auto may choose, in milliseconds.")
-        @Min(300)
-        @Max(50000)
-        @Nullable Integer maxElectionMillis,
+        @Min(300) @Max(50000) @Nullable Integer maxElectionMillis,
     @JsonPropertyDescription(
             "Trade-off between failover time and leader changes. Standard: a timeout of ten round"
                 + " trips, as etcd recommends, unless recurring stalls call for another. Fast: five"

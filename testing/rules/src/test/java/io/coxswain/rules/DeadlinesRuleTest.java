@@ -23,7 +23,8 @@ class DeadlinesRuleTest {
 
   private static final Pattern CONSTANT = Pattern.compile("static final \\w+ ([A-Z_]+) = (.*)");
   private static final Pattern UNIT_IN_NAME = Pattern.compile("NANOS|MICROS|MILLIS|SECONDS");
-  private static final Pattern CONVERSION = Pattern.compile("NANOS|[A-Z]+_PER_(SECOND|MILLI|MICRO)");
+  private static final Pattern CONVERSION =
+      Pattern.compile("NANOS|[A-Z]+_PER_(SECOND|MILLI|MICRO)");
   private static final Pattern NUMBER = Pattern.compile("\\b\\d");
   private static final Pattern LITERAL =
       Pattern.compile(
