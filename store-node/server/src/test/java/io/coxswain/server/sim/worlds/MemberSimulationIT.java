@@ -6,6 +6,7 @@ import io.coxswain.server.sim.Seeds;
 import io.coxswain.server.sim.cluster.Mark;
 import java.time.Duration;
 import java.util.EnumSet;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -18,6 +19,10 @@ class MemberSimulationIT {
   void clustersKeepTheirPromisesOnTheRarePaths() throws InterruptedException {
     try (Worlds worlds = new Worlds(2)) {
       worlds.run(Seeds.range(0, RUNS), Duration.ofHours(1));
+      // Only a cluster that began with one member can reach these two.
+      worlds.runUntilReached(
+          List.of(Mark.FOUNDER_CALLED, Mark.FOUNDED_AGAIN),
+          Seeds.range(RUNS, 10 * RUNS).filter(seed -> Simulation.size(seed) == 1));
       worlds.runUntilReached(EnumSet.allOf(Mark.class), Seeds.range(RUNS, 3 * RUNS));
       System.out.println(worlds.report());
       worlds.requireNoneFailed();

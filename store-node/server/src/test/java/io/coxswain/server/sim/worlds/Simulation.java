@@ -133,7 +133,7 @@ final class Simulation {
   }
 
   /// Most worlds begin with three members, some with five, few with one.
-  private static int size(long seed) {
+  static int size(long seed) {
     return switch (Math.floorMod(seed, 10)) {
       case 4 -> 1;
       case 2, 7 -> 5;
