@@ -48,8 +48,10 @@ public record Assessor(
     StallHistory history =
         StallHistory.after(before.getMemory(), cluster, disturbed, elapsedMillis);
     PlannerInput input = new PlannerInput(cluster);
-    Measurements measured = input.measurements(history, leases);
     TempoBounds bounds = bounds(before.getPolicy());
+    Limits limits =
+        new Limits(timing.heartbeatMillis(), timing.electionMillis(), bounds.profile(), 1);
+    Measurements measured = input.measurements(history, leases, limits);
     TempoPlan plan =
         TempoPlanner.plan(
             new TempoInput(measured, timing, bounds, disturbed, elapsedMillis),

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 /// Converts between the telemetry and the planner's types, in which members have names.
 record PlannerInput(ClusterTelemetry cluster) {
 
-  Measurements measurements(StallHistory history, boolean leases) {
+  Measurements measurements(StallHistory history, boolean leases, Limits limits) {
     return new Measurements(
         cluster.leads() ? Optional.of(cluster.name(cluster.self())) : Optional.empty(),
         cluster.voters().stream().map(cluster::name).collect(Collectors.toSet()),
@@ -22,7 +22,7 @@ record PlannerInput(ClusterTelemetry cluster) {
                 new LinkMeasurement(
                     cluster.name(link.from()),
                     cluster.name(link.to()),
-                    link.measured().getRoundTripMillis()))
+                    new LinkEvidence(cluster, link, limits).distanceMillis()))
             .toList(),
         history.stalls().stream().map(this::stall).toList(),
         cluster.voters().stream()
