@@ -9,12 +9,15 @@ import java.util.Set;
 ///
 /// - **Bounds** that the user has set are followed at once.
 /// - **Raise** at once for recurring stalls, and for a longer distance when it has lasted 10 s.
-/// - **Lower** at once when waiting for a stalled leader costs 0.5 % of the time. Otherwise lower when the cluster has been measured for
-///   five minutes and shorter timeouts would have been enough for the [Hold].
+/// - **Lower** at once when waiting for a stalled leader costs 0.5 % of the time, and a shorter timeout saves a quarter of that cost.
+///   Otherwise lower when shorter timeouts would have been enough for the [Hold], but in the first five minutes only to etcd's defaults.
 public final class TempoPlanner {
 
-  /// How long a new cluster keeps its initial timeouts, unless stalls or the distance ask for others.
-  public static final long OBSERVE_MILLIS = 5 * 60_000;
+  /// How long a new cluster is measured before its timeouts go below etcd's defaults, unless stalls ask for that.
+  private static final long OBSERVE_MILLIS = 5 * 60_000;
+
+  private static final long DEFAULT_HEARTBEAT_MILLIS = 100;
+  private static final long DEFAULT_ELECTION_MILLIS = 1000;
 
   private static final long DISTANCE_MILLIS = 10_000;
   private static final long CHANGE_INTERVAL_MILLIS = 4000;
@@ -23,6 +26,9 @@ public final class TempoPlanner {
   private static final long FORGET_MILLIS = 2 * 3_600_000;
 
   private static final double URGENT_SHARE = 0.005;
+
+  /// On a starved host, very different timeouts cost almost the same, and each new stall would tip the balance.
+  private static final double URGENT_SAVING = 0.25;
 
   /// A decrease must also fit round trips that are this much longer, or a value near a step would go up and down.
   private static final double LOWER_MARGIN = 1.15;
@@ -80,7 +86,7 @@ public final class TempoPlanner {
         return change(explained(raised()), passing ? memory.hold() : memory.hold().raised());
       }
       if (canLower() && (isUrgent() || untilLowerMillis() == 0)) {
-        return change(explained(lower), memory.hold().lowered());
+        return change(decrease(), memory.hold().lowered());
       }
     }
     OptionalLong settlesIn =
@@ -101,6 +107,31 @@ public final class TempoPlanner {
             ? target.reason()
             : "election timeout %d ms leaves a margin above %s"
                 .formatted(election, target.reason()));
+  }
+
+  private Target decrease() {
+    if (!stopsAtDefaults() || lowerToDefaults().sameBeat(lower)) {
+      return explained(lower);
+    }
+    Timing next = lowerToDefaults();
+    return new Target(
+        next,
+        target.binding(),
+        "election timeout %d ms until the cluster has been measured for 5 minutes, then %s"
+            .formatted(next.electionMillis(), target.reason()));
+  }
+
+  /// Whether the next decrease takes a new cluster only part of the way.
+  private boolean stopsAtDefaults() {
+    return memory.observedMillis() < OBSERVE_MILLIS
+        && !isUrgent()
+        && !lowerToDefaults().sameBeat(current);
+  }
+
+  private Timing lowerToDefaults() {
+    return timing(
+        Math.clamp(DEFAULT_HEARTBEAT_MILLIS, lower.heartbeatMillis(), current.heartbeatMillis()),
+        Math.clamp(DEFAULT_ELECTION_MILLIS, lower.electionMillis(), current.electionMillis()));
   }
 
   private boolean isRaiseWanted() {
@@ -134,13 +165,15 @@ public final class TempoPlanner {
   }
 
   private boolean isUrgent() {
-    return stalls.costMillis(current.electionMillis()) - stalls.costMillis(lower.electionMillis())
-        > URGENT_SHARE * ExpectedStall.HOUR_MILLIS;
+    double cost = stalls.costMillis(current.electionMillis());
+    return cost - stalls.costMillis(lower.electionMillis())
+        > Math.max(URGENT_SHARE * ExpectedStall.HOUR_MILLIS, URGENT_SAVING * cost);
   }
 
   private long untilLowerMillis() {
     long hold = memory.hold().millis() - memory.calmMillis();
-    return Math.max(0, Math.max(hold, OBSERVE_MILLIS - memory.observedMillis()));
+    long observe = stopsAtDefaults() ? 0 : OBSERVE_MILLIS - memory.observedMillis();
+    return Math.max(0, Math.max(hold, observe));
   }
 
   private Timing timing(long heartbeat, long election) {

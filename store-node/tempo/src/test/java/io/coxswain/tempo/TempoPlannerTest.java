@@ -47,6 +47,39 @@ class TempoPlannerTest {
   }
 
   @Test
+  void aNewClusterReturnsToTheDefaultsSoonAfterADelayEnds() {
+    cluster.roundTrip = 160;
+    cluster.seconds(20);
+    cluster.roundTrip = 0.5;
+    cluster.seconds(30);
+    assertThat(cluster.changes).containsExactly("160/1600", "100/1000");
+    cluster.seconds(248);
+    assertThat(cluster.changes).hasSize(2);
+    cluster.seconds(2);
+    assertThat(cluster.changes).endsWith("50/300");
+  }
+
+  @Test
+  void timeoutsThatCostAlmostTheSameDoNotAlternateWithEachStall() {
+    cluster.minutes(10);
+    cluster.sync = 300;
+    starve(4);
+    cluster.changes.clear();
+    starve(20);
+    assertThat(cluster.changes)
+        .as("one decrease after the hold, and its reversal")
+        .hasSizeLessThanOrEqualTo(2);
+  }
+
+  private void starve(int rounds) {
+    for (int i = 0; i < rounds; i++) {
+      cluster.stalls(3, 2, QUORUM_GAP, 4000);
+      cluster.stalls(i % 2 == 0 ? 1 : 0, 2, LEADER_PAUSE, 4000);
+      cluster.stalls(2, 2, LEADER_PAUSE, i % 4 < 2 ? 1500 : 3000);
+    }
+  }
+
+  @Test
   void aCalmClusterSettlesWhenItSaidItWould() {
     cluster.seconds(58);
     assertThat(cluster.look().settlesInMillis()).hasValue(Duration.ofMinutes(4).toMillis());
