@@ -1,5 +1,8 @@
 package io.coxswain.server.timing;
 
+import static com.google.common.collect.Comparators.max;
+import static com.google.common.collect.Comparators.min;
+
 import io.coxswain.api.telemetry.LinkTelemetry;
 import io.coxswain.raft.RaftStatus;
 import java.time.Duration;
@@ -71,12 +74,12 @@ public final class Deadlines {
                     link -> Duration.ofMillis(Math.round(link.getRoundTripMillis()))));
     Duration toQuorum =
         Duration.ofNanos(QuorumDistance.roundTripNanos(status.conf(), status.id(), links));
-    requestRoundTrip = longer(roundTrip(status.leader()), capped(toQuorum));
+    requestRoundTrip = max(roundTrip(status.leader()), capped(toQuorum));
   }
 
   /// A client's request. This is etcd's 5 s and two election timeouts, unless the distance needs more.
   public Duration request() {
-    return HOST.plus(longer(election, usualRequest()).multipliedBy(2));
+    return HOST.plus(max(election, usualRequest()).multipliedBy(2));
   }
 
   /// A read index request counts as slow after this time. It is not abandoned.
@@ -86,23 +89,23 @@ public final class Deadlines {
 
   /// A request to one member, which may need a new connection and a heartbeat round of that member.
   public Duration call(long member) {
-    return longer(HOST, election).plus(roundTrip(member).multipliedBy(FIRST_RESPONSE_ROUND_TRIPS));
+    return max(HOST, election).plus(roundTrip(member).multipliedBy(FIRST_RESPONSE_ROUND_TRIPS));
   }
 
   /// The leader proposes the revocation of an expired lease again after this time.
   public Duration revocationRetry() {
-    return longer(REVOCATION_RETRY_MIN, election).plus(usualRequest());
+    return max(REVOCATION_RETRY_MIN, election).plus(usualRequest());
   }
 
   /// The TCP handshake.
   public Duration connect() {
-    return longer(CONNECT_MIN, silence());
+    return max(CONNECT_MIN, silence());
   }
 
   /// A connection is dialled again when a response is this much later than its last round trip. Half an election timeout leaves the other half
   /// for the new connection.
   public Duration silence() {
-    return longer(HOST, election.dividedBy(2));
+    return max(HOST, election.dividedBy(2));
   }
 
   /// A connection that is being closed may still deliver its last messages for this long.
@@ -112,7 +115,7 @@ public final class Deadlines {
 
   /// A snapshot transfer is abandoned when it makes no progress for this long.
   public Duration snapshotSilence() {
-    return longer(SNAPSHOT_SILENCE_MIN, election);
+    return max(SNAPSHOT_SILENCE_MIN, election);
   }
 
   /// A stopping leader waits this long for its successor, which must catch up, win the election and send a heartbeat.
@@ -137,10 +140,6 @@ public final class Deadlines {
 
   /// A longer measurement is a pause, not a distance.
   private static Duration capped(Duration roundTrip) {
-    return roundTrip.compareTo(ROUND_TRIP_MAX) < 0 ? roundTrip : ROUND_TRIP_MAX;
-  }
-
-  private static Duration longer(Duration one, Duration other) {
-    return one.compareTo(other) > 0 ? one : other;
+    return min(roundTrip, ROUND_TRIP_MAX);
   }
 }
