@@ -21,7 +21,7 @@ public record Meters(
   public static Meters of(Clock clock, HostFiles files) {
     PauseMonitor pauses = new PauseMonitor(clock, files);
     pauses.settling(true);
-    StallLog stalls = new StallLog(pauses::justNowNanos);
+    StallLog stalls = new StallLog(pauses::pausedNanos);
     return new Meters(
         new DiskMeter(clock),
         pauses,

@@ -19,6 +19,7 @@ public final class PauseMonitor implements Lane<Void> {
   private final Clock clock;
   private final SlidingHistogram pauses;
   private final SettledPeaks peaks = new SettledPeaks(PeakLog.NOISE);
+  private final RecentPauses recent = new RecentPauses();
   private final RunQueueMeter runQueue;
   private final AtomicLong longestNanos = new AtomicLong();
 
@@ -61,6 +62,7 @@ public final class PauseMonitor implements Lane<Void> {
     longestNanos.accumulateAndGet(late, Math::max);
     peaks.record(now, late);
     runQueue.woke(now, late);
+    recent.record(now, late);
     long before = fadingNanos;
     fadingNanos = Math.max(late, before - PERIOD_NANOS);
     wakeAtNanos = now + PERIOD_NANOS;
@@ -90,6 +92,12 @@ public final class PauseMonitor implements Lane<Void> {
   /// The part of the pauses that was spent waiting for a CPU.
   public RunQueueMeter runQueue() {
     return runQueue;
+  }
+
+  /// How much of the time between the two this process was paused, whichever thread wakes first.
+  long pausedNanos(long sinceNanos, long nowNanos) {
+    long unrecorded = Math.max(0, nowNanos - wakeAtNanos);
+    return unrecorded + recent.totalNanos(sinceNanos);
   }
 
   /// The length of a pause that has just ended, whichever thread wakes first.

@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongUnaryOperator;
+import java.util.function.LongBinaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// Records the times in which this member led and could commit nothing, and how long its own elections took. The consensus lane feeds it,
@@ -27,7 +27,7 @@ public final class StallLog {
 
   private static final int STALLS_MAX = 32;
 
-  private final LongUnaryOperator pauseNanos;
+  private final LongBinaryOperator pausedNanos;
 
   /// The newest first.
   private final ArrayDeque<Stall> stalls = new ArrayDeque<>();
@@ -46,9 +46,9 @@ public final class StallLog {
 
   private record Stall(Kind kind, long endNanos, long nanos) {}
 
-  /// @param pauseNanos gives, for a time, the length of a pause of this process that has just ended
-  StallLog(LongUnaryOperator pauseNanos) {
-    this.pauseNanos = pauseNanos;
+  /// @param pausedNanos gives, for an earlier time and the present, how long this process was paused in between
+  StallLog(LongBinaryOperator pausedNanos) {
+    this.pausedNanos = pausedNanos;
   }
 
   /// This leader has heard from a follower.
@@ -99,7 +99,7 @@ public final class StallLog {
   }
 
   private boolean wasPaused(long nowNanos, long stallNanos) {
-    return 2 * pauseNanos.applyAsLong(nowNanos) > stallNanos;
+    return 2 * pausedNanos.applyAsLong(nowNanos - stallNanos, nowNanos) > stallNanos;
   }
 
   private synchronized void record(Stall next) {

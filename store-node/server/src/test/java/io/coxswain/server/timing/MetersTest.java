@@ -2,6 +2,7 @@ package io.coxswain.server.timing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coxswain.api.telemetry.WriteStall;
 import io.coxswain.server.world.FakeClock;
 import org.junit.jupiter.api.Test;
 
@@ -33,6 +34,26 @@ class MetersTest {
     assertThat(meter.figures().maxNanos()).isZero();
   }
 
+  @Test
+  void aStallThatSpansSeveralThrottledPeriodsIsAPauseOfTheLeader() {
+    PauseMonitor meter = new PauseMonitor(clock, _ -> new byte[0]);
+    StallLog log = new StallLog(meter::pausedNanos);
+    wakeLate(meter, 0);
+    for (int period = 0; period < 3; period++) {
+      wakeLate(meter, 950 * MILLI);
+      wakeLate(meter, 0);
+    }
+    log.onGapEnded(clock.nanoTime(), 2900 * MILLI);
+    for (int i = 0; i < 300; i++) {
+      wakeLate(meter, 0);
+    }
+    log.onGapEnded(clock.nanoTime(), 1000 * MILLI);
+
+    assertThat(log.stalls(clock.nanoTime()))
+        .extracting(WriteStall::getKind)
+        .containsExactly(WriteStall.Kind.QUORUM_GAP, WriteStall.Kind.LEADER_PAUSE);
+  }
+
   private void wakeLate(PauseMonitor meter, long nanos) {
     clock.advanceNanos(meter.nextDeadlineNanos() - clock.nanoTime() + nanos);
     assertThat(meter.wake()).isEqualTo(nanos);
@@ -59,7 +80,7 @@ class MetersTest {
 
   @Test
   void aGapThatGrowsIsOnePeak() {
-    ContactMeter meter = new ContactMeter(clock, new StallLog(_ -> 0));
+    ContactMeter meter = new ContactMeter(clock, new StallLog((_, _) -> 0));
     for (long gap : new long[] {10, 60, 110, 12, 70, 5, 200}) {
       meter.observe(gap * MILLI);
     }

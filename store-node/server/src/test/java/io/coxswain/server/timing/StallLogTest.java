@@ -15,7 +15,7 @@ class StallLogTest {
   private static final long OTHER = 2;
 
   private long pauseMillis;
-  private final StallLog log = new StallLog(_ -> pauseMillis * MILLI);
+  private final StallLog log = new StallLog((_, _) -> pauseMillis * MILLI);
 
   @Test
   void aGapIsAPauseIfTheLeaderWasNotRunningForMostOfIt() {
