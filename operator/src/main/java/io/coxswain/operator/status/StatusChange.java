@@ -18,7 +18,7 @@ public enum StatusChange {
   NONE,
   /// Measured numbers only.
   NUMBERS,
-  /// Also whether heartbeats can be judged, or findings that do no harm.
+  /// Also that heartbeats cannot be assessed at the moment, or findings that do no harm.
   JUDGEMENT,
   /// Something a person or a program acts on.
   MEANINGFUL;
@@ -35,10 +35,17 @@ public enum StatusChange {
     }
     // The first round trips after a birth or under a new leader are no mere change of a number.
     boolean firstRoundTrips = !knowsRoundTrips(before) && knowsRoundTrips(after);
-    if (firstRoundTrips || !withoutNumbers(before).equals(withoutNumbers(after))) {
+    // Tools wait for the condition, so it must not stay Unknown for longer than that is true.
+    boolean measuredAgain = isUnmeasured(before) && !isUnmeasured(after);
+    if (firstRoundTrips || measuredAgain || !withoutNumbers(before).equals(withoutNumbers(after))) {
       return MEANINGFUL;
     }
     return judgement(before).equals(judgement(after)) ? NUMBERS : JUDGEMENT;
+  }
+
+  private static boolean isUnmeasured(StoreClusterStatus status) {
+    return conditions(status)
+        .anyMatch(one -> one.type().equals(MEASURED_CONDITION) && one.status().equals("Unknown"));
   }
 
   private static boolean knowsRoundTrips(StoreClusterStatus status) {

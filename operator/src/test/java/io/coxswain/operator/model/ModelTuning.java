@@ -14,6 +14,7 @@ import java.util.Optional;
 public final class ModelTuning {
   public double roundTripMillis = 0.5;
   public long roundTrips = 500;
+  public boolean measured = true;
   public Tuning.Policy policy = new Tuning.Policy(true, false, 0, 0);
   public Optional<Tuning.Proposal> target = Optional.empty();
   public Optional<Duration> settlesIn = Optional.empty();
@@ -49,7 +50,7 @@ public final class ModelTuning {
         List.copyOf(findings),
         unfit,
         unfit,
-        members.stream().allMatch(member -> member.up));
+        measured && members.stream().allMatch(member -> member.up));
   }
 
   MemberReport.Link link(ModelMember peer) {

@@ -35,6 +35,14 @@ class StatusChangeTest {
   }
 
   @Test
+  void theEndOfMissingMeasurementsIsWrittenAtOnce() {
+    cluster.tuning.measured = false;
+    assertThat(next()).isEqualTo(StatusChange.JUDGEMENT);
+    cluster.tuning.measured = true;
+    assertThat(next()).isEqualTo(StatusChange.MEANINGFUL);
+  }
+
+  @Test
   void aFindingMattersWhenItIsHarmful() {
     cluster.tuning.find("NetworkSlow", false);
     assertThat(next()).isEqualTo(StatusChange.JUDGEMENT);
