@@ -8,7 +8,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>coxswain-k3s</artifactId>
-  <name>Coxswain: a Kubernetes in a container</name>
+  <name>Coxswain: K3s in a container</name>
 
   <dependencies>
     <dependency>

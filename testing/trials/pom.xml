@@ -7,7 +7,7 @@
     <version>0.2.0-SNAPSHOT</version>
   </parent>
   <artifactId>coxswain-store-trials</artifactId>
-  <name>Coxswain: trials of real members</name>
+  <name>Coxswain: fault-injection tests</name>
 
   <dependencies>
     <dependency>
