@@ -50,7 +50,10 @@ record LinkRules(ClusterTelemetry cluster, Limits limits) {
 
   /// A member that nobody reaches or hears is down, which is no fault of a path.
   private Optional<Symptom> oneWay(Link link) {
-    if (link.measured().getConnected() || !isFresh(link) || !isSettled(link)) {
+    if (link.measured().getConnected()
+        || !isFresh(link)
+        || !isSettled(link)
+        || saysItIsSettling(link.to())) {
       return Optional.empty();
     }
     boolean heard = link.measured().getHeard();
@@ -70,6 +73,14 @@ record LinkRules(ClusterTelemetry cluster, Limits limits) {
                     .formatted(
                         way(link),
                         heard ? "the other direction works" : "other members can connect")));
+  }
+
+  /// The leader has no telemetry of a restarted member while it still dials the old address, but the member's probes tell.
+  private boolean saysItIsSettling(long id) {
+    return cluster.links().stream()
+        .filter(link -> link.to() == id && isFresh(link))
+        .map(Link::measured)
+        .anyMatch(link -> link.getPeerSettling() && (link.getHeard() || link.getConnected()));
   }
 
   private boolean isSettled(Link link) {

@@ -142,6 +142,25 @@ class AttributionTest {
         .containsExactly(tuple("c", 62_000L));
   }
 
+  /// The leader dials the member's old address, so it has no telemetry of the new process.
+  @ParameterizedTest(name = "heard by the leader: {0}")
+  @ValueSource(booleans = {true, false})
+  void aRestartedMemberIsBehindAOneWayPathOnlyOnceItHasSettled(boolean heard) {
+    patient.member(3).setAgeMillis(20_000);
+    patient.link(1, 3).setConnected(false).setHeard(heard).setPeerSettling(heard);
+    patient.link(2, 3).setConnected(!heard).setHeard(heard).setPeerSettling(true);
+    assertThat(named()).isEmpty();
+    patient.link(1, 3).setPeerSettling(false);
+    patient.link(2, 3).setPeerSettling(false);
+    assertThat(named()).contains("OneWayPath a to c");
+  }
+
+  @Test
+  void aMemberThatWasCutOffWhileItSettledDoesNotCountAsSettlingForever() {
+    patient.link(1, 3).setConnected(false).setHeard(false).setPeerSettling(true);
+    assertThat(named()).containsExactly("OneWayPath a to c");
+  }
+
   @Test
   void aFindingClaimsNoRaiseUnlessTheTargetIsHigher() {
     patient.tune();

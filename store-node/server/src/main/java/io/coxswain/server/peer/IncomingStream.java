@@ -89,7 +89,7 @@ final class IncomingStream implements StreamObserver<Envelope> {
 
   private void echo(Probe probe, long arrivedNanos) {
     Optional<LinkMeter> meter = service.meter(peer);
-    meter.ifPresent(known -> known.heard(arrivedNanos));
+    meter.ifPresent(known -> known.heard(arrivedNanos, probe.getSettling()));
     // An echo that can't leave now would measure the queue: the next probe will do.
     if (replies.isReady()) {
       replies.onNext(

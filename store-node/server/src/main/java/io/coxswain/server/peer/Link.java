@@ -198,7 +198,7 @@ final class Link {
 
   private void send(LinkConnection over, Envelope.Builder envelope, boolean probe) {
     long now = context.clock().nanoTime();
-    meter.sent(over.send(envelope, probe, now));
+    meter.sent(over.send(envelope, probe, meter.isSettling(), now));
   }
 
   private void scheduleTick() {

@@ -83,9 +83,11 @@ final class LinkConnection implements ClientResponseObserver<Envelope, Envelope>
   }
 
   /// Sends an envelope, with a probe in it if wanted; answers its length.
-  int send(Envelope.Builder envelope, boolean probe, long nowNanos) {
+  ///
+  /// @param settling whether this member is starting or catching up
+  int send(Envelope.Builder envelope, boolean probe, boolean settling, long nowNanos) {
     if (probe) {
-      envelope.setProbe(Probe.newBuilder().setSentNanos(nowNanos));
+      envelope.setProbe(Probe.newBuilder().setSentNanos(nowNanos).setSettling(settling));
       unanswered.add(nowNanos);
       lastProbeNanos = nowNanos;
     }

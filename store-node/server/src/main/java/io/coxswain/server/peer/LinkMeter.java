@@ -24,6 +24,7 @@ public final class LinkMeter {
   private volatile OptionalLong upSinceNanos = OptionalLong.empty();
   private volatile long bootId;
   private volatile boolean settling;
+  private volatile boolean peerSettling;
   private volatile OptionalLong heardNanos = OptionalLong.empty();
   private volatile long tcpRoundTripMicros;
   private volatile long tcpRtoMicros;
@@ -91,7 +92,10 @@ public final class LinkMeter {
   }
 
   /// A probe has come on a connection that the other member has dialled.
-  void heard(long nowNanos) {
+  ///
+  /// @param peerSettling whether the other member says that it is starting or catching up
+  void heard(long nowNanos, boolean peerSettling) {
+    this.peerSettling = peerSettling;
     heardNanos = OptionalLong.of(nowNanos);
   }
 
@@ -103,6 +107,7 @@ public final class LinkMeter {
 
   /// @param peerSettling whether the other member says that it is starting or catching up
   public void answered(long nowNanos, long roundTripNanos, boolean peerSettling) {
+    this.peerSettling = peerSettling;
     roundTrips.answered(nowNanos, roundTripNanos, settling || peerSettling);
     witness.roundTrip(peer, roundTripNanos);
   }
@@ -125,6 +130,7 @@ public final class LinkMeter {
             .setMemberId(peer)
             .setConnected(upSinceNanos.isPresent())
             .setHeard(now - heardNanos.orElse(now - HEARD_NANOS) < HEARD_NANOS)
+            .setPeerSettling(peerSettling)
             .setTcpRoundTripMillis(tcpRoundTripMicros / MICROS_PER_MILLI)
             .setTcpRtoMillis(tcpRtoMicros / MICROS_PER_MILLI)
             .setDamaged(damaged.summary(now))

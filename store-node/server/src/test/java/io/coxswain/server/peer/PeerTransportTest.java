@@ -74,6 +74,19 @@ class PeerTransportTest {
   }
 
   @Test
+  void aMemberThatCannotBeDialledStillTellsWhetherItIsSettling() throws Exception {
+    PeerUnderTest one = member(1, 11).listen();
+    PeerUnderTest two = member(2, 22);
+    one.connectTo(two);
+    two.connectTo(one);
+    two.transport.settling(true);
+    assertThat(one.awaitFigures(2, link -> link.telemetry().getPeerSettling()).connected())
+        .isFalse();
+    two.transport.settling(false);
+    one.awaitFigures(2, link -> !link.telemetry().getPeerSettling());
+  }
+
+  @Test
   void readsAreOverAtOnceWhereNobodyHasCalledAndSoonWhereSomebodyHas() throws Exception {
     PeerUnderTest one = member(1, 11);
     PeerUnderTest two = member(2, 22).listen();
