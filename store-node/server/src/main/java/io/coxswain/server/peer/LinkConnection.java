@@ -50,7 +50,7 @@ final class LinkConnection implements ClientResponseObserver<Envelope, Envelope>
   /// Whether the connection ends at the other member, and not at a proxy.
   private boolean direct;
 
-  private long lostCounted;
+  private final LossCounter losses;
 
   LinkConnection(Link link, LinkContext context, Purpose purpose, URI address) {
     this.link = link;
@@ -59,6 +59,7 @@ final class LinkConnection implements ClientResponseObserver<Envelope, Envelope>
     this.address = address;
     this.channel = context.dialer().channel(address, context.group(purpose), made -> socket = made);
     this.dialledAtNanos = context.clock().nanoTime();
+    this.losses = new LossCounter(dialledAtNanos);
     this.lastHeardNanos = dialledAtNanos;
     this.lastSentNanos = dialledAtNanos;
     this.lastProbeNanos = dialledAtNanos - PROBE_SPACING_NANOS;
@@ -102,6 +103,7 @@ final class LinkConnection implements ClientResponseObserver<Envelope, Envelope>
   /// Notes an echo and answers the round trip.
   long answered(Probe echo, long nowNanos) {
     lastHeardNanos = nowNanos;
+    losses.echoed(echo.getEchoNanos());
     while (!unanswered.isEmpty() && unanswered.element() - echo.getEchoNanos() <= 0) {
       unanswered.remove();
     }
@@ -115,13 +117,10 @@ final class LinkConnection implements ClientResponseObserver<Envelope, Envelope>
     TcpInfo before = inspected;
     inspected = TcpInfo.of(socket).orElse(before);
     if (before.backsOff() || inspected.backsOff()) {
-      lostCounted = inspected.lost();
+      losses.skip(inspected);
       return;
     }
-    // Word that the newest retransmissions were needless may still be on its way.
-    long more = Math.max(0, Math.min(before.lost(), inspected.lost()) - lostCounted);
-    lostCounted += more;
-    meter.retransmitted(nowNanos, more);
+    meter.retransmitted(nowNanos, losses.confirm(inspected, nowNanos));
     meter.inspected(nowNanos, inspected, direct);
   }
 

@@ -1,0 +1,43 @@
+package io.coxswain.server.peer;
+
+import io.coxswain.server.platform.TcpInfo;
+
+/// Counts the segments that one connection has lost. Not thread-safe.
+///
+/// TCP also retransmits segments that are only late, and the receiver then reports the duplicates. That report can be as late as they were. So
+/// a retransmission counts only after a later probe has been echoed.
+final class LossCounter {
+  private long counted;
+  private long suspected;
+  private long suspectedSinceNanos;
+  private long echoedNanos;
+
+  LossCounter(long nowNanos) {
+    suspectedSinceNanos = nowNanos;
+    echoedNanos = nowNanos;
+  }
+
+  /// Records the echo of the probe that was sent at that time.
+  void echoed(long sentNanos) {
+    echoedNanos = sentNanos;
+  }
+
+  /// Leaves out all retransmissions so far.
+  void skip(TcpInfo kernel) {
+    counted = kernel.lost();
+    suspected = counted;
+  }
+
+  /// Returns the losses that were confirmed since the previous call.
+  long confirm(TcpInfo kernel, long nowNanos) {
+    suspected = Math.min(suspected, kernel.lost());
+    if (echoedNanos - suspectedSinceNanos < 0) {
+      return 0;
+    }
+    long confirmed = Math.max(0, suspected - counted);
+    counted += confirmed;
+    suspected = kernel.lost();
+    suspectedSinceNanos = nowNanos;
+    return confirmed;
+  }
+}
