@@ -90,12 +90,15 @@ final class RoundTrips {
     previousDistanceNanos = distanceNanos;
     if (2 * (roundTripNanos - floor) <= pendingNanos - floor) {
       delays.record(nowNanos, pendingNanos - floor);
-      kernelDelays.record(nowNanos, Math.min(pendingKernelNanos, pendingNanos) - floor);
       pendingNanos = 0;
+    }
+    // After a step, the kernel would confirm every wait for a CPU until the distance has followed.
+    if (roundTripNanos - floor <= LATE_NANOS) {
+      kernelDelays.record(nowNanos, pendingKernelNanos - floor);
       pendingKernelNanos = 0;
     }
     pendingNanos = Math.max(pendingNanos, roundTripNanos);
-    pendingKernelNanos = Math.max(pendingKernelNanos, kernelTailNanos);
+    pendingKernelNanos = Math.max(pendingKernelNanos, Math.min(kernelTailNanos, pendingNanos));
   }
 
   synchronized boolean isLate(long roundTripNanos) {

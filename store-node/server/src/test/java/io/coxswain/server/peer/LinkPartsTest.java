@@ -6,6 +6,7 @@ import io.coxswain.raft.Bytes;
 import io.coxswain.raft.Entry;
 import io.coxswain.raft.Message;
 import io.coxswain.raft.Payload;
+import io.coxswain.server.platform.TcpInfo;
 import io.coxswain.server.sim.SeededRandomness;
 import io.coxswain.server.world.Clock;
 import java.time.Duration;
@@ -108,6 +109,21 @@ class LinkPartsTest {
     meter.answered(now, 601_000_000, false);
     meter.answered(now, 1_000_000, false);
     assertThat(meter.figures().telemetry().getDelays().getLongestMillis()).isEqualTo(600);
+  }
+
+  /// The distance follows a step only after ten seconds. Until then, every echo that waits for a CPU ends well above the old distance.
+  @Test
+  void theKernelDoesNotConfirmDelaysOfABusyHostAfterAStep() {
+    RoundTrips trips = new RoundTrips(new StillClock());
+    long now = 0;
+    for (int i = 0; i < 100; i++) {
+      now += 500_000_000;
+      long pathMicros = i < 40 ? 100 : 160_000;
+      trips.inspected(now, new TcpInfo(pathMicros, 0, 100, 0, false, 0), true);
+      trips.answered(now, 1000 * pathMicros + (i % 3 == 0 ? 400_000_000 : 0), false);
+      assertThat(trips.telemetry(now).getTcpDelays().getRecurringMillis()).isZero();
+    }
+    assertThat(trips.telemetry(now).getRoundTripMillis()).isEqualTo(160);
   }
 
   private static final class StillClock implements Clock {
