@@ -9,7 +9,9 @@ import io.coxswain.api.telemetry.Telemetry;
 import java.util.Optional;
 
 /// What a member's host does to it: whether it is short of CPU, and how much of a measured delay the host can account for.
-record HostEvidence(Telemetry measured, Limits limits) {
+///
+/// @param lastMinute whether only the pauses of the last minute count, instead of those of five minutes
+record HostEvidence(Telemetry measured, Limits limits, boolean lastMinute) {
   /// A delay this little above a pause or a retransmission is attributed to that.
   static final double EXPLAINED_MARGIN = 1.25;
 
@@ -22,6 +24,9 @@ record HostEvidence(Telemetry measured, Limits limits) {
   /// Below this, the pressure of the host is that of other processes.
   private static final double RUN_QUEUE_SHARE_NOTABLE = 0.05;
 
+  /// Garbage collections that wait for a CPU stop a process for less of the time than this.
+  private static final double STOPPED_SHARE_MAX = 0.1;
+
   private static final double RUNNING_SHARE_MIN = 0.1;
   private static final double WAIT_MILLIS_MAX = 100;
 
@@ -30,6 +35,35 @@ record HostEvidence(Telemetry measured, Limits limits) {
 
   /// An fsync, an echo or a garbage collection wakes several threads in turn, and each of them waits for a CPU.
   private static final double WAITS_IN_A_ROW = 3;
+
+  /// The thread that measures the run-queue delay sleeps this long between two waits.
+  private static final double SLEEP_MILLIS = 10;
+
+  private static final double RUN_QUEUE_SHARE_CAP = 0.99;
+
+  /// The most wake-ups that even the fastest fsync needs.
+  private static final double WAITS_PER_SYNC = 5;
+
+  /// Less than a minute, because a delay is recorded after the pause that caused it, and members report at different moments.
+  private static final long LAST_MINUTE_AGE_MILLIS_MAX = 45_000;
+
+  HostEvidence(Telemetry measured, Limits limits) {
+    this(measured, limits, false);
+  }
+
+  /// The evidence for a figure of the last minute.
+  HostEvidence inLastMinute() {
+    return new HostEvidence(measured, limits, true);
+  }
+
+  /// The evidence for recurring delays. A pause that ended well before them does not explain them.
+  ///
+  /// @param reporter the telemetry that contains the delays
+  HostEvidence during(Peaks delays, Telemetry reporter) {
+    long age = delays.getRecurringAgeMillis();
+    return new HostEvidence(
+        measured, limits, age > 0 && age + reporter.getAgeMillis() < LAST_MINUTE_AGE_MILLIS_MAX);
+  }
 
   /// The evidence of a CPU shortage, as the rest of a sentence that starts with the member's name.
   Optional<String> cpuShortage() {
@@ -69,21 +103,40 @@ record HostEvidence(Telemetry measured, Limits limits) {
     return cpuShortage().isPresent();
   }
 
+  /// The share of the time in which the member is kept from a CPU, by the measure that is worst.
+  double starvedShare() {
+    HostTelemetry host = measured.getHost();
+    return Math.max(
+        Math.max(host.getThrottledShare(), host.getStealShare()),
+        Math.max(host.getCpuPressure(), host.getRunQueueShare()));
+  }
+
   /// Whether the recurring pauses are waits for a CPU. A process that is frozen or swapped out is not on a run queue, however busy its host
-  /// is. Throttling and steal time do not reliably show on the run queue either.
+  /// is. Throttling and steal time do not reliably show on the run queue either, nor do the many safepoints of a JVM that warms up, at
+  /// which one thread waits for the others to get a CPU.
   boolean cpuExplainsPauses() {
-    double wait = Math.max(WAIT_MILLIS_MIN, longest(measured.getCpuWaits()));
-    if (!measured.hasCpuWaits() || isThrottled() || isStolenFrom()) {
+    if (!measured.hasCpuWaits() || isThrottled() || isStolenFrom() || measured.getSettling()) {
       return isShortOfCpu();
     }
-    return measured.getCpuWaits().getCount() > 0
-        && measured.getPauses().getRecurringMillis() <= waitsInARow() * wait;
+    Peaks waits = measured.getCpuWaits();
+    HostEvidence meanwhile = during(measured.getPauses(), measured);
+    double explained =
+        isOftenStopped()
+            ? EXPLAINED_MARGIN * meanwhile.recurring(waits)
+            : waitsInARow() * Math.max(WAIT_MILLIS_MIN, meanwhile.longest(waits));
+    return waits.getCount() > 0 && measured.getPauses().getRecurringMillis() <= explained;
+  }
+
+  private boolean isOftenStopped() {
+    HostTelemetry host = measured.getHost();
+    return limits.exceeds(
+        host.getStoppedShare() - host.getThrottledShare() - host.getStealShare(),
+        STOPPED_SHARE_MAX);
   }
 
   /// The recurring pause that the CPU shortage causes.
   double cpuPauseMillis() {
-    return (cpuExplainsPauses() ? measured.getPauses() : measured.getCpuWaits())
-        .getRecurringMillis();
+    return recurring(cpuExplainsPauses() ? measured.getPauses() : measured.getCpuWaits());
   }
 
   /// The longest delay that one pause of the member explains.
@@ -100,6 +153,19 @@ record HostEvidence(Telemetry measured, Limits limits) {
   /// The duration, or 0 if the host explains it.
   double beyondHost(double millis) {
     return millis > delayMillis() ? millis : 0;
+  }
+
+  /// The duration of the fastest recent fsync, or 0 if the host explains it. Waits for a CPU scatter, so the longest ones explain the slowest
+  /// fsyncs, but only the usual ones explain the fastest.
+  double syncFloorMillis() {
+    double floor = measured.getDisk().getFloorMillis();
+    if (!measured.hasCpuWaits() || isThrottled() || isStolenFrom()) {
+      return inLastMinute().beyondHost(floor);
+    }
+    double share = Math.min(RUN_QUEUE_SHARE_CAP, measured.getHost().getRunQueueShare());
+    double usualWait = SLEEP_MILLIS * share / (1 - share);
+    double recurringWait = inLastMinute().recurring(measured.getCpuWaits());
+    return floor > Math.max(WAITS_PER_SYNC * usualWait, recurringWait) ? floor : 0;
   }
 
   /// A remark to append to the evidence, or nothing.
@@ -137,7 +203,14 @@ record HostEvidence(Telemetry measured, Limits limits) {
     return limits.exceeds(measured.getHost().getStealShare(), STEAL_SHARE_MAX);
   }
 
-  private static double longest(Peaks peaks) {
-    return Math.max(peaks.getRecentMillis(), peaks.getRecurringMillis());
+  private double longest(Peaks peaks) {
+    return lastMinute && peaks.hasLastMinuteMillis()
+        ? peaks.getLastMinuteMillis()
+        : Math.max(peaks.getRecentMillis(), peaks.getRecurringMillis());
+  }
+
+  /// Rare peaks count as recurring for many minutes after the last one.
+  private double recurring(Peaks peaks) {
+    return Math.min(peaks.getRecurringMillis(), longest(peaks));
   }
 }

@@ -53,9 +53,13 @@ record LinkEvidence(ClusterTelemetry cluster, Link link, Limits limits) {
     double delay = delayMillis();
     double kernel = link.measured().getTcpDelays().getRecurringMillis();
     boolean confirmed = kernel > Math.max(KERNEL_NOISE_MILLIS, KERNEL_SHARE_MIN * delay);
-    return confirmed && delay > Math.max(sender().pauseMillis(), receiver().pauseMillis())
+    return confirmed && delay > Math.max(pauseMillis(sender()), pauseMillis(receiver()))
         ? delay
         : 0;
+  }
+
+  private double pauseMillis(HostEvidence host) {
+    return host.during(link.measured().getDelays(), cluster.of(link.from())).pauseMillis();
   }
 
   /// The recurring delay of the echoes if neither the network nor the hosts account for it, and otherwise 0.

@@ -64,7 +64,11 @@ final class MemberRules {
   /// Heartbeats don't wait for a disk; votes and writes do.
   private Optional<Symptom> disk() {
     DiskTelemetry disk = measured.getDisk();
-    double usual = host.beyondHost(disk.getRecentMillis());
+    double floor = host.syncFloorMillis();
+    double usual =
+        Math.max(
+            host.inLastMinute().beyondHost(disk.getRecentMillis()),
+            floor > Fitness.HABIT_MILLIS_MIN ? floor : 0);
     double third = limits.electionMillis() / 3.0;
     double stall = Fitness.stallLimitMillis(limits.electionMillis());
     if (limits.exceeds(usual, third)) {
@@ -74,7 +78,8 @@ final class MemberRules {
           "takes %s per fsync, but elections need less than %s"
               .formatted(millis(usual), millis(third)));
     }
-    if (host.beyondHost(disk.getStalls().getRecurringMillis()) > 0) {
+    if (host.during(disk.getStalls(), measured).beyondHost(disk.getStalls().getRecurringMillis())
+        > 0) {
       return slowDisk(
           true,
           disk.getStalls().getRecurringMillis(),
@@ -124,11 +129,13 @@ final class MemberRules {
     double pause = host.cpuPauseMillis();
     return host.cpuShortage()
         .map(shortage ->
-            limits.lateness(
-                Cause.CPU_STARVED,
-                List.of(id),
-                limits.needed(0, pause),
-                name + shortage + (pause > 0 ? " and pauses for " + millis(pause) : "")));
+            limits
+                .lateness(
+                    Cause.CPU_STARVED,
+                    List.of(id),
+                    limits.needed(0, pause),
+                    name + shortage + (pause > 0 ? " and pauses for " + millis(pause) : ""))
+                .withSize(host.starvedShare()));
   }
 
   private Optional<Symptom> pauses() {

@@ -17,10 +17,27 @@ public final class Recurrence {
 
   /// @param agesMillis of the events, the newest first
   public static boolean goesOn(List<Long> agesMillis) {
+    return agesMillis.size() >= EVENTS_MIN && agesMillis.getFirst() < quietMillis(agesMillis);
+  }
+
+  /// How many of the newest events count, at most [#EVENTS_MAX]. Those of a series that had ceased do not, so that a stray event does not
+  /// bring it back.
+  ///
+  /// @param agesMillis of the events, the newest first
+  public static int currentEvents(List<Long> agesMillis) {
     int events = Math.min(agesMillis.size(), EVENTS_MAX);
-    if (events < EVENTS_MIN) {
-      return false;
+    for (int i = 1; i < events && agesMillis.size() - i >= EVENTS_MIN; i++) {
+      long gap = agesMillis.get(i) - agesMillis.get(i - 1);
+      if (gap >= QUIET_MILLIS_MIN && gap >= quietMillis(agesMillis.subList(i, agesMillis.size()))) {
+        return i;
+      }
     }
+    return events;
+  }
+
+  /// The time without an event after which a series has ceased.
+  private static long quietMillis(List<Long> agesMillis) {
+    int events = Math.min(agesMillis.size(), EVENTS_MAX);
     // The longest interval does not count: it may lie between trouble that is over and one stray
     // event.
     long longest =
@@ -29,6 +46,6 @@ public final class Recurrence {
             .max()
             .orElseThrow();
     long interval = (agesMillis.get(events - 1) - agesMillis.getFirst() - longest) / (events - 2);
-    return agesMillis.getFirst() < Math.max(QUIET_MILLIS_MIN, QUIET_INTERVALS * interval);
+    return Math.max(QUIET_MILLIS_MIN, QUIET_INTERVALS * interval);
   }
 }

@@ -8,6 +8,10 @@ import java.util.List;
 /// @param size orders symptoms of one cause
 /// @param evidence which number against which limit
 record Symptom(Cause cause, List<Long> members, boolean harmful, double size, String evidence) {
+  Symptom withSize(double other) {
+    return new Symptom(cause, members, harmful, other, evidence);
+  }
+
   static String percent(double share) {
     return share < 0.1 ? Math.round(share * 1000) / 10.0 + " %" : Math.round(share * 100) + " %";
   }

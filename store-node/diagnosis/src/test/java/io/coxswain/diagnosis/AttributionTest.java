@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import io.coxswain.api.telemetry.Finding;
 import io.coxswain.api.telemetry.LinkTelemetry.Path;
 import io.coxswain.api.telemetry.Peaks;
+import io.coxswain.tempo.Timing;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -79,6 +80,91 @@ class AttributionTest {
         .containsExactly("SlowDisk c", "LongPauses b", "CpuStarved b", "CpuStarved c");
   }
 
+  /// Pauses of 1500 ms were rare enough to count as recurring two minutes after the last one. The host is still busy.
+  private void afterLongWaits(long id) {
+    onBusyHost(id, 40);
+    Peaks waits = recurring(1500).toBuilder().setLastMinuteMillis(60).build();
+    patient.member(id).setPauses(waits).setCpuWaits(waits);
+  }
+
+  private static Peaks recurringFor(long ageMillis, double millis) {
+    return recurring(millis).toBuilder()
+        .setRecurringAgeMillis(ageMillis)
+        .setLastMinuteMillis(millis)
+        .build();
+  }
+
+  @Test
+  void pausesThatHaveEndedDoNotHideALaterFault() {
+    afterLongWaits(1);
+    afterLongWaits(2);
+    afterLongWaits(3);
+    patient.member(1).getDiskBuilder().setRecentMillis(400);
+    patient.member(2).setPauses(recurringFor(30_000, 900));
+    patient
+        .link(3, 1)
+        .setPath(Path.DIRECT)
+        .setDelays(recurringFor(30_000, 800))
+        .setTcpDelays(recurring(800));
+    assertThat(named()).contains("SlowDisk a", "LongPauses b", "NetworkJitter a to c");
+  }
+
+  @Test
+  void pausesThatHaveEndedStillExplainTheDelaysOfTheirTime() {
+    afterLongWaits(2);
+    patient.member(2).getDiskBuilder().setStalls(recurringFor(150_000, 1400));
+    patient
+        .link(1, 2)
+        .setPath(Path.DIRECT)
+        .setDelays(recurringFor(150_000, 1400))
+        .setTcpDelays(recurring(800));
+    assertThat(named()).containsExactly("CpuStarved b");
+  }
+
+  @Test
+  void aDiskIsSlowIfEvenItsFastestFsyncExceedsTheUsualWaitsForACpu() {
+    onBusyHost(2, 300);
+    patient.member(2).getHostBuilder().setRunQueueShare(0.75);
+    patient.member(2).getDiskBuilder().setRecentMillis(900).setFloorMillis(450);
+    onBusyHost(3, 300);
+    patient.member(3).getHostBuilder().setRunQueueShare(0.95);
+    patient.member(3).getDiskBuilder().setRecentMillis(900).setFloorMillis(850);
+    assertThat(named()).containsExactly("SlowDisk b", "CpuStarved c", "CpuStarved b");
+  }
+
+  @Test
+  void aMemberThatIsOftenStoppedIsFrozenHoweverLongItWaitsForACpu() {
+    for (long id = 2; id <= 3; id++) {
+      onBusyHost(id, 350);
+      patient.member(id).setPauses(recurring(980)).getHostBuilder().setStoppedShare(0.25);
+    }
+    patient.member(3).getHostBuilder().setThrottledShare(0.2);
+    assertThat(named()).containsExactlyInAnyOrder("LongPauses b", "CpuStarved b", "CpuStarved c");
+  }
+
+  @Test
+  void manyShortStopsDoNotTurnWaitsForACpuIntoLongPauses() {
+    onBusyHost(2, 512);
+    patient.member(2).getHostBuilder().setStoppedShare(0.12);
+    assertThat(named()).containsExactly("CpuStarved b");
+  }
+
+  @Test
+  void thePausesOfAStarvedMemberThatIsSettlingAreBlamedOnItsCpu() {
+    onBusyHost(2, 200);
+    patient.member(2).setSettling(true).setPauses(recurring(1198));
+    assertThat(named()).containsExactly("CpuStarved b");
+  }
+
+  @Test
+  void theMemberThatIsMostStarvedNowComesFirst() {
+    patient.timing = new Timing(100, 2000, 100);
+    onBusyHost(2, 400);
+    onBusyHost(3, 90);
+    patient.member(3).getHostBuilder().setThrottledShare(1).setLimitCores(0.1);
+    assertThat(named()).containsExactly("CpuStarved c", "CpuStarved b");
+  }
+
   @Test
   void manyWaitingWritesAreOverloadEvenOnABusyHost() {
     onBusyHost(1, 40);
@@ -116,6 +202,25 @@ class AttributionTest {
     assertThat(named()).isEmpty();
   }
 
+  /// The leader dials the member's old address, so it has no telemetry of the new process.
+  @ParameterizedTest(name = "heard by the leader: {0}")
+  @ValueSource(booleans = {true, false})
+  void aRestartedMemberIsBehindAOneWayPathOnlyOnceItHasSettled(boolean heard) {
+    patient.member(3).setAgeMillis(20_000);
+    patient.link(1, 3).setConnected(false).setHeard(heard).setPeerSettling(heard);
+    patient.link(2, 3).setConnected(!heard).setHeard(heard).setPeerSettling(true);
+    assertThat(named()).isEmpty();
+    patient.link(1, 3).setPeerSettling(false);
+    patient.link(2, 3).setPeerSettling(false);
+    assertThat(named()).contains("OneWayPath a to c");
+  }
+
+  @Test
+  void aMemberThatWasCutOffWhileItSettledDoesNotCountAsSettlingForever() {
+    patient.link(1, 3).setConnected(false).setHeard(false).setPeerSettling(true);
+    assertThat(named()).containsExactly("OneWayPath a to c");
+  }
+
   @Test
   void thePeaksThatAnOlderMemberKeepsFromItsStartDoNotCount() {
     Peaks ofTheStart = recurring(8421).toBuilder().setNewestAgeMillis(20_000).build();
@@ -140,25 +245,6 @@ class AttributionTest {
     assertThat(patient.after(30))
         .extracting(Finding::getCulprit, Finding::getSinceUnixMillis)
         .containsExactly(tuple("c", 62_000L));
-  }
-
-  /// The leader dials the member's old address, so it has no telemetry of the new process.
-  @ParameterizedTest(name = "heard by the leader: {0}")
-  @ValueSource(booleans = {true, false})
-  void aRestartedMemberIsBehindAOneWayPathOnlyOnceItHasSettled(boolean heard) {
-    patient.member(3).setAgeMillis(20_000);
-    patient.link(1, 3).setConnected(false).setHeard(heard).setPeerSettling(heard);
-    patient.link(2, 3).setConnected(!heard).setHeard(heard).setPeerSettling(true);
-    assertThat(named()).isEmpty();
-    patient.link(1, 3).setPeerSettling(false);
-    patient.link(2, 3).setPeerSettling(false);
-    assertThat(named()).contains("OneWayPath a to c");
-  }
-
-  @Test
-  void aMemberThatWasCutOffWhileItSettledDoesNotCountAsSettlingForever() {
-    patient.link(1, 3).setConnected(false).setHeard(false).setPeerSettling(true);
-    assertThat(named()).containsExactly("OneWayPath a to c");
   }
 
   @Test

@@ -17,6 +17,11 @@ public final class DiskMeter {
 
   private static final int SYNCS_MIN = 5;
 
+  /// As long as the window of the run-queue delay, with which the diagnosis compares the floor.
+  private static final int FLOOR_SECONDS = 25;
+
+  private static final long FLOOR_AGE_NANOS_MAX = 5_000_000_000L;
+
   private final Clock clock;
   private final SlidingHistogram syncs;
   private volatile SlidingHistogram lastMinute;
@@ -27,6 +32,11 @@ public final class DiskMeter {
   private final ArrayDeque<Handed> waiting = new ArrayDeque<>();
 
   private long persistedNanos;
+
+  /// Guarded by itself, as is `syncedNanos`.
+  private final WindowedMinimum floor = new WindowedMinimum(FLOOR_SECONDS);
+
+  private long syncedNanos;
 
   public DiskMeter(Clock clock) {
     this.persistedNanos = clock.nanoTime();
@@ -52,6 +62,10 @@ public final class DiskMeter {
     syncs.record(nanos);
     lastMinute.record(nanos);
     longestSyncNanos.accumulateAndGet(nanos, Math::max);
+    synchronized (floor) {
+      syncedNanos = clock.nanoTime();
+      floor.add(syncedNanos, nanos);
+    }
   }
 
   /// The longest fsync since the last call, so it serves one caller; 0 if there was none.
@@ -98,9 +112,18 @@ public final class DiskMeter {
     return DiskTelemetry.newBuilder()
         .setP99Millis(slowMillis(figures()))
         .setRecentMillis(slowMillis(lastMinute.figures()))
+        .setFloorMillis(floorNanos(nowNanos) / NANOS_PER_MILLI)
         .setStalls(stalls.summary(nowNanos))
         .setUnsyncedMillis(oldestUnsyncedNanos() / NANOS_PER_MILLI)
         .build();
+  }
+
+  private long floorNanos(long nowNanos) {
+    synchronized (floor) {
+      boolean known =
+          floor.seconds() == FLOOR_SECONDS && nowNanos - syncedNanos < FLOOR_AGE_NANOS_MAX;
+      return known ? floor.smallest(0) : 0;
+    }
   }
 
   private static double slowMillis(Figures syncs) {

@@ -17,6 +17,7 @@ public final class PeakLog {
   private static final int EXCEEDANCES_MAX = 50;
 
   private static final long SECOND_NANOS = 1_000_000_000L;
+  private static final long MINUTE_NANOS = 60 * SECOND_NANOS;
   private static final long RECENT_NANOS = 300 * SECOND_NANOS;
   private static final double NANOS_PER_MILLI = 1e6;
 
@@ -67,19 +68,25 @@ public final class PeakLog {
     int count = all.size();
     long[] sizes = new long[count];
     long recent = 0;
+    long lastMinute = 0;
     for (int i = 0; i < count; i++) {
       sizes[i] = all.get(i).nanos;
-      recent = nowNanos - all.get(i).atNanos < RECENT_NANOS ? Math.max(recent, sizes[i]) : recent;
+      long age = nowNanos - all.get(i).atNanos;
+      recent = age < RECENT_NANOS ? Math.max(recent, sizes[i]) : recent;
+      lastMinute = age < MINUTE_NANOS ? Math.max(lastMinute, sizes[i]) : lastMinute;
     }
     Arrays.sort(sizes);
     int exceedances = Math.min(count, EXCEEDANCES_MAX);
     long threshold = count > exceedances ? sizes[count - exceedances - 1] : thresholdNanos;
     double mean = Arrays.stream(sizes, count - exceedances, count).average().orElseThrow();
+    Peak recurring = recurring(all, sizes[count - 1], nowNanos);
     return Peaks.newBuilder()
         .setCount(count)
         .setLongestMillis(sizes[count - 1] / NANOS_PER_MILLI)
         .setSecondLongestMillis(count > 1 ? sizes[count - 2] / NANOS_PER_MILLI : 0)
-        .setRecurringMillis(recurringNanos(all, sizes[count - 1], nowNanos) / NANOS_PER_MILLI)
+        .setRecurringMillis(recurring.nanos / NANOS_PER_MILLI)
+        .setRecurringAgeMillis(ageMillis(recurring, nowNanos))
+        .setLastMinuteMillis(lastMinute / NANOS_PER_MILLI)
         .setRecentMillis(recent / NANOS_PER_MILLI)
         .setNewestAgeMillis(ageMillis(all.getFirst(), nowNanos))
         .setExceedances(exceedances)
@@ -89,17 +96,24 @@ public final class PeakLog {
   }
 
   /// Takes in ever smaller peaks until they go on, so that neither old large ones hide present trouble, nor present noise keeps old trouble alive.
-  private long recurringNanos(List<Peak> all, long longest, long nowNanos) {
+  ///
+  /// @return their typical size, at the moment of the oldest one that counts
+  private Peak recurring(List<Peak> all, long longest, long nowNanos) {
     for (long size = longest; size > thresholdNanos; size /= 2) {
       long above = size / 2;
-      List<Peak> newest =
-          all.stream().filter(peak -> peak.nanos > above).limit(Recurrence.EVENTS_MAX).toList();
-      if (Recurrence.goesOn(newest.stream().map(peak -> ageMillis(peak, nowNanos)).toList())) {
-        return Math.min(
-            size, newest.stream().mapToLong(Peak::nanos).sorted().toArray()[newest.size() / 2]);
+      List<Peak> large =
+          all.stream()
+              .filter(peak -> peak.nanos > above)
+              .limit(2L * Recurrence.EVENTS_MAX)
+              .toList();
+      List<Long> ages = large.stream().map(peak -> ageMillis(peak, nowNanos)).toList();
+      List<Peak> newest = large.subList(0, Recurrence.currentEvents(ages));
+      if (Recurrence.goesOn(ages.subList(0, newest.size()))) {
+        long median = newest.stream().mapToLong(Peak::nanos).sorted().toArray()[newest.size() / 2];
+        return new Peak(newest.getLast().atNanos, Math.min(size, median));
       }
     }
-    return 0;
+    return new Peak(nowNanos, 0);
   }
 
   private static long ageMillis(Peak peak, long nowNanos) {

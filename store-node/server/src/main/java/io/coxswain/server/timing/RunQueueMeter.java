@@ -23,13 +23,17 @@ public final class RunQueueMeter {
 
   private final HostFiles files;
   private final SettledPeaks waits = new SettledPeaks(PeakLog.NOISE);
-  private final ArrayDeque<Reading> samples = new ArrayDeque<>();
+  private final ArrayDeque<Sample> samples = new ArrayDeque<>();
   private Optional<Reading> last = Optional.empty();
   private OptionalLong triedNanos = OptionalLong.empty();
   private volatile boolean available;
   private volatile double share;
+  private volatile double stoppedShare;
+  private long stoppedNanos;
 
   private record Reading(long atNanos, long waitedNanos) {}
+
+  private record Sample(long atNanos, long waitedNanos, long stoppedNanos) {}
 
   RunQueueMeter(HostFiles files) {
     this.files = files;
@@ -47,8 +51,9 @@ public final class RunQueueMeter {
     last = read(nowNanos);
     available = last.isPresent();
     if (last.isPresent() && before.isPresent()) {
-      waits.record(
-          nowNanos, Math.min(lateNanos, last.get().waitedNanos - before.get().waitedNanos));
+      long waited = Math.min(lateNanos, last.get().waitedNanos - before.get().waitedNanos);
+      waits.record(nowNanos, waited);
+      stoppedNanos += paused && !waits.isSettling() ? lateNanos - waited : 0;
     }
     last.ifPresent(this::sample);
   }
@@ -58,11 +63,12 @@ public final class RunQueueMeter {
       return;
     }
     if (!samples.isEmpty()) {
-      Reading first = samples.size() < SAMPLES_MAX ? samples.getFirst() : samples.removeFirst();
-      double waited = (double) (now.waitedNanos - first.waitedNanos);
-      share = Math.clamp(waited / (double) (now.atNanos - first.atNanos), 0, 1);
+      Sample first = samples.size() < SAMPLES_MAX ? samples.getFirst() : samples.removeFirst();
+      double elapsed = (double) (now.atNanos - first.atNanos);
+      share = Math.clamp((double) (now.waitedNanos - first.waitedNanos) / elapsed, 0, 1);
+      stoppedShare = Math.clamp((double) (stoppedNanos - first.stoppedNanos) / elapsed, 0, 1);
     }
-    samples.add(now);
+    samples.add(new Sample(now.atNanos, now.waitedNanos, stoppedNanos));
   }
 
   private Optional<Reading> read(long nowNanos) {
@@ -89,5 +95,10 @@ public final class RunQueueMeter {
   /// The share of the last 30 s that was spent waiting for a CPU.
   public double share() {
     return share;
+  }
+
+  /// The share of the last 30 s that was spent in pauses without waiting for a CPU, except while the member was settling.
+  public double stoppedShare() {
+    return stoppedShare;
   }
 }

@@ -76,7 +76,9 @@ public final class OwnTelemetry {
             .setUptimeMillis(TimeUnit.NANOSECONDS.toMillis(nowNanos - startNanos))
             .setDisk(meters.disk().telemetry(nowNanos))
             .setHost(
-                meters.host().telemetry(nowNanos).toBuilder().setRunQueueShare(runQueue.share()))
+                meters.host().telemetry(nowNanos).toBuilder()
+                    .setRunQueueShare(runQueue.share())
+                    .setStoppedShare(runQueue.stoppedShare()))
             .setPauses(meters.pauses().peaks(nowNanos))
             .setContactDelays(meters.contact().delays(nowNanos))
             .setTimerShare(meters.campaigns().timerShare(nowNanos))

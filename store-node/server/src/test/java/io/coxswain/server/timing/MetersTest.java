@@ -79,6 +79,20 @@ class MetersTest {
   }
 
   @Test
+  void theFloorIsTheFastestFsyncOfADiskThatIsInUse() {
+    DiskMeter meter = new DiskMeter(clock);
+    meter.synced(MILLI);
+    for (int i = 1; i <= 25; i++) {
+      assertThat(meter.telemetry(clock.nanoTime()).getFloorMillis()).isLessThanOrEqualTo(1);
+      clock.advanceSeconds(1);
+      meter.synced((400 + i) * MILLI);
+    }
+    assertThat(meter.telemetry(clock.nanoTime()).getFloorMillis()).isEqualTo(401);
+    clock.advanceSeconds(6);
+    assertThat(meter.telemetry(clock.nanoTime()).getFloorMillis()).isZero();
+  }
+
+  @Test
   void aGapThatGrowsIsOnePeak() {
     ContactMeter meter = new ContactMeter(clock, new StallLog((_, _) -> 0));
     for (long gap : new long[] {10, 60, 110, 12, 70, 5, 200}) {

@@ -47,6 +47,24 @@ class PeakLogTest {
   }
 
   @Test
+  void troubleThatHasCeasedIsBackOnlyWithThreeNewPeaks() {
+    record(20, 2000, 900);
+    assertThat(record(1, 100_000, 900).getRecurringMillis()).isZero();
+    assertThat(record(1, 5000, 900).getRecurringMillis()).isZero();
+    assertThat(record(1, 5000, 900).getRecurringMillis()).isEqualTo(900);
+  }
+
+  @Test
+  void theLastMinuteAndTheAgeOfTheRecurringPeaksAreReported() {
+    record(5, 2000, 1500);
+    assertThat(record(40, 2000, 100))
+        .returns(1500.0, Peaks::getRecentMillis)
+        .returns(100.0, Peaks::getLastMinuteMillis)
+        .returns(100.0, Peaks::getRecurringMillis)
+        .returns(16_000L, Peaks::getRecurringAgeMillis);
+  }
+
+  @Test
   void theTailIsTheLargestFifty() {
     record(100, 1000, 60);
     record(25, 1000, 100);

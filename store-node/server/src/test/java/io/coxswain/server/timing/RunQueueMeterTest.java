@@ -35,6 +35,25 @@ class RunQueueMeterTest {
   }
 
   @Test
+  void theRestOfAPauseCountsAsStopped() {
+    for (int i = 0; i < 20; i++) {
+      wake(990, 990);
+      wake(990, 490);
+    }
+    assertThat(meter.share()).isCloseTo(0.74, within(0.02));
+    assertThat(meter.stoppedShare()).isCloseTo(0.25, within(0.02));
+  }
+
+  @Test
+  void theStopsOfASettlingMemberDoNotCount() {
+    meter.settling(true);
+    for (int i = 0; i < 40; i++) {
+      wake(990, 490);
+    }
+    assertThat(meter.stoppedShare()).isZero();
+  }
+
+  @Test
   void theWaitsOfASettlingMemberAreForgotten() {
     meter.settling(true);
     wake(0, 0);
