@@ -108,8 +108,8 @@ public final class LinkMeter {
   /// @param peerSettling whether the other member says that it is starting or catching up
   public void answered(long nowNanos, long roundTripNanos, boolean peerSettling) {
     this.peerSettling = peerSettling;
-    roundTrips.answered(nowNanos, roundTripNanos, settling || peerSettling);
     witness.roundTrip(peer, roundTripNanos);
+    roundTrips.answered(nowNanos, roundTripNanos, settling || peerSettling);
   }
 
   public LinkFigures figures() {
