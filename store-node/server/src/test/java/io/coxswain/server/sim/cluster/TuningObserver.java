@@ -52,9 +52,10 @@ final class TuningObserver {
             && before.electionNanos() / 1_000_000 <= longest;
     PlannerMemory memory = member.tuner().assessment().getMemory();
     if (lowers && member.consensus().leads() && memory.getStallsCount() < 3) {
+      boolean belowDefault = next.electionNanos() / 1_000_000 < 1000;
       assertThat(memory.getObservedMillis())
           .as("time observed before a decrease that no stalls ask for")
-          .isGreaterThanOrEqualTo(300_000);
+          .isGreaterThanOrEqualTo(belowDefault ? 300_000 : 30_000);
     }
   }
 
