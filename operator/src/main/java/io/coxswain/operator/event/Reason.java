@@ -386,8 +386,8 @@ public enum Reason {
   BACKUP_AGENT_DOWN(
       Where.BACKUP,
       "The backup agent does not respond.",
-      "Check whether its pod lacks a volume, a Secret or node capacity. If the pod is running,"
-          + " allow the operator to reach its port 2382."),
+      "Check whether its pod lacks a volume, a Secret or node capacity, or was OOM-killed. If the"
+          + " pod is running, allow the operator to reach its port 2382."),
   BACKUP_STORAGE_FAILING(
       Where.BACKUP,
       "The backup storage is unreachable, full or denies access. The agent buffers changes.",
