@@ -31,7 +31,7 @@ train() {
   "$JAVA_HOME/bin/java" -cp "$lib/*" -XX:TieredStopAtLevel=1 --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED \
     "$@" >"$run/load" 2>&1 ||
     {
-      echo "train-aot: the cache knows less than it could, because $1 failed:"
+      echo "train-aot: $1 failed, so the AOT cache is incomplete. Members work but warm up more slowly; build again on an idle machine. Its output:"
       tail -n 12 "$run/load"
     } >&2
 }
