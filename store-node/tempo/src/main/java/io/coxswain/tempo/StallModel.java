@@ -27,6 +27,10 @@ final class StallModel {
   /// Pre-vote, vote and first commit take a round trip each. The vote takes two fsyncs and the commit one.
   private static final int STEPS_PER_CHANGE = 3;
 
+  /// A paused member's fsyncs look slow, though it takes no part in its own replacement. Three measured changes correct an estimate that
+  /// is too low, but one that is too high prevents the changes that would correct it.
+  private static final double ESTIMATED_SYNC_MILLIS_MAX = 20;
+
   /// A new leader needs about this long to record that an abandoned lease has aged. Under shorter terms it never expires.
   private static final double LEASE_DELAY_MILLIS = 2000;
 
@@ -46,7 +50,8 @@ final class StallModel {
 
   /// An estimate stands in for the changes that the last hour did not have.
   private static double changeMillis(Measurements measured) {
-    double estimate = STEPS_PER_CHANGE * (measured.roundTripMillis() + measured.syncMillis());
+    double sync = Math.min(measured.syncMillis(), ESTIMATED_SYNC_MILLIS_MAX);
+    double estimate = STEPS_PER_CHANGE * (measured.roundTripMillis() + sync);
     DoubleStream recent =
         measured.stalls().stream()
             .filter(stall -> stall.kind() == Stall.Kind.LEADER_CHANGE)

@@ -62,7 +62,6 @@ class TempoPlannerTest {
   @Test
   void timeoutsThatCostAlmostTheSameDoNotAlternateWithEachStall() {
     cluster.minutes(10);
-    cluster.sync = 300;
     starve(4);
     cluster.changes.clear();
     starve(20);
@@ -73,10 +72,18 @@ class TempoPlannerTest {
 
   private void starve(int rounds) {
     for (int i = 0; i < rounds; i++) {
+      cluster.stall(Stall.Kind.LEADER_CHANGE, 900);
       cluster.stalls(3, 2, QUORUM_GAP, 4000);
       cluster.stalls(i % 2 == 0 ? 1 : 0, 2, LEADER_PAUSE, 4000);
       cluster.stalls(2, 2, LEADER_PAUSE, i % 4 < 2 ? 1500 : 3000);
     }
+  }
+
+  @Test
+  void aThrottledLeaderIsReplacedThoughItsFsyncsLookSlow() {
+    cluster.sync = 900;
+    cluster.stalls(10, 2, LEADER_PAUSE, 900);
+    assertThat(cluster.changes).containsExactly("50/300");
   }
 
   @Test
