@@ -65,14 +65,12 @@ class TempoPlannerTest {
     starve(4);
     cluster.changes.clear();
     starve(20);
-    assertThat(cluster.changes)
-        .as("one decrease after the hold, and its reversal")
-        .hasSizeLessThanOrEqualTo(2);
+    assertThat(cluster.changes).isEmpty();
   }
 
   private void starve(int rounds) {
     for (int i = 0; i < rounds; i++) {
-      cluster.stall(Stall.Kind.LEADER_CHANGE, 900);
+      cluster.stall(Stall.Kind.LEADER_CHANGE, 1000);
       cluster.stalls(3, 2, QUORUM_GAP, 4000);
       cluster.stalls(i % 2 == 0 ? 1 : 0, 2, LEADER_PAUSE, 4000);
       cluster.stalls(2, 2, LEADER_PAUSE, i % 4 < 2 ? 1500 : 3000);
