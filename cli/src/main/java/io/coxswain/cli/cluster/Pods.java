@@ -1,5 +1,6 @@
 package io.coxswain.cli.cluster;
 
+import io.coxswain.operator.view.OwnContainer;
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -11,8 +12,7 @@ final class Pods {
 
   /// Empty: its container runs.
   static Optional<String> whyNotRunning(Pod pod) {
-    Optional<ContainerState> state =
-        pod.getStatus().getContainerStatuses().stream().findFirst().map(ContainerStatus::getState);
+    Optional<ContainerState> state = OwnContainer.status(pod).map(ContainerStatus::getState);
     if (state.map(ContainerState::getRunning).isPresent()) {
       return Optional.empty();
     }

@@ -12,12 +12,13 @@ import io.coxswain.cli.cluster.Members;
 import io.coxswain.cli.cluster.Reply;
 import io.coxswain.crd.v1alpha1.StoreBackup;
 import io.coxswain.operator.view.AuxiliaryPod;
+import io.coxswain.operator.view.OwnContainer;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.fabric8.kubernetes.client.dsl.PodResource;
+import io.fabric8.kubernetes.client.dsl.ContainerResource;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -173,11 +174,13 @@ public final class Bundle {
 
   private void logs(KubernetesCluster kubernetes) throws InterruptedException {
     for (Pod pod : KubernetesCluster.ifAllowed(() -> pods(kubernetes))) {
-      PodResource logged = kubernetes.client().pods().resource(pod);
+      ContainerResource logged =
+          kubernetes.client().pods().resource(pod).inContainer(OwnContainer.name(pod));
       String file = "logs/" + pod.getMetadata().getName();
       add(file + ".log", () -> logged.withReadyWaitTimeout(0).tailingLines(LOG_LINES).getLog());
-      if (pod.getStatus().getContainerStatuses().stream()
-          .anyMatch(container -> container.getRestartCount() > 0)) {
+      if (OwnContainer.status(pod)
+          .filter(container -> container.getRestartCount() > 0)
+          .isPresent()) {
         add(
             file + ".previous.log",
             () -> logged.withReadyWaitTimeout(0).terminated().tailingLines(LOG_LINES).getLog());
@@ -196,7 +199,12 @@ public final class Bundle {
         .inAnyNamespace()
         .withLabel("app.kubernetes.io/name", "coxswain-operator")
         .resources()
-        .flatMap(pod -> pod.withReadyWaitTimeout(0).tailingLines(10 * LOG_LINES).getLog().lines())
+        .flatMap(pod ->
+            pod.inContainer("operator")
+                .withReadyWaitTimeout(0)
+                .tailingLines(10 * LOG_LINES)
+                .getLog()
+                .lines())
         .filter(line ->
             line.contains(" " + kubernetes.title() + ":")
                 || (line.contains('"' + namespace + '"') && line.contains('"' + name + '"')))

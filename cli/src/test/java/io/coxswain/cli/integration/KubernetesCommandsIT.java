@@ -110,8 +110,8 @@ class KubernetesCommandsIT {
         "v1",
         "Pod",
         "config-2",
-        "status: {containerStatuses: [{restartCount: 4, state: {waiting: {reason:"
-            + " CrashLoopBackOff}}}]}");
+        "status: {containerStatuses: [{name: proxy, state: {running: {}}}, {name: store,"
+            + " restartCount: 4, state: {waiting: {reason: CrashLoopBackOff}}}]}");
 
     assertThat(cli.run("diagnose", "config").out())
         .containsIgnoringWhitespaces(remedy)
@@ -124,8 +124,8 @@ class KubernetesCommandsIT {
         "v1",
         "Pod",
         "config-2",
-        "status: {containerStatuses: [{restartCount: 4, state: {waiting: {reason:"
-            + " CrashLoopBackOff}}}]}");
+        "status: {containerStatuses: [{name: proxy, state: {running: {}}}, {name: store,"
+            + " restartCount: 4, state: {waiting: {reason: CrashLoopBackOff}}}]}");
     Cli.Result result = cli.run("diagnose", "config");
 
     assertThat(result.exitCode()).isEqualTo(2);

@@ -1,6 +1,7 @@
 package io.coxswain.operator.observe;
 
 import io.coxswain.operator.view.NodeView;
+import io.coxswain.operator.view.OwnContainer;
 import io.fabric8.kubernetes.api.model.ContainerStateWaiting;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -16,6 +17,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Why pods don't run, in the words of whoever keeps them from it: the API server that refuses them, the
@@ -102,17 +104,21 @@ final class PodBlockers {
     return since == null || Instant.parse(since).plus(SCHEDULED_WITHIN).isBefore(now);
   }
 
+  /// A sidecar or an injected init container that cannot start blocks the pod too, and is named.
   private static Optional<String> waiting(Pod pod) {
-    return Optional.ofNullable(pod.getStatus())
-        .map(status -> status.getContainerStatuses())
-        .orElse(List.of())
-        .stream()
+    return Optional.ofNullable(pod.getStatus()).stream()
+        .flatMap(status ->
+            Stream.concat(
+                status.getInitContainerStatuses().stream(), status.getContainerStatuses().stream()))
         .flatMap(container ->
             Optional.ofNullable(container.getState())
                 .map(state -> state.getWaiting())
                 .filter(state -> WAITING.contains(state.getReason()))
+                .map(state ->
+                    OwnContainer.name(pod).equals(container.getName())
+                        ? words(state)
+                        : "container %s: %s".formatted(container.getName(), words(state)))
                 .stream())
-        .map(PodBlockers::words)
         .findFirst();
   }
 

@@ -6,6 +6,7 @@ import io.coxswain.operator.view.CertificateSources;
 import io.coxswain.operator.view.ClusterNames;
 import io.coxswain.operator.view.ContainerMark;
 import io.coxswain.operator.view.ObjectView;
+import io.coxswain.operator.view.OwnContainer;
 import io.coxswain.operator.view.PodView;
 import io.coxswain.operator.view.SecretView;
 import io.coxswain.operator.view.StatefulSetView;
@@ -15,6 +16,7 @@ import io.coxswain.operator.view.UserAnnotations;
 import io.coxswain.operator.view.VolumePlace;
 import io.coxswain.operator.view.VolumeView;
 import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
@@ -65,10 +67,7 @@ final class Views {
   }
 
   static PodView of(Pod pod) {
-    List<ContainerStatus> containers =
-        Optional.ofNullable(pod.getStatus())
-            .map(status -> status.getContainerStatuses())
-            .orElse(List.of());
+    Optional<ContainerStatus> container = OwnContainer.status(pod);
     boolean ready =
         Optional.ofNullable(pod.getStatus())
             .map(status -> status.getConditions())
@@ -81,13 +80,11 @@ final class Views {
         pod.getMetadata().getUid(),
         Optional.ofNullable(pod.getSpec()).map(spec -> spec.getNodeName()),
         Optional.ofNullable(pod.getStatus()).map(status -> status.getPodIP()),
-        containers.stream()
-            .anyMatch(container ->
-                container.getState() != null && container.getState().getRunning() != null),
+        container.map(ContainerStatus::getState).map(ContainerState::getRunning).isPresent(),
         ready,
         pod.getMetadata().getDeletionTimestamp() != null,
-        containers.stream().mapToInt(ContainerStatus::getRestartCount).sum(),
-        containers.stream().flatMap(container -> lastError(container).stream()).findFirst(),
+        container.map(ContainerStatus::getRestartCount).orElse(0),
+        container.flatMap(Views::lastError),
         template(pod.getMetadata().getAnnotations()));
   }
 

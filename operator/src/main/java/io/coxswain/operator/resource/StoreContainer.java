@@ -5,6 +5,7 @@ import io.coxswain.crd.v1alpha1.VersionStatus;
 import io.coxswain.operator.assess.WantedSpace;
 import io.coxswain.operator.view.ClusterNames;
 import io.coxswain.operator.view.ClusterView;
+import io.coxswain.operator.view.OwnContainer;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.EnvVar;
@@ -47,7 +48,7 @@ final class StoreContainer {
 
   static Container of(ClusterView view, VersionStatus version, StorePorts ports) {
     return base(view, version)
-        .withName("store")
+        .withName(OwnContainer.STORE)
         .withArgs(arguments(view, ports))
         .withEnv(environment(view))
         .withPorts(ports.ports())

@@ -30,12 +30,15 @@ public final class ContainerMark {
     return container(set).map(ContainerMark::of);
   }
 
-  /// The container of its next pod.
+  /// The store container in its pod template.
   public static Optional<Container> container(StatefulSet set) {
     return Optional.ofNullable(set.getSpec())
         .flatMap(spec -> Optional.ofNullable(spec.getTemplate()))
         .flatMap(template -> Optional.ofNullable(template.getSpec()))
-        .flatMap(pod -> pod.getContainers().stream().findFirst());
+        .flatMap(pod ->
+            pod.getContainers().stream()
+                .filter(container -> OwnContainer.STORE.equals(container.getName()))
+                .findFirst());
   }
 
   private static Map<String, String> amounts(Optional<Map<String, Quantity>> resources) {

@@ -2,6 +2,7 @@ package io.coxswain.operator.model;
 
 import io.coxswain.operator.assess.ByteSize;
 import io.coxswain.operator.model.ModelWire.Break;
+import io.coxswain.operator.observe.ModelSidecar;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -39,6 +40,8 @@ public final class HostileKubernetes implements LongConsumer {
       this.world = new ModelWorld(cluster);
       this.faults = new ModelFaults(random, cluster, Math.floorMod(seed, TLS_EVERY) == TLS_AT);
       cluster.startMillis = 1000L * random.nextInt(4);
+      cluster.nodes.sidecar =
+          ModelSidecar.values()[new Random(~seed).nextInt(ModelSidecar.values().length)];
     }
 
     void run() {

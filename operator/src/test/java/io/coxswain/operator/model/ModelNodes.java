@@ -2,6 +2,7 @@ package io.coxswain.operator.model;
 
 import io.coxswain.crd.v1alpha1.PodSpec;
 import io.coxswain.operator.assess.NodeRules;
+import io.coxswain.operator.observe.ModelSidecar;
 import io.coxswain.operator.view.NodeView;
 import io.coxswain.operator.view.VolumePlace;
 import io.coxswain.operator.view.VolumeView;
@@ -17,6 +18,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Nodes with disks of their own, and a scheduler.
 public final class ModelNodes {
+  /// What runs beside the store in every member pod.
+  public ModelSidecar sidecar = ModelSidecar.NONE;
+
   private static final String HOSTNAME = "kubernetes.io/hostname";
   private static final String ZONE = "topology.kubernetes.io/zone";
 

@@ -25,7 +25,8 @@ public final class ModelViews {
 
   public static ClusterView of(ModelCluster cluster) {
     SortedMap<String, PodView> pods = new TreeMap<>();
-    cluster.podReady.forEach((pod, ready) -> pods.put(pod, pod(cluster, pod, ready)));
+    cluster.podReady.forEach((pod, ready) ->
+        pods.put(pod, cluster.nodes.sidecar.observe(pod(cluster, pod, ready), cluster.upMillis)));
     SortedMap<String, Answer<MemberReport>> answers = new TreeMap<>();
     pods.keySet().forEach(pod -> answers.put(pod, answer(cluster, pod)));
     return new ClusterView(

@@ -83,6 +83,7 @@ class PodBlockersTest {
         .endMetadata()
         .withNewStatus()
         .addNewContainerStatus()
+        .withName("store")
         .withNewState()
         .withNewWaiting()
         .withReason(reason)

@@ -6,12 +6,14 @@ import io.coxswain.crd.v1alpha1.ReplacementStatus;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.model.ModelCluster;
 import io.coxswain.operator.model.ModelWorld;
+import io.coxswain.operator.observe.ModelSidecar;
 import io.coxswain.operator.storeclient.MemberId;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// A member that has lost its data is replaced by itself; one that is merely away is not.
@@ -47,6 +49,18 @@ class ReplaceLostMemberTest {
     assertThat(cluster.status.lastReplacement())
         .extracting(ReplacementStatus::member, ReplacementStatus::code)
         .containsExactly(pod, "LOG_DAMAGED");
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"RUNNING", "CRASHING"})
+  void aSidecarDoesNotHideTheLoss(ModelSidecar sidecar) {
+    cluster.nodes.sidecar = sidecar;
+    cluster.lost.empty("config-1");
+
+    assertThat(acts(60)).contains("RemoveMember").endsWith("Promote");
+    assertThat(cluster.status.lastReplacement())
+        .extracting(ReplacementStatus::code)
+        .isEqualTo("DATA_MISSING");
   }
 
   @Test
