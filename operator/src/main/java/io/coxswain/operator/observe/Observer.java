@@ -187,7 +187,7 @@ public final class Observer {
         .forEach(pod -> pods.put(pod.name(), pod));
     SortedMap<String, VolumeView> volumes = new TreeMap<>();
     read.volumes().stream()
-        .map(claim -> Views.of(names, claim, nodeWatch.place(claim)))
+        .map(claim -> VolumeViews.of(names, claim, nodeWatch.place(claim)))
         .forEach(volume -> volumes.put(volume.name(), volume));
     return new OwnedObjects(
         read.statefulSet().map(Views::of),

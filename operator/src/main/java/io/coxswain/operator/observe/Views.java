@@ -1,6 +1,5 @@
 package io.coxswain.operator.observe;
 
-import io.coxswain.crd.v1alpha1.StoreCluster;
 import io.coxswain.operator.schema.CertManagerCertificate;
 import io.coxswain.operator.view.CertificateSources;
 import io.coxswain.operator.view.ClusterNames;
@@ -13,8 +12,6 @@ import io.coxswain.operator.view.StatefulSetView;
 import io.coxswain.operator.view.TemplateMark;
 import io.coxswain.operator.view.Transport;
 import io.coxswain.operator.view.UserAnnotations;
-import io.coxswain.operator.view.VolumePlace;
-import io.coxswain.operator.view.VolumeView;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
@@ -25,7 +22,6 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimSpec;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
-import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -62,7 +58,7 @@ final class Views {
             .anyMatch(variable -> variable.getName().equals(ClusterNames.STAGED_VARIABLE)),
         entry(set.getMetadata().getAnnotations(), ClusterNames.VOLUMES_ANNOTATION),
         claim.map(PersistentVolumeClaimSpec::getStorageClassName),
-        claim.map(Views::requested).orElse(0L),
+        claim.map(VolumeViews::requested).orElse(0L),
         set.getMetadata().getDeletionTimestamp() != null);
   }
 
@@ -98,7 +94,7 @@ final class Views {
             .orElse(Transport.PLAINTEXT));
   }
 
-  private static Optional<Transport> transport(String text) {
+  static Optional<Transport> transport(String text) {
     return Arrays.stream(Transport.values())
         .filter(transport -> transport.name().equals(text))
         .findFirst();
@@ -108,38 +104,6 @@ final class Views {
     return Optional.ofNullable(container.getLastState())
         .flatMap(last -> Optional.ofNullable(last.getTerminated()))
         .map(TerminationMessage::of);
-  }
-
-  static VolumeView of(
-      ClusterNames names, PersistentVolumeClaim claim, Optional<VolumePlace> place) {
-    String name = claim.getMetadata().getName();
-    return new VolumeView(
-        name,
-        claim.getMetadata().getUid(),
-        name.substring(names.volume("").length()),
-        entry(claim.getMetadata().getLabels(), ClusterNames.OWNER_UID_LABEL),
-        entry(claim.getMetadata().getAnnotations(), ClusterNames.MEMBER_ID_ANNOTATION),
-        entry(claim.getMetadata().getAnnotations(), ClusterNames.CLUSTER_ID_ANNOTATION),
-        entry(claim.getMetadata().getAnnotations(), ClusterNames.VOLUMES_ANNOTATION),
-        Optional.ofNullable(claim.getSpec().getStorageClassName()),
-        requested(claim.getSpec()),
-        storage(Optional.ofNullable(claim.getStatus()).map(status -> status.getCapacity())),
-        place,
-        Optional.ofNullable(claim.getMetadata().getOwnerReferences()).orElse(List.of()).stream()
-            .anyMatch(owner -> owner.getKind().equals(HasMetadata.getKind(StoreCluster.class))),
-        claim.getMetadata().getDeletionTimestamp() != null);
-  }
-
-  private static long requested(PersistentVolumeClaimSpec claim) {
-    return storage(
-        Optional.ofNullable(claim.getResources()).map(resources -> resources.getRequests()));
-  }
-
-  private static long storage(Optional<Map<String, Quantity>> amounts) {
-    return amounts
-        .flatMap(found -> Optional.ofNullable(found.get("storage")))
-        .map(quantity -> quantity.getNumericalAmount().longValue())
-        .orElse(0L);
   }
 
   static ObjectView of(HasMetadata object, String hashAnnotation) {

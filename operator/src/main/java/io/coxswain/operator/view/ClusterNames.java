@@ -22,6 +22,15 @@ public record ClusterNames(String namespace, String name) {
   /// The UID of the StoreCluster that a volume was made for: a later one of the same name is another.
   public static final String OWNER_UID_LABEL = "coxswain.dev/cluster-uid";
 
+  /// On a PVC: the UIDs of the StoreClusters from which it was adopted, separated by commas.
+  public static final String PREVIOUS_OWNERS_ANNOTATION = "coxswain.dev/previous-cluster-uids";
+
+  /// On a PVC: when the operator last requested its expansion.
+  public static final String EXPANDED_AT_ANNOTATION = "coxswain.dev/expansion-requested-at";
+
+  /// On a PVC: the UID of the pod that used it when its expansion was requested.
+  public static final String EXPANDED_POD_ANNOTATION = "coxswain.dev/expansion-pod-uid";
+
   /// The member that writes to a volume, once it has joined.
   public static final String MEMBER_ID_ANNOTATION = "coxswain.dev/member-id";
 

@@ -1,17 +1,22 @@
 package io.coxswain.operator.view;
 
+import java.util.List;
 import java.util.Optional;
 
 /// One PersistentVolumeClaim with a name of this cluster.
 ///
 /// @param pod the pod it is for
 /// @param ownerUid the StoreCluster it was made for; empty if that is not written on it
+/// @param previousOwnerUids the earlier StoreClusters from which it was adopted
+/// @param foreign whether it lacks the operator's labels, and so belongs to another program
 /// @param memberId the member that has written to it; empty if none has joined from it
 /// @param clusterId the cluster that this member belonged to
+/// @param transport what that member's ports accepted when it last ran; empty if that was not recorded
 /// @param madeFrom a fingerprint of what it was to be; empty: an earlier operator made it
 /// @param storageClass its storage class; empty until one is settled
 /// @param requestedBytes the size asked for
 /// @param capacityBytes the size it has; 0 until it is bound
+/// @param expansion the progress of its last expansion
 /// @param place from where it can be reached; empty: from everywhere, or that is not known
 /// @param goesWithTheCluster it is deleted with a StoreCluster
 /// @param deleting it is being deleted
@@ -20,15 +25,23 @@ public record VolumeView(
     String uid,
     String pod,
     Optional<String> ownerUid,
+    List<String> previousOwnerUids,
+    boolean foreign,
     Optional<String> memberId,
     Optional<String> clusterId,
+    Optional<Transport> transport,
     Optional<String> madeFrom,
     Optional<String> storageClass,
     long requestedBytes,
     long capacityBytes,
+    VolumeExpansion expansion,
     Optional<VolumePlace> place,
     boolean goesWithTheCluster,
     boolean deleting) {
+  public VolumeView {
+    previousOwnerUids = List.copyOf(previousOwnerUids);
+  }
+
   /// Whether there is a volume behind the claim.
   public boolean bound() {
     return capacityBytes > 0;

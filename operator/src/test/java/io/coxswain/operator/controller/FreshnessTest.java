@@ -49,7 +49,7 @@ class FreshnessTest {
     assertThat(after(WAIT)).as("a pod is missing").isZero();
     cluster.setReplicas = Optional.of(3);
     assertThat(after(WAIT)).isPositive();
-    cluster.volumes.put("data-config-1", cluster.volume("config-1", ModelCluster.UID, 0));
+    cluster.volumes.put("data-config-1", cluster.disks.volume("config-1", ModelCluster.UID, 0));
     assertThat(after(WAIT)).as("a volume is not bound").isZero();
   }
 }

@@ -1,65 +1,63 @@
 package io.coxswain.operator.model;
 
-import io.coxswain.operator.resource.VolumeMark;
+import io.coxswain.operator.view.Transport;
+import io.coxswain.operator.view.VolumeExpansion;
 import io.coxswain.operator.view.VolumeView;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
-/// The same volume after something was done to it.
+/// A mutable copy of a [VolumeView].
 final class ChangedVolume {
-  private ChangedVolume() {}
+  Optional<String> ownerUid;
+  List<String> previousOwnerUids;
+  boolean foreign;
+  Optional<String> memberId;
+  Optional<String> clusterId;
+  Optional<Transport> transport;
+  Optional<String> madeFrom;
+  long requestedBytes;
+  long capacityBytes;
+  VolumeExpansion expansion;
+  boolean goesWithTheCluster;
+  boolean deleting;
 
-  /// With a note whose data it has.
-  static VolumeView marked(VolumeView volume, VolumeMark mark) {
-    return new VolumeView(
-        volume.name(),
-        volume.uid(),
-        volume.pod(),
-        volume.ownerUid(),
-        Optional.of(mark.memberId().toString()),
-        Optional.of(mark.clusterId().toString()),
-        volume.madeFrom(),
-        volume.storageClass(),
-        volume.requestedBytes(),
-        volume.capacityBytes(),
-        volume.place(),
-        mark.goesWithTheCluster(),
-        volume.deleting());
+  private ChangedVolume(VolumeView volume) {
+    ownerUid = volume.ownerUid();
+    previousOwnerUids = volume.previousOwnerUids();
+    foreign = volume.foreign();
+    memberId = volume.memberId();
+    clusterId = volume.clusterId();
+    transport = volume.transport();
+    madeFrom = volume.madeFrom();
+    requestedBytes = volume.requestedBytes();
+    capacityBytes = volume.capacityBytes();
+    expansion = volume.expansion();
+    goesWithTheCluster = volume.goesWithTheCluster();
+    deleting = volume.deleting();
   }
 
-  /// Of another StoreCluster.
-  static VolumeView owned(VolumeView volume, String ownerUid) {
+  /// The same PVC after a change.
+  static VolumeView of(VolumeView volume, Consumer<ChangedVolume> change) {
+    ChangedVolume copy = new ChangedVolume(volume);
+    change.accept(copy);
     return new VolumeView(
         volume.name(),
         volume.uid(),
         volume.pod(),
-        Optional.of(ownerUid),
-        volume.memberId(),
-        volume.clusterId(),
-        volume.madeFrom(),
+        copy.ownerUid,
+        copy.previousOwnerUids,
+        copy.foreign,
+        copy.memberId,
+        copy.clusterId,
+        copy.transport,
+        copy.madeFrom,
         volume.storageClass(),
-        volume.requestedBytes(),
-        volume.capacityBytes(),
+        copy.requestedBytes,
+        copy.capacityBytes,
+        copy.expansion,
         volume.place(),
-        volume.goesWithTheCluster(),
-        volume.deleting());
-  }
-
-  /// Of another size, or on its way out.
-  static VolumeView sized(
-      VolumeView volume, long requestedBytes, long capacityBytes, boolean deleting) {
-    return new VolumeView(
-        volume.name(),
-        volume.uid(),
-        volume.pod(),
-        volume.ownerUid(),
-        volume.memberId(),
-        volume.clusterId(),
-        requestedBytes == volume.requestedBytes() ? volume.madeFrom() : Optional.empty(),
-        volume.storageClass(),
-        requestedBytes,
-        capacityBytes,
-        volume.place(),
-        volume.goesWithTheCluster(),
-        deleting);
+        copy.goesWithTheCluster,
+        copy.deleting);
   }
 }

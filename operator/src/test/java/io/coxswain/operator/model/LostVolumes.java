@@ -47,7 +47,7 @@ public final class LostVolumes {
   /// Somebody deletes the volume of a pod, which comes back with a fresh one. Its member can't start from that, but another one can.
   public void empty(String pod) {
     VolumeView before = Objects.requireNonNull(cluster.volumes.get(cluster.names.volume(pod)));
-    VolumeView fresh = cluster.volume(pod, ModelCluster.UID, before.requestedBytes());
+    VolumeView fresh = cluster.disks.volume(pod, ModelCluster.UID, before.requestedBytes());
     cluster.volumes.put(fresh.name(), fresh);
     cluster
         .member(pod)

@@ -1,7 +1,6 @@
 package io.coxswain.operator.model;
 
 import io.coxswain.crd.v1alpha1.OperationStatus;
-import io.coxswain.operator.assess.ByteSize;
 import io.coxswain.operator.assess.Encryption;
 import io.coxswain.operator.assess.MadeFrom;
 import io.coxswain.operator.assess.MaintenanceWindow;
@@ -18,7 +17,6 @@ import io.coxswain.operator.view.TemplateMark;
 import io.coxswain.operator.view.Transport;
 import io.coxswain.operator.view.VolumeView;
 import io.coxswain.tempo.Timing;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
@@ -32,16 +30,14 @@ public final class ModelActs {
   /// As the spec asks for where it says nothing.
   private static final long STABLE_MILLIS = 10_000;
 
-  private static final Outcome ANOTHER_VOLUME = new Outcome.NotDone("it is another volume");
-
   private final ModelCluster cluster;
   private final Set<String> crimes = new LinkedHashSet<>();
-  private final Set<String> announced = new HashSet<>();
-  private final Set<String> outworn = new HashSet<>();
+  private final ModelVolumeActs volumes;
   private boolean fresh = true;
 
   public ModelActs(ModelCluster cluster) {
     this.cluster = cluster;
+    this.volumes = new ModelVolumeActs(cluster, crimes::add);
   }
 
   /// What was done that must never be done.
@@ -51,10 +47,7 @@ public final class ModelActs {
 
   /// The volumes of members that the operator removed, which it forgot to delete.
   public List<String> litter() {
-    return cluster.volumes.values().stream()
-        .filter(volume -> outworn.contains(volume.uid()))
-        .map(VolumeView::name)
-        .toList();
+    return volumes.litter();
   }
 
   /// A person may be asked only for volumes of members that the operator did not remove.
@@ -127,20 +120,9 @@ public final class ModelActs {
       case Step.SetTimingPolicy(var policy) -> cluster.tuning.set(policy);
       case Step.ChangeUsers(var task) -> cluster.users.carryOut(task, cluster);
       case Step.ConfigureSpace(String pod, var settings) -> configure(pod, settings);
-      case Step.DeleteVolume(VolumeView volume) -> delete(volume);
-      case Step.AdoptVolume(VolumeView volume) -> {
-        demand(
-            cluster.adoptExisting || !volume.bound() || !fresh,
-            "took over the data on %s unasked",
-            volume.name());
-        yield present(volume)
-            .<Outcome>map(present -> {
-              cluster.volumes.put(present.name(), ChangedVolume.owned(present, ModelCluster.UID));
-              return new Outcome.Done();
-            })
-            .orElse(ANOTHER_VOLUME);
-      }
-      case Step.GrowVolume(VolumeView volume, String size) -> grow(volume, size);
+      case Step.DeleteVolume(VolumeView volume) -> volumes.delete(volume);
+      case Step.AdoptVolume(VolumeView volume) -> volumes.adopt(volume, fresh);
+      case Step.GrowVolume(VolumeView volume, String size) -> volumes.grow(volume, size);
       default -> cluster.helpers.run(step);
     };
   }
@@ -262,7 +244,7 @@ public final class ModelActs {
               .filter(member -> member.id.toString().equals(leaving.memberId()))
               .isPresent();
       demand(listed || !fresh, "meant to delete the volume of %s unasked", operation.member());
-      announced.add(leaving.volumeUid());
+      volumes.announced.add(leaving.volumeUid());
     }
     return new Outcome.Done();
   }
@@ -340,10 +322,7 @@ public final class ModelActs {
   }
 
   private Outcome add(String pod, long index) {
-    boolean used =
-        Optional.ofNullable(cluster.volumes.get(cluster.names.volume(pod)))
-            .filter(volume -> cluster.written.contains(volume.uid()))
-            .isPresent();
+    boolean used = cluster.disks.isWritten(pod);
     demand(!used || !fresh, "added %s onto a volume that was used before", pod);
     boolean room =
         cluster.members.stream().noneMatch(member -> member.learner)
@@ -392,9 +371,9 @@ public final class ModelActs {
               voters - 1,
               cluster.replicas);
           cluster.members.removeIf(m -> m.id.equals(id) && m.pod.equals(pod));
-          Optional.ofNullable(cluster.volumes.get(cluster.names.volume(pod)))
-              .filter(volume -> fresh && cluster.written.contains(volume.uid()))
-              .ifPresent(volume -> outworn.add(volume.uid()));
+          if (fresh) {
+            volumes.retire(pod);
+          }
         });
   }
 
@@ -439,53 +418,6 @@ public final class ModelActs {
     Optional<ModelMember> member = cluster.member(pod).filter(found -> found.up);
     member.ifPresent(found -> found.space = settings);
     return member.isPresent() ? new Outcome.Done() : new Outcome.NotDone("connection refused");
-  }
-
-  private Outcome delete(VolumeView volume) {
-    if (present(volume).isEmpty()) {
-      return ANOTHER_VOLUME;
-    }
-    VolumeView present = present(volume).orElseThrow();
-    demand(
-        cluster.member(volume.pod()).isEmpty() || !present.bound(),
-        "deleted the volume of the member %s",
-        volume.pod());
-    demand(
-        !present.bound() || 2 * cluster.fullCopies() > cluster.voters().size(),
-        "deleted the volume of %s, and no quorum has the data",
-        volume.pod());
-    demand(
-        announced.contains(volume.uid()) || !present.bound(),
-        "deleted the volume of %s, which the operator did not remove",
-        volume.pod());
-    if (cluster.pods.containsKey(volume.pod())) {
-      cluster.volumes.put(
-          volume.name(),
-          ChangedVolume.sized(present, present.requestedBytes(), present.capacityBytes(), true));
-    } else {
-      cluster.volumes.remove(volume.name());
-    }
-    return new Outcome.Done();
-  }
-
-  private Outcome grow(VolumeView volume, String size) {
-    if (!cluster.expandable) {
-      return new Outcome.NotDone("the storageclass that provisions the pvc must support resize");
-    }
-    return present(volume)
-        .<Outcome>map(present -> {
-          long bytes = ByteSize.parse(size);
-          cluster.volumes.put(
-              present.name(), ChangedVolume.sized(present, bytes, bytes, present.deleting()));
-          return new Outcome.Done();
-        })
-        .orElse(ANOTHER_VOLUME);
-  }
-
-  /// The volume as it is now, if it is still the one that was seen.
-  private Optional<VolumeView> present(VolumeView seen) {
-    return Optional.ofNullable(cluster.volumes.get(seen.name()))
-        .filter(present -> present.uid().equals(seen.uid()));
   }
 
   @com.google.errorprone.annotations.FormatMethod

@@ -16,7 +16,6 @@ import io.coxswain.crd.v1alpha1.TlsSpec;
 import io.coxswain.crd.v1alpha1.UpdateSpec;
 import io.coxswain.operator.decision.Step;
 import io.coxswain.operator.resource.ConfigMaps;
-import io.coxswain.operator.resource.VolumeMark;
 import io.coxswain.operator.storeclient.MemberId;
 import io.coxswain.operator.view.CertificateSources;
 import io.coxswain.operator.view.ClusterMemory;
@@ -80,8 +79,8 @@ public final class ModelCluster {
   /// How long a pod takes to start.
   public long startMillis;
 
-  /// The UIDs of the volumes to which a member has written.
-  final Set<String> written = new HashSet<>();
+  /// The storage provider, and the controllers that manage the PVCs.
+  public final ModelStorage disks = new ModelStorage(this);
 
   /// Whose data are gone.
   public final LostVolumes lost = new LostVolumes(this);
@@ -98,12 +97,6 @@ public final class ModelCluster {
 
   /// As the spec has it; null: the default class, `standard`.
   public @Nullable String storageClass;
-
-  /// Whether volumes can grow.
-  public boolean expandable = true;
-
-  /// Whether new claims have to wait for their volumes.
-  public boolean provisionsLate;
 
   /// What the StatefulSet makes volumes from.
   StorageSpec setStorage = new StorageSpec("1Gi", null, null, null);
@@ -278,14 +271,6 @@ public final class ModelCluster {
             .isPresent();
   }
 
-  /// How many voters have their data, whether they run or not.
-  long fullCopies() {
-    return voters().stream()
-        .filter(voter -> voter.elsewhere || volumes.containsKey(names.volume(voter.pod)))
-        .filter(voter -> !lost.isDamaged(voter.pod))
-        .count();
-  }
-
   /// The node of a pod is gone for good.
   public void loseNode(String pod) {
     onLostNodes.add(pod);
@@ -382,19 +367,6 @@ public final class ModelCluster {
     return objects.remove(surplus.key()) != null;
   }
 
-  /// Writes on a volume whose it is.
-  boolean mark(VolumeMark mark) {
-    VolumeView volume = mark.volume();
-    return volumes.computeIfPresent(volume.name(), (_, there) -> ChangedVolume.marked(there, mark))
-        != null;
-  }
-
-  /// Puts the data of another cluster on a pod's volume.
-  public void markOfAnother(String pod, MemberId cluster) {
-    VolumeView volume = Objects.requireNonNull(volumes.get(names.volume(pod)));
-    mark(new VolumeMark(volume, new MemberId(0xb0), cluster, false));
-  }
-
   /// `etcdctl member remove`, or the like: the operator hears of it afterwards.
   public void removeByHand(String pod) {
     members.removeIf(member -> member.pod.equals(pod));
@@ -403,7 +375,7 @@ public final class ModelCluster {
 
   /// `kubectl delete stc config` by mistake, and its file applied again: only the volumes are left.
   public void deleteAndApplyAgain() {
-    volumes.replaceAll((_, volume) -> ChangedVolume.owned(volume, "uid-of-an-earlier-one"));
+    disks.disown();
     members.forEach(member -> member.up = false);
     leader = Optional.empty();
     pods.clear();
@@ -422,7 +394,7 @@ public final class ModelCluster {
 
   /// `kubectl delete stc config --cascade=orphan`, and its file applied again: everything runs on, and belongs to nobody.
   public void deleteAloneAndApplyAgain() {
-    volumes.replaceAll((_, volume) -> ChangedVolume.owned(volume, "uid-of-an-earlier-one"));
+    disks.disown();
     Stream.concat(objects.keySet().stream(), setReplicas.map(_ -> SET).stream())
         .toList()
         .forEach(key ->
@@ -459,32 +431,6 @@ public final class ModelCluster {
 
   Instant now() {
     return START.plusMillis(upMillis);
-  }
-
-  /// A volume as the StatefulSet controller makes it.
-  public VolumeView volume(String pod, @Nullable String ownerUid, long bytes) {
-    return new VolumeView(
-        names.volume(pod),
-        "uid-of-volume-" + pod + "-" + nextId++,
-        pod,
-        Optional.ofNullable(ownerUid),
-        Optional.empty(),
-        Optional.empty(),
-        setVolumesFrom,
-        Optional.of(Objects.requireNonNullElse(setStorage.storageClassName(), "standard")),
-        bytes,
-        provisionsLate || NO_SUCH_CLASS.equals(setStorage.storageClassName()) ? 0 : bytes,
-        nodes.placeFor(pod),
-        false,
-        false);
-  }
-
-  /// Every claim gets its volume.
-  public void provision() {
-    provisionsLate = false;
-    volumes.replaceAll((_, claim) ->
-        ChangedVolume.sized(
-            claim, claim.requestedBytes(), claim.requestedBytes(), claim.deleting()));
   }
 
   /// The StatefulSet as an operator left it that did not note what its volumes were made from.

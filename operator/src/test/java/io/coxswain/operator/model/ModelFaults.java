@@ -328,11 +328,11 @@ final class ModelFaults {
   }
 
   private String changeStorage() {
-    cluster.expandable = random.nextBoolean();
+    cluster.disks.expandable = random.nextBoolean();
     cluster.storage = random.nextBoolean() ? "1Gi" : "2Gi";
     cluster.storageClass =
         Arrays.asList("fast", null, ModelCluster.NO_SUCH_CLASS).get(random.nextInt(3));
     return "storage: %s of class %s, which can grow: %s"
-        .formatted(cluster.storage, cluster.storageClass, cluster.expandable);
+        .formatted(cluster.storage, cluster.storageClass, cluster.disks.expandable);
   }
 }

@@ -125,7 +125,7 @@ public final class ModelHelpers {
         cluster.setVolumesFrom = Optional.of(MadeFrom.volumes(cluster.spec()));
         cluster.volumes.putIfAbsent(
             cluster.names.volume(first),
-            cluster.volume(first, ModelCluster.UID, ByteSize.parse(cluster.storage)));
+            cluster.disks.volume(first, ModelCluster.UID, ByteSize.parse(cluster.storage)));
       }
       case Step.StartRestore(var status, var source) -> {
         assertThat(cluster.pods).as("members beside a restore").isEmpty();

@@ -1,7 +1,6 @@
 package io.coxswain.operator.model;
 
 import io.coxswain.crd.v1alpha1.StoreClusterStatus;
-import io.coxswain.operator.assess.ByteSize;
 import io.coxswain.operator.assess.MemoryUpdate;
 import io.coxswain.operator.assess.PlanSettings;
 import io.coxswain.operator.decision.Decision;
@@ -151,7 +150,7 @@ public final class ModelWorld {
       desired.delete().forEach(surplus -> wire.carry(() -> cluster.delete(surplus)));
     }
     if (!cluster.refusedKinds.contains(VOLUME)) {
-      desired.marks().forEach(mark -> wire.carry(() -> cluster.mark(mark)));
+      desired.marks().forEach(mark -> wire.carry(() -> cluster.disks.mark(mark)));
     }
     Outcome outcome =
         decision instanceof Decision.Act(var step, var _, var _)
@@ -223,17 +222,12 @@ public final class ModelWorld {
         .filter(pod -> !pods.contains(pod) && !cluster.stuck.contains(uid(pod)))
         .forEach(cluster::deletePod);
     // A claim stays as long as a pod uses it, and no pod is made for one that goes.
-    cluster
-        .volumes
-        .values()
-        .removeIf(gone -> gone.deleting() && !cluster.pods.containsKey(gone.pod()));
+    cluster.disks.release();
     for (String pod : pods) {
       if (!cluster.pods.containsKey(pod)) {
         cluster.make(pod);
       }
-      cluster.volumes.computeIfAbsent(
-          cluster.names.volume(pod),
-          _ -> cluster.volume(pod, ModelCluster.UID, ByteSize.parse(cluster.setStorage.size())));
+      cluster.disks.claim(pod);
     }
   }
 
@@ -275,7 +269,7 @@ public final class ModelWorld {
     // One that joins and hears no leader has nothing to write.
     if (member.up && (member.started || cluster.hasQuorum())) {
       Optional.ofNullable(cluster.volumes.get(cluster.names.volume(member.pod)))
-          .ifPresent(volume -> cluster.written.add(volume.uid()));
+          .ifPresent(volume -> cluster.disks.written.add(volume.uid()));
     }
     member.started |= member.up && cluster.hasQuorum();
     if (member.up) {

@@ -113,7 +113,7 @@ class AdoptionTest {
     ModelCluster cluster = ModelCluster.atRest(3);
     cluster.deleteAndApplyAgain();
     cluster.adoptExisting = true;
-    cluster.markOfAnother("config-2", new MemberId(0xc1));
+    cluster.disks.markOfAnother("config-2", new MemberId(0xc1));
     Decision blocked = new ModelWorld(cluster).pass();
     assertThat(blocked.why()).isEqualTo(Reason.FOREIGN_VOLUME);
     assertThat(blocked.text()).contains("data-config-2 of cluster c1");
@@ -122,7 +122,8 @@ class AdoptionTest {
   @Test
   void claimsThatNeverGotAVolumeAreNobodysData() {
     ModelCluster cluster = ModelCluster.applied(3);
-    cluster.volumes.put("data-config-0", cluster.volume("config-0", "uid-of-an-earlier-one", 0));
+    cluster.volumes.put(
+        "data-config-0", cluster.disks.volume("config-0", "uid-of-an-earlier-one", 0));
     ModelWorld world = new ModelWorld(cluster);
     assertThat(world.settle()).isTrue();
     assertThat(cluster.members).hasSize(3);

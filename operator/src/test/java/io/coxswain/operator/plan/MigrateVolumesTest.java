@@ -79,7 +79,7 @@ class MigrateVolumesTest {
   @Test
   void largerVolumesWhereTheStorageClassCannotGrowThem() {
     ModelCluster cluster = atRest(3);
-    cluster.expandable = false;
+    cluster.disks.expandable = false;
     cluster.storage = "2Gi";
     votersUntilRest();
     assertThat(cluster.volumes.values())
@@ -116,7 +116,7 @@ class MigrateVolumesTest {
   void aClaimThatWaitsForItsVolumeIsLeftAlone() {
     ModelCluster cluster = atRest(3);
     cluster.forgetWhatVolumesAreFrom();
-    cluster.provisionsLate = true;
+    cluster.disks.provisionsLate = true;
     cluster.replicas = 5;
     List<String> claims = new ArrayList<>();
     for (int i = 0; i < 40; i++) {
@@ -125,7 +125,7 @@ class MigrateVolumesTest {
       Optional.ofNullable(cluster.volumes.get("data-config-3")).ifPresent(v -> claims.add(v.uid()));
     }
     assertThat(new TreeSet<>(claims)).hasSize(1);
-    cluster.provision();
+    cluster.disks.provision();
     votersUntilRest();
     assertThat(cluster.voters()).hasSize(5);
   }

@@ -100,7 +100,7 @@ class PlannerTest {
   @Test
   void theVolumesOfAnEarlierClusterStopTheBirth() {
     ModelCluster cluster = ModelCluster.applied(3);
-    cluster.volumes.put("data-config-1", cluster.volume("config-1", "another-uid", 1));
+    cluster.volumes.put("data-config-1", cluster.disks.volume("config-1", "another-uid", 1));
     assertThat(new ModelWorld(cluster).decide())
         .isInstanceOfSatisfying(
             Decision.Blocked.class,

@@ -18,7 +18,7 @@ class RestartBootstrapTest {
     ModelWorld world = new ModelWorld(cluster);
     cluster.unschedulable.addAll(cluster.names.pods(3));
     assertThat(acts(world)).containsExactly("LatchBirth", "CreateStatefulSet");
-    cluster.volumes.put("data-config-0", cluster.volume("config-0", ModelCluster.UID, 0));
+    cluster.volumes.put("data-config-0", cluster.disks.volume("config-0", ModelCluster.UID, 0));
 
     cluster.storage = "2Gi";
     assertThat(acts(world))

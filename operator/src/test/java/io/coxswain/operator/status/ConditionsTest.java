@@ -254,7 +254,7 @@ class ConditionsTest {
         story(
             "a leftover of an earlier cluster where the next member's volume goes",
             c -> {
-              c.volumes.put("data-config-3", c.volume("config-3", "another", 1));
+              c.volumes.put("data-config-3", c.disks.volume("config-3", "another", 1));
               c.replicas = 5;
             },
             "VolumesReady",

@@ -1,0 +1,136 @@
+package io.coxswain.operator.model;
+
+import io.coxswain.operator.assess.ByteSize;
+import io.coxswain.operator.resource.VolumeMark;
+import io.coxswain.operator.storeclient.MemberId;
+import io.coxswain.operator.view.VolumeExpansion;
+import io.coxswain.operator.view.VolumeView;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// The storage provider of a [ModelCluster], and the controllers that manage its PVCs.
+public final class ModelStorage {
+  /// The UID of a StoreCluster that was deleted.
+  public static final String EARLIER_UID = "uid-of-an-earlier-one";
+
+  /// Whether the StorageClass allows expansion.
+  public boolean expandable = true;
+
+  /// Whether new PVCs stay unbound until [#provision()].
+  public boolean provisionsLate;
+
+  /// The UIDs of the PVCs to which a member has written.
+  final Set<String> written = new HashSet<>();
+
+  private final ModelCluster cluster;
+  private int created;
+
+  ModelStorage(ModelCluster cluster) {
+    this.cluster = cluster;
+  }
+
+  /// The PVC of a pod.
+  public Optional<VolumeView> of(String pod) {
+    return Optional.ofNullable(cluster.volumes.get(cluster.names.volume(pod)));
+  }
+
+  /// A PVC as the StatefulSet controller creates it.
+  public VolumeView volume(String pod, @Nullable String ownerUid, long bytes) {
+    String storageClass = cluster.setStorage.storageClassName();
+    return new VolumeView(
+        cluster.names.volume(pod),
+        "uid-of-volume-" + pod + "-" + ++created,
+        pod,
+        Optional.ofNullable(ownerUid),
+        List.of(),
+        ownerUid == null,
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        cluster.setVolumesFrom,
+        Optional.of(Objects.requireNonNullElse(storageClass, "standard")),
+        bytes,
+        provisionsLate || ModelCluster.NO_SUCH_CLASS.equals(storageClass) ? 0 : bytes,
+        VolumeExpansion.NONE,
+        cluster.nodes.placeFor(pod),
+        false,
+        false);
+  }
+
+  /// Binds every PVC.
+  public void provision() {
+    provisionsLate = false;
+    changeAll(volume -> volume.capacityBytes = volume.requestedBytes);
+  }
+
+  /// Puts the data of another cluster on a pod's volume.
+  public void markOfAnother(String pod, MemberId clusterId) {
+    mark(new VolumeMark(of(pod).orElseThrow(), new MemberId(0xb0), clusterId, false));
+  }
+
+  /// Records on a PVC whose data it holds.
+  boolean mark(VolumeMark mark) {
+    return change(
+        mark.volume(),
+        volume -> {
+          volume.memberId = Optional.of(mark.memberId().toString());
+          volume.clusterId = Optional.of(mark.clusterId().toString());
+          volume.goesWithTheCluster = mark.goesWithTheCluster();
+        });
+  }
+
+  /// Leaves all PVCs to a StoreCluster that was deleted.
+  void disown() {
+    changeAll(volume -> volume.ownerUid = Optional.of(EARLIER_UID));
+  }
+
+  /// Removes the Terminating PVCs that no pod uses.
+  void release() {
+    cluster
+        .volumes
+        .values()
+        .removeIf(volume -> volume.deleting() && !cluster.pods.containsKey(volume.pod()));
+  }
+
+  /// The StatefulSet controller creates a pod's PVC if it is missing.
+  void claim(String pod) {
+    cluster.volumes.computeIfAbsent(
+        cluster.names.volume(pod),
+        _ -> volume(pod, ModelCluster.UID, ByteSize.parse(cluster.setStorage.size())));
+  }
+
+  /// Whether a member has written to a pod's PVC.
+  boolean isWritten(String pod) {
+    return of(pod).filter(volume -> written.contains(volume.uid())).isPresent();
+  }
+
+  /// How many voters have their data, whether they run or not.
+  long fullCopies() {
+    return cluster.voters().stream()
+        .filter(voter -> voter.elsewhere || of(voter.pod).isPresent())
+        .filter(voter -> !cluster.lost.isDamaged(voter.pod))
+        .count();
+  }
+
+  /// The PVC as it is now, if it has the UID of the one that was seen.
+  Optional<VolumeView> present(VolumeView seen) {
+    return of(seen.pod()).filter(present -> present.uid().equals(seen.uid()));
+  }
+
+  /// A patch with the PVC's UID as its precondition. Returns whether it was applied.
+  boolean change(VolumeView seen, Consumer<ChangedVolume> change) {
+    Optional<VolumeView> present = present(seen);
+    present.ifPresent(
+        volume -> cluster.volumes.put(volume.name(), ChangedVolume.of(volume, change)));
+    return present.isPresent();
+  }
+
+  private void changeAll(Consumer<ChangedVolume> change) {
+    cluster.volumes.replaceAll((_, volume) -> ChangedVolume.of(volume, change));
+  }
+}

@@ -1,0 +1,100 @@
+package io.coxswain.operator.model;
+
+import io.coxswain.operator.assess.ByteSize;
+import io.coxswain.operator.status.Outcome;
+import io.coxswain.operator.view.VolumeView;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/// Carries out the steps on PVCs for [ModelActs], and checks the invariants that protect their data.
+final class ModelVolumeActs {
+  private static final Outcome ANOTHER_VOLUME = new Outcome.NotDone("it is another volume");
+
+  /// The UIDs of the PVCs whose deletion the status has announced.
+  final Set<String> announced = new HashSet<>();
+
+  /// The UIDs of the PVCs of members that the operator removed.
+  private final Set<String> retired = new HashSet<>();
+
+  private final ModelCluster cluster;
+  private final Consumer<String> violations;
+
+  ModelVolumeActs(ModelCluster cluster, Consumer<String> violations) {
+    this.cluster = cluster;
+    this.violations = violations;
+  }
+
+  /// The operator has removed the member of a pod.
+  void retire(String pod) {
+    if (cluster.disks.isWritten(pod)) {
+      retired.add(cluster.disks.of(pod).orElseThrow().uid());
+    }
+  }
+
+  /// The PVCs of removed members that still exist.
+  List<String> litter() {
+    return cluster.volumes.values().stream()
+        .filter(volume -> retired.contains(volume.uid()))
+        .map(VolumeView::name)
+        .toList();
+  }
+
+  Outcome adopt(VolumeView volume, boolean fresh) {
+    demand(
+        cluster.adoptExisting || !volume.bound() || !fresh,
+        "took over the data on %s unasked",
+        volume.name());
+    return change(volume, adopted -> adopted.ownerUid = Optional.of(ModelCluster.UID));
+  }
+
+  Outcome delete(VolumeView volume) {
+    Optional<VolumeView> present = cluster.disks.present(volume);
+    if (present.isEmpty()) {
+      return ANOTHER_VOLUME;
+    }
+    String pod = volume.pod();
+    if (present.get().bound()) {
+      demand(cluster.member(pod).isEmpty(), "deleted the volume of the member %s", pod);
+      demand(
+          2 * cluster.disks.fullCopies() > cluster.voters().size(),
+          "deleted the volume of %s, and no quorum has the data",
+          pod);
+      demand(
+          announced.contains(volume.uid()),
+          "deleted the volume of %s, which the operator did not remove",
+          pod);
+    }
+    Outcome outcome = change(volume, deleted -> deleted.deleting = true);
+    if (!cluster.pods.containsKey(pod)) {
+      cluster.volumes.remove(volume.name());
+    }
+    return outcome;
+  }
+
+  Outcome grow(VolumeView volume, String size) {
+    if (!cluster.disks.expandable) {
+      return new Outcome.NotDone("the storageclass that provisions the pvc must support resize");
+    }
+    return change(
+        volume,
+        grown -> {
+          grown.madeFrom = Optional.empty();
+          grown.requestedBytes = ByteSize.parse(size);
+          grown.capacityBytes = grown.requestedBytes;
+        });
+  }
+
+  private Outcome change(VolumeView volume, Consumer<ChangedVolume> change) {
+    return cluster.disks.change(volume, change) ? new Outcome.Done() : ANOTHER_VOLUME;
+  }
+
+  @com.google.errorprone.annotations.FormatMethod
+  private void demand(boolean holds, String violation, Object... about) {
+    if (!holds) {
+      violations.accept(violation.formatted(about));
+    }
+  }
+}
