@@ -5,6 +5,7 @@ package io.coxswain.server.disk;
 /// ```
 /// restoring/                there while `member` is made from a snapshot file
 /// staged/NAME/              a restored data directory that waits for --take-staged
+/// staging/LOCK              held while a restore is staged or taken
 /// replaced/NAME/            the data directory that it has replaced; never removed
 /// pairing                   names the --wal-dir, which then holds wal* and reserve in the place of `member`
 /// member/
@@ -23,6 +24,7 @@ package io.coxswain.server.disk;
 public final class DataLayout {
   public static final String RESTORING = "restoring";
   public static final String STAGED = "staged";
+  public static final String STAGING_LOCK = "staging";
   public static final String REPLACED = "replaced";
   public static final String MEMBER = "member";
   public static final String WAL = MEMBER + "/wal";

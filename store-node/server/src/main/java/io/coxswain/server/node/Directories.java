@@ -1,6 +1,7 @@
 package io.coxswain.server.node;
 
 import io.coxswain.server.bootstrap.WalDirectory;
+import io.coxswain.server.disk.DataLayout;
 import io.coxswain.server.platform.DataDirectoryLock;
 import io.coxswain.server.platform.FileDisk;
 import io.coxswain.server.platform.SystemRandomness;
@@ -32,6 +33,21 @@ record Directories(Disk disk, List<DataDirectoryLock> locks) implements Closeabl
       return new Directories(
           WalDirectory.pair(data.disk, new FileDisk(log), log.toString(), new SystemRandomness()),
           locks);
+    } catch (IOException | RuntimeException refused) {
+      data.close();
+      throw refused;
+    }
+  }
+
+  /// Locks only the staged restores of a data directory, so that a member can keep running in it.
+  static Directories openForStaging(Path dataDir) throws IOException {
+    Directories data =
+        new Directories(
+            new FileDisk(dataDir),
+            List.of(DataDirectoryLock.acquire(dataDir.resolve(DataLayout.STAGING_LOCK))));
+    try {
+      WalDirectory.requireNone(data.disk);
+      return data;
     } catch (IOException | RuntimeException refused) {
       data.close();
       throw refused;

@@ -9,6 +9,7 @@ import io.coxswain.server.disk.DataLayout;
 import io.coxswain.server.fault.FaultCode;
 import io.coxswain.server.fault.StoreFault;
 import io.coxswain.server.memory.MemoryPlan;
+import io.coxswain.server.platform.DataDirectoryLock;
 import io.coxswain.server.platform.FileDisk;
 import io.coxswain.server.rocks.MemoryBudget;
 import io.coxswain.server.rocks.RocksStateStores;
@@ -30,21 +31,14 @@ public final class RestoreCommand {
     Path root = Path.of(config.member().dataDir()).toAbsolutePath();
     Path dataDir =
         config.stage().isEmpty() ? root : root.resolve(DataLayout.STAGED, config.stage());
-    MemoryPlan memory = ProcessWorld.planOfThisProcess();
     try (Disk.File source = FileDisk.openReadOnly(Path.of(config.file()));
-        Directories directories = Directories.open(root, config.member().walDir());
-        RocksStateStores stores =
-            new RocksStateStores(dataDir, MemoryBudget.of(memory.rocksBytes()))) {
-      if (!config.stage().isEmpty()) {
-        StagedRestore.prepare(directories.disk(), config.stage());
-      }
-      Restore restore =
-          new Restore(
-              config.stage().isEmpty() ? directories.disk() : new FileDisk(dataDir),
-              stores,
-              memory,
-              MemberCore.configuredTiming(config.member().timing()));
-      return describe(restore.run(source, config), dataDir);
+        Directories directories =
+            config.stage().isEmpty()
+                ? Directories.open(root, config.member().walDir())
+                : Directories.openForStaging(root)) {
+      return config.stage().isEmpty()
+          ? restore(source, directories.disk(), dataDir, config)
+          : stage(source, directories.disk(), dataDir, config);
     } catch (MalformedFile malformed) {
       throw refused(
           config,
@@ -57,6 +51,41 @@ public final class RestoreCommand {
           config,
           "it cannot be read, or %s cannot be written (%s)".formatted(dataDir, failed),
           "Check file permissions and free disk space, then run the command again.");
+    }
+  }
+
+  /// Swaps in the staged restore of this name, if there is one. The lock keeps another restore from deleting it halfway.
+  static void takeStaged(Disk disk, Path dataDir, String name) throws IOException {
+    if (!name.isEmpty() && disk.exists(DataLayout.STAGED + "/" + name + "/" + DataLayout.MEMBER)) {
+      try (DataDirectoryLock _ =
+          DataDirectoryLock.acquire(dataDir.resolve(DataLayout.STAGING_LOCK))) {
+        StagedRestore.take(disk, name);
+      }
+    } else {
+      StagedRestore.take(disk, name);
+    }
+  }
+
+  private static String stage(Disk.File source, Disk root, Path dataDir, RestoreConfig config)
+      throws IOException {
+    StagedRestore.prepare(root, config.stage());
+    try {
+      Disk.File guarded = root.exists(DataLayout.MEMBER) ? new StagingSpace(source, root) : source;
+      return restore(guarded, new FileDisk(dataDir), dataDir, config);
+    } catch (IOException | RuntimeException failed) {
+      StagedRestore.prepare(root, config.stage()); // frees the space, and leaves it unfinished
+      throw failed;
+    }
+  }
+
+  private static String restore(Disk.File source, Disk disk, Path dataDir, RestoreConfig config)
+      throws IOException {
+    MemoryPlan memory = ProcessWorld.planOfThisProcess();
+    try (RocksStateStores stores =
+        new RocksStateStores(dataDir, MemoryBudget.of(memory.rocksBytes()))) {
+      Restore restore =
+          new Restore(disk, stores, memory, MemberCore.configuredTiming(config.member().timing()));
+      return describe(restore.run(source, config), dataDir);
     }
   }
 

@@ -9,7 +9,6 @@ import io.coxswain.server.backup.ExportLane;
 import io.coxswain.server.bootstrap.Bootstrap;
 import io.coxswain.server.bootstrap.QuorumRecovery;
 import io.coxswain.server.bootstrap.RemotePeers;
-import io.coxswain.server.bootstrap.StagedRestore;
 import io.coxswain.server.bootstrap.StartupChecks;
 import io.coxswain.server.bootstrap.UrlComparison;
 import io.coxswain.server.config.NodeConfig;
@@ -92,7 +91,7 @@ public final class StoreNode {
     PeerNetwork network =
         new PeerNetwork(config, world, world.peerTls(config.tls().peers()), fatal);
     Environment around = world.environment();
-    StagedRestore.take(around.disk(), config.bootstrap().stagedRestore());
+    RestoreCommand.takeStaged(around.disk(), dataDir, config.bootstrap().stagedRestore());
     new QuorumRecovery(
             around.disk(),
             world.stores(),
