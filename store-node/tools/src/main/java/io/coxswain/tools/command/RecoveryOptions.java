@@ -7,7 +7,9 @@ import io.coxswain.tools.archive.PointInTimeRestore;
 import io.coxswain.tools.archive.RecoveryTarget;
 import io.coxswain.tools.archive.Scratch;
 import io.coxswain.tools.storage.ObjectStore;
+import io.coxswain.tools.storage.RelayedStore;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -28,6 +30,14 @@ final class RecoveryOptions {
   private static final Logger LOG = LoggerFactory.getLogger(RecoveryOptions.class);
 
   @Mixin StorageOptions storage = new StorageOptions();
+  @Mixin TokenOptions tokens = new TokenOptions();
+
+  @Option(
+      names = "--agent",
+      description =
+          "Read the directory --storage through the backup agent that writes to it, such as"
+              + " http://10.0.0.1:2382. Requires the agent's token.")
+  @Nullable URI agent;
 
   @Option(
       names = "--cluster-id",
@@ -78,7 +88,7 @@ final class RecoveryOptions {
 
   Fetched fetch(Scratch scratch, Path target) throws IOException {
     RecoveryTarget wanted = target();
-    ObjectStore store = storage.store();
+    ObjectStore store = store();
     if (file != null) {
       tell("fetching " + file);
       store.get(file, target);
@@ -106,6 +116,23 @@ final class RecoveryOptions {
                     ? "; later writes are not restored, because the archived Raft log has a gap"
                     : ""),
         highest - result.revision());
+  }
+
+  private ObjectStore store() throws IOException {
+    if (agent == null) {
+      return storage.store();
+    }
+    if (!"http".equals(agent.getScheme()) || agent.getHost() == null) {
+      throw new IOException("--agent must be a URL such as http://10.0.0.1:2382, was " + agent);
+    }
+    return new RelayedStore(
+        URI.create("http://" + agent.getRawAuthority()),
+        storage.storage,
+        tokens
+            .token()
+            .orElseThrow(() ->
+                new IOException("--agent requires --request-token-from or COXSWAIN_REQUEST_TOKEN")),
+        tokens::secret);
   }
 
   private RecoveryTarget target() throws IOException {

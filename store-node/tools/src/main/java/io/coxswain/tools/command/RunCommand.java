@@ -10,6 +10,9 @@ import io.coxswain.tools.archive.Archive;
 import io.coxswain.tools.archive.Retention;
 import io.coxswain.tools.archive.Scratch;
 import io.coxswain.tools.process.StatusServer;
+import io.coxswain.tools.storage.DirectoryStore;
+import io.coxswain.tools.storage.ObjectStore;
+import io.coxswain.tools.storage.StorageRelay;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -73,7 +76,8 @@ final class RunCommand implements Callable<Integer> {
 
   @Option(
       names = "--port",
-      description = "HTTP port for /status, /metrics and /requests. Default: ${DEFAULT-VALUE}.")
+      description =
+          "HTTP port for /status, /metrics, /requests and /storage. Default: ${DEFAULT-VALUE}.")
   int port = StatusServer.PORT;
 
   @Override
@@ -82,7 +86,8 @@ final class RunCommand implements Callable<Integer> {
     GrpcSource source = new GrpcSource(cluster.endpoints(), known);
     String id = Long.toHexString(known != 0 ? known : source.read(0).getClusterId());
     Scratch scratch = storage.scratch();
-    Archive archive = new Archive(storage.store(), id, storage.codec(), scratch);
+    ObjectStore store = storage.store();
+    Archive archive = new Archive(store, id, storage.codec(), scratch);
     Policy policy =
         new Policy(
             name,
@@ -101,6 +106,10 @@ final class RunCommand implements Callable<Integer> {
     try (StatusServer server = new StatusServer(port, agent::report)) {
       server.show("/metrics", new AgentMetrics(agent, policy)::page);
       cluster.requestToken().ifPresent(token -> server.takeRequests(token, agent::request));
+      if (store instanceof DirectoryStore directory) {
+        StorageRelay relay = new StorageRelay(directory, cluster.tokens::secret);
+        cluster.requestToken().ifPresent(token -> server.serve(StorageRelay.PATH, token, relay));
+      }
       Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(agent, scratch)));
       agent.start(Commands::die);
       while (storage.codec().keyId().equals(archive.keyId())) {

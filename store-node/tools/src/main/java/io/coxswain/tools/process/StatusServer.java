@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.protobuf.MessageOrBuilder;
 import com.google.protobuf.util.JsonFormat;
 import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -13,7 +14,7 @@ import java.security.MessageDigest;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/// Plain HTTP: `GET /status` for everybody, and further pages and orders. It shows no data of the store.
+/// Plain HTTP: `GET /status` for everybody, and further pages and orders. It shows no data of the store without a token.
 public final class StatusServer implements AutoCloseable {
 
   /// The usual one.
@@ -41,22 +42,33 @@ public final class StatusServer implements AutoCloseable {
     String now() throws IOException;
   }
 
-  /// Takes `POST /requests/NAME` from whoever sends the token as a bearer.
-  public void takeRequests(Token token, Consumer<String> requests) {
-    String path = "/requests/";
+  /// Passes the requests below a path to the handler, if they carry the token as a bearer.
+  public void serve(String path, Token token, HttpHandler handler) {
     server.createContext(
         path,
         exchange -> {
           String shown = String.valueOf(exchange.getRequestHeaders().getFirst("Authorization"));
-          String name = exchange.getRequestURI().getPath().substring(path.length());
-          if (!MessageDigest.isEqual(
+          if (MessageDigest.isEqual(
               shown.getBytes(UTF_8), ("Bearer " + token.now()).getBytes(UTF_8))) {
+            handler.handle(exchange);
+          } else {
             answer(
                 exchange,
                 HttpURLConnection.HTTP_FORBIDDEN,
                 "the bearer token is missing or invalid\n");
-          } else if (!exchange.getRequestMethod().equals("POST")
-              || !name.matches("[\\w.-]{1,64}")) {
+          }
+        });
+  }
+
+  /// Takes `POST /requests/NAME` from whoever sends the token as a bearer.
+  public void takeRequests(Token token, Consumer<String> requests) {
+    String path = "/requests/";
+    serve(
+        path,
+        token,
+        exchange -> {
+          String name = exchange.getRequestURI().getPath().substring(path.length());
+          if (!exchange.getRequestMethod().equals("POST") || !name.matches("[\\w.-]{1,64}")) {
             answer(
                 exchange,
                 HttpURLConnection.HTTP_BAD_REQUEST,

@@ -36,6 +36,10 @@ final class HelperProcess<R extends Message> implements AutoCloseable {
     process.start();
   }
 
+  String url() {
+    return FreePorts.url(port);
+  }
+
   void kill() {
     process.kill();
   }
@@ -58,7 +62,7 @@ final class HelperProcess<R extends Message> implements AutoCloseable {
   }
 
   private HttpRequest.Builder to(String path) {
-    return HttpRequest.newBuilder(URI.create(FreePorts.url(port) + path));
+    return HttpRequest.newBuilder(URI.create(url() + path));
   }
 
   private HttpResponse<String> send(HttpRequest.Builder request)
