@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import io.fabric8.kubernetes.client.informers.cache.ReducedStateItemStore;
+import java.net.HttpURLConnection;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -84,15 +85,24 @@ public final class NodeWatch implements AutoCloseable {
     if (places.size() >= PLACES_MAX) {
       places.clear();
     }
-    return places.computeIfAbsent(
-        claim.getMetadata().getUid() + " " + volume, _ -> read(claim, volume));
+    try {
+      return places.computeIfAbsent(
+          claim.getMetadata().getUid() + " " + volume, _ -> read(claim, volume));
+    } catch (KubernetesClientException failed) {
+      LOG.debug("cannot read a PersistentVolume; the next reconcile tries again", failed);
+      return Optional.empty();
+    }
   }
 
+  /// A missing permission is remembered like an answer. Any other failure is thrown.
   private Optional<VolumePlace> read(PersistentVolumeClaim claim, String volume) {
     try {
       return Optional.ofNullable(client.persistentVolumes().withName(volume).get())
           .flatMap(found -> VolumePlace.of(claim, found));
     } catch (KubernetesClientException refused) {
+      if (refused.getCode() != HttpURLConnection.HTTP_FORBIDDEN) {
+        throw refused;
+      }
       LOG.atInfo()
           .addKeyValue("object", "PersistentVolume " + volume)
           .addKeyValue("reason", ApiErrors.describe(refused))
