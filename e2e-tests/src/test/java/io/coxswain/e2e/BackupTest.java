@@ -151,14 +151,17 @@ class BackupTest {
     store.etcdctl("del", "--prefix", "app/").ok();
 
     List<String> asking = Runbook.steps(DELETED, "## In place").subList(0, 3);
+    String pods =
+        "kubectl get pod config-0 config-1 config-2 -o jsonpath='{.items[*].metadata.uid}'";
+    String running = TestBed.type(pods);
     assertThat(
             asking.stream()
                 .map(step -> Runbook.type(step, Map.of(EXAMPLE_TIME, "2020-01-01T00:00:00Z")))
                 .toList()
                 .getLast())
-        .contains("Failed", "no backup from before the recovery target");
+        .contains("Rejected", "no member was stopped");
+    assertThat(TestBed.type(pods)).isEqualTo(running);
     assertThat(store.awaitSettled(3).clusterId()).isEqualTo(before);
-    TestBed.type("kubectl delete stt undo");
 
     assertThat(Runbook.follow(DELETED, "## In place", Map.of(EXAMPLE_TIME, moment.toString())))
         .contains("Succeeded", "\nremoved");

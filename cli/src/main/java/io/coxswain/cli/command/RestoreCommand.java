@@ -103,7 +103,7 @@ final class RestoreCommand extends Subcommand {
     return "%s (%s%s)".formatted(verified(found).orElseThrow().takenAt(), backup, foreign);
   }
 
-  /// The operator would find out only after it has stopped the members.
+  /// Checks the time before the user is asked to confirm.
   private String ofLog(KubernetesCluster cluster, StoreCluster resource) {
     Optional<Instant> oldest = oldest(resource);
     Optional<Instant> wanted = Optional.ofNullable(time).map(RestoreCommand::parse);

@@ -6,6 +6,7 @@ import io.coxswain.crd.v1alpha1.RestoreSpec;
 import io.coxswain.crd.v1alpha1.StoreBackupStatus;
 import io.coxswain.operator.view.AuxiliaryPod;
 import io.coxswain.operator.view.ClusterView;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -43,8 +44,18 @@ public sealed interface RestoreSource {
     RestoreSpec.From from =
         Objects.requireNonNullElse(spec.from(), new RestoreSpec.From(null, null, null, null));
     Flags flags = new Flags().add("bump-revision", spec.bumpRevision());
-    Optional.ofNullable(spec.at())
-        .ifPresent(at -> flags.add("time", at.time()).add("revision", at.revision()));
+    RestoreSpec.At at = Objects.requireNonNullElse(spec.at(), new RestoreSpec.At(null, null));
+    Optional<Instant> time = Optional.ofNullable(at.time()).flatMap(RestoreTime::parse);
+    if (at.time() != null && time.isEmpty()) {
+      return new Missing(
+          "restore.at.time %s does not exist; give a date and time such as 2026-12-25T04:00:00Z"
+              .formatted(at.time()));
+    }
+    if (time.filter(view.now()::isBefore).isPresent()) {
+      return new Missing(
+          "restore.at.time %s is in the future; check the time zone".formatted(at.time()));
+    }
+    flags.add("time", time.orElse(null)).add("revision", at.revision());
     if (from.backup() != null) {
       return ofBackup(view, from.backup(), flags);
     }

@@ -1,5 +1,6 @@
 package io.coxswain.operator.backup;
 
+import io.coxswain.api.backup.AgentReport;
 import io.coxswain.crd.v1alpha1.AuthSpec;
 import io.coxswain.crd.v1alpha1.RecoveryStatus;
 import io.coxswain.crd.v1alpha1.RestoreSpec;
@@ -8,6 +9,7 @@ import io.coxswain.crd.v1alpha1.RestoreStatus.Phase;
 import io.coxswain.crd.v1alpha1.StoreClusterSpec;
 import io.coxswain.operator.assess.MadeFrom;
 import io.coxswain.operator.view.AuxiliaryPod;
+import io.coxswain.operator.view.AuxiliaryView.AuxiliaryPodView;
 import io.coxswain.operator.view.ClusterView;
 import io.coxswain.operator.view.Fingerprint;
 import io.coxswain.operator.view.PodView;
@@ -99,12 +101,21 @@ public final class Restores {
         .map(_ -> spec == null ? RestoreSource.ofImport(view) : RestoreSource.of(view, spec));
   }
 
-  public static String podName(ClusterView view, RestoreStatus restore) {
-    return AuxiliaryPod.RESTORE.objectName(view.names()) + "-" + restore.id();
+  public static String podName(ClusterView view, String id) {
+    return AuxiliaryPod.RESTORE.objectName(view.names()) + "-" + id;
   }
 
   /// That of the first member; empty: there is none.
   public static Optional<VolumeView> volume(ClusterView view) {
     return Optional.ofNullable(view.volumes().get(view.names().volume(view.names().pod(0))));
+  }
+
+  /// What a restore pod is doing, or why it is not running.
+  public static String progress(AuxiliaryPodView pod) {
+    return pod.pod().name()
+        + ": "
+        + pod.report(AgentReport.class)
+            .map(AgentReport::getProgress)
+            .orElse(pod.pod().running() || pod.words().isEmpty() ? "starting" : pod.words());
   }
 }

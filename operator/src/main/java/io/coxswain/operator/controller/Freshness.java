@@ -4,6 +4,7 @@ import io.coxswain.crd.v1alpha1.StoreClusterStatus;
 import io.coxswain.operator.backup.Backups;
 import io.coxswain.operator.backup.Restores;
 import io.coxswain.operator.decision.Decision;
+import io.coxswain.operator.view.AuxiliaryPod;
 import io.coxswain.operator.view.ClusterView;
 import io.coxswain.operator.view.PodView;
 import io.coxswain.operator.view.VolumeView;
@@ -49,6 +50,7 @@ final class Freshness {
   /// No watch covers their pods.
   private static boolean areHelpersSettled(ClusterView view) {
     return Restores.running(view).isEmpty()
+        && view.helpers().of(AuxiliaryPod.RESTORE).findAny().isEmpty()
         && view.helpers().pods().stream().allMatch(helper -> helper.report().isPresent())
         && (view.spec().backup() == null
             || Backups.rest(view).isPresent()

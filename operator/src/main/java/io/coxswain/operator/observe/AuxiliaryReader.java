@@ -15,18 +15,13 @@ import io.coxswain.operator.view.BackupView;
 import io.coxswain.operator.view.ClusterNames;
 import io.coxswain.operator.view.PodView;
 import io.coxswain.operator.view.TaskView;
-import io.fabric8.kubernetes.api.model.ContainerState;
-import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.PodStatus;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
@@ -36,7 +31,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Reads the helpers' pods, and StoreBackups. A cluster that has nothing to do with them costs no request.
+/// Reads the helpers' pods, and StoreBackups. The pods are always listed, because a rejected or deleted StoreTask can leave one behind.
 final class AuxiliaryReader {
   private static final Logger LOG = LoggerFactory.getLogger(AuxiliaryReader.class);
 
@@ -64,12 +59,6 @@ final class AuxiliaryReader {
             .flatMap(restore ->
                 Optional.ofNullable(restore.from()).map(RestoreSpec.From::backup).stream())
             .collect(Collectors.toSet());
-    if (!backsUp(cluster)
-        && !imports(cluster)
-        && cluster.status().restore() == null
-        && sources.isEmpty()) {
-      return AuxiliaryView.NONE;
-    }
     List<AuxiliaryPodView> pods = new ArrayList<>();
     for (Pod pod :
         client
@@ -81,7 +70,13 @@ final class AuxiliaryReader {
       Stream.of(AuxiliaryPod.values())
           .filter(kind ->
               kind.word().equals(pod.getMetadata().getLabels().get(AuxiliaryPod.KIND_LABEL)))
-          .forEach(kind -> pods.add(view(kind, pod, now)));
+          .forEach(kind -> pods.add(AuxiliaryPodViews.of(kind, pod, now, () -> failedMount(pod))));
+    }
+    if (!backsUp(cluster)
+        && !imports(cluster)
+        && cluster.status().restore() == null
+        && sources.isEmpty()) {
+      return new AuxiliaryView(pods, Optional.empty());
     }
     return new AuxiliaryView(
         pods,
@@ -126,37 +121,6 @@ final class AuxiliaryReader {
     }
   }
 
-  private AuxiliaryPodView view(AuxiliaryPod kind, Pod pod, Instant now) {
-    PodStatus status = Objects.requireNonNullElseGet(pod.getStatus(), PodStatus::new);
-    String phase = String.valueOf(status.getPhase());
-    String words =
-        PodBlockers.of(List.of(pod), Map.of(), List.of(), now).values().stream()
-            .findFirst()
-            .or(() ->
-                status.getContainerStatuses().stream()
-                    .flatMap(container -> Stream.of(container.getState(), container.getLastState()))
-                    .filter(Objects::nonNull)
-                    .map(ContainerState::getTerminated)
-                    .filter(Objects::nonNull)
-                    .map(AuxiliaryReader::lastWords)
-                    .findFirst())
-            .or(() -> phase.equals("Pending") ? failedMount(pod) : Optional.empty())
-            .orElse("");
-    return new AuxiliaryPodView(kind, Views.of(pod), phase, words, Optional.empty());
-  }
-
-  /// After a failure they may be the end of its log.
-  private static String lastWords(ContainerStateTerminated end) {
-    List<String> lines = Objects.requireNonNullElse(end.getMessage(), "").strip().lines().toList();
-    if (end.getExitCode() == 0) {
-      return String.join(" ", lines);
-    }
-    return end.getExitCode() == 1 && !lines.isEmpty()
-        ? lines.getLast()
-        : "the container terminated with exit code %d (%s)"
-            .formatted(end.getExitCode(), end.getReason());
-  }
-
   /// Only an Event tells of a Secret that is missing.
   private Optional<String> failedMount(Pod pod) {
     try {
@@ -191,6 +155,7 @@ final class AuxiliaryReader {
         pod,
         found.phase(),
         found.words(),
+        found.unchangedFor(),
         pod.address()
             .filter(_ -> pod.running() && !pod.deleting())
             .flatMap(address -> AuxiliaryClient.report(address, empty))

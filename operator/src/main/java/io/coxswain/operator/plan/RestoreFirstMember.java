@@ -1,12 +1,12 @@
 package io.coxswain.operator.plan;
 
-import io.coxswain.api.backup.AgentReport;
 import io.coxswain.crd.v1alpha1.RestoreStatus;
 import io.coxswain.crd.v1alpha1.RestoreStatus.Phase;
 import io.coxswain.operator.assess.MadeFrom;
 import io.coxswain.operator.assess.WantedVersion;
 import io.coxswain.operator.backup.RestoreSource;
 import io.coxswain.operator.backup.Restores;
+import io.coxswain.operator.backup.Staging;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.decision.Rule;
 import io.coxswain.operator.decision.Situation;
@@ -24,11 +24,13 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// No member runs while a restore is staged. At birth it is tried for ever, and begins anew with a corrected spec; in place it is given up soon, so
-/// that the members start again from what they had.
+/// Carries out the restore in `status.restore`. At bootstrap it is retried indefinitely, and starts over when the spec is corrected. In place it is
+/// usually staged already (see [Staging]), and the members stop only for the swap. If it fails, they start again from their previous data.
 final class RestoreFirstMember implements Rule {
   private static final Duration RECHECK = Duration.ofSeconds(2);
-  private static final int RESTARTS_IN_PLACE_MAX = 2;
+
+  /// For how long the status names an eviction before the pod is recreated.
+  private static final Duration EVICTION_PAUSE = Duration.ofMinutes(1);
 
   @Override
   public Optional<Decision> consider(Situation situation) {
@@ -61,19 +63,17 @@ final class RestoreFirstMember implements Rule {
                         "restoring the data of the first member before it starts")));
   }
 
-  /// That of another restore, one that was evicted, and one whose volume is going.
+  /// The pod of a restore that has ended, and one that holds a volume which is terminating or needed on another node.
   private static Optional<Decision> removeSurplusPod(
       ClusterView view, Optional<RestoreStatus> running) {
-    Optional<String> wanted =
-        running
-            .filter(_ -> Restores.volume(view).filter(volume -> !volume.deleting()).isPresent())
-            .map(restore -> Restores.podName(view, restore));
+    boolean hasVolume = Restores.volume(view).filter(volume -> !volume.deleting()).isPresent();
     return view.helpers()
         .of(AuxiliaryPod.RESTORE)
         .filter(found -> !found.pod().deleting())
         .filter(found ->
-            !wanted.equals(Optional.of(found.pod().name()))
-                || (found.hasEnded() && !found.hasSucceeded()))
+            !hasVolume
+                || !isWanted(view, running, found.pod().name())
+                || (running.isEmpty() && Staging.isLeftBehind(view, found)))
         .findFirst()
         .map(found ->
             act(
@@ -81,15 +81,40 @@ final class RestoreFirstMember implements Rule {
                 found.pod().name() + " is no longer needed; deleting the pod"));
   }
 
+  private static boolean isWanted(ClusterView view, Optional<RestoreStatus> running, String pod) {
+    if (running.isPresent()) {
+      return pod.equals(Restores.podName(view, running.get().id()));
+    }
+    RestoreStatus ended = view.status().restore();
+    if (ended != null && pod.equals(Restores.podName(view, ended.id()))) {
+      return false;
+    }
+    // While the tasks cannot be listed, any pod may be staging for one of them.
+    return view.tasks()
+        .map(open ->
+            open.stream()
+                .anyMatch(task -> pod.equals(Restores.podName(view, Restores.id(task.uid())))))
+        .orElse(true);
+  }
+
   private static Decision goOn(ClusterView view, RestoreStatus restore) {
     Optional<RestoreSource> source = Restores.source(view, restore);
     if (source.isEmpty()) {
       return end(restore, Phase.FAILED, "the restore was cancelled");
     }
-    return stopMembers(view)
+    Optional<AuxiliaryPodView> pod = Staging.pod(view, restore.id());
+    boolean unstaged = restore.taskUid() != null && pod.filter(Staging::hasPassed).isEmpty();
+    if (unstaged
+        && Staging.serves(view)
+        && view.statefulSet().filter(set -> set.replicas() > 0).isPresent()) {
+      return end(
+          restore,
+          Phase.FAILED,
+          "the cluster is serving, but the backup is not staged; create the StoreTask again");
+    }
+    return stopMembers(view, pod.filter(AuxiliaryPodView::hasSucceeded).isPresent())
         .or(() -> provideVolume(view))
-        .or(() ->
-            view.helpers().of(AuxiliaryPod.RESTORE).findFirst().map(pod -> watch(restore, pod)))
+        .or(() -> pod.map(found -> watch(restore, found)))
         .orElseGet(() ->
             switch (source.get()) {
               case RestoreSource.Found found ->
@@ -102,8 +127,8 @@ final class RestoreFirstMember implements Rule {
             });
   }
 
-  /// The agent, too: it ships what it has left, and lets go of its volume.
-  private static Optional<Decision> stopMembers(ClusterView view) {
+  /// Unless the restore is staged, it also waits for the backup agent, which uploads what it has left and releases its volume.
+  private static Optional<Decision> stopMembers(ClusterView view, boolean staged) {
     Optional<StatefulSetView> set = view.statefulSet();
     List<String> left =
         Stream.concat(
@@ -111,7 +136,7 @@ final class RestoreFirstMember implements Rule {
                 view.helpers().pods().stream()
                     .filter(found ->
                         found.kind() == AuxiliaryPod.BACKUP
-                            ? !found.hasEnded()
+                            ? !staged && !found.hasEnded()
                             : found.kind() == AuxiliaryPod.RESTORE && found.pod().deleting())
                     .map(found -> found.pod().name()))
             .toList();
@@ -155,14 +180,19 @@ final class RestoreFirstMember implements Rule {
     if (helper.hasSucceeded()) {
       return end(restore, Phase.SUCCEEDED, helper.words());
     }
-    if (helper.pod().running() || helper.words().isEmpty()) {
-      return hold(
-          helper.pod().name()
-              + ": "
-              + helper.report(AgentReport.class).map(AgentReport::getProgress).orElse("starting"));
+    if (Staging.needsStoppedMember(helper)) {
+      return act(
+          new Step.DeleteRestorePod(helper.pod()),
+          "recreating %s now that the members have stopped".formatted(helper.pod().name()));
     }
-    return restore.taskUid() != null && helper.pod().restarts() >= RESTARTS_IN_PLACE_MAX
-        ? end(restore, Phase.FAILED, helper.words())
+    if (restore.taskUid() != null && Staging.hasFailed(helper)) {
+      return end(restore, Phase.FAILED, helper.words());
+    }
+    if (helper.wasEvicted() && helper.unchangedFor().compareTo(EVICTION_PAUSE) >= 0) {
+      return act(new Step.DeleteRestorePod(helper.pod()), helper.words() + "; recreating it");
+    }
+    return helper.pod().running() || helper.words().isEmpty()
+        ? hold(Restores.progress(helper))
         : new Decision.Blocked(Reason.RESTORE_FAILING, helper.words());
   }
 

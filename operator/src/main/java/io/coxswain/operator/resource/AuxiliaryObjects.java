@@ -7,6 +7,7 @@ import io.coxswain.operator.backup.Backups;
 import io.coxswain.operator.backup.Imports;
 import io.coxswain.operator.backup.RestoreSource;
 import io.coxswain.operator.backup.Restores;
+import io.coxswain.operator.backup.Staging;
 import io.coxswain.operator.view.AuxiliaryPod;
 import io.coxswain.operator.view.ClusterNames;
 import io.coxswain.operator.view.ClusterView;
@@ -18,6 +19,7 @@ import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -119,7 +121,10 @@ public final class AuxiliaryObjects {
     String first = names.pod(0);
     AuxiliaryPodBuilder helper =
         new AuxiliaryPodBuilder(view, AuxiliaryPod.RESTORE, "backup", "restore");
-    helper.storage(source.storage());
+    Optional<String> relay = Staging.relay(view, source.storage());
+    relay.ifPresentOrElse(
+        agent -> helper.relayedStorage(source.storage(), agent),
+        () -> helper.storage(source.storage()));
     var _ = helper.claim(names.volumeClaimTemplate(), names.volume(first), StoreContainer.MOUNT);
     helper
         .flags
@@ -135,25 +140,16 @@ public final class AuxiliaryObjects {
         .add("importing", Imports.isFollowing(view));
     helper.pod.withRestartPolicy("OnFailure");
     if (Imports.isFollowing(view)) {
-      // They share a volume.
-      helper
-          .pod
-          .editOrNewAffinity()
-          .withNewPodAffinity()
-          .addNewRequiredDuringSchedulingIgnoredDuringExecution()
-          .withTopologyKey("kubernetes.io/hostname")
-          .withNewLabelSelector()
-          .withMatchLabels(AuxiliaryPod.IMPORT.selector(names))
-          .endLabelSelector()
-          .endRequiredDuringSchedulingIgnoredDuringExecution()
-          .endPodAffinity()
-          .endAffinity();
+      helper.shareNodeWith(AuxiliaryPod.IMPORT.selector(names));
+    } else if (Staging.firstMember(view).isPresent()) {
+      helper.shareNodeWith(Map.of("statefulset.kubernetes.io/pod-name", first));
+      helper.requestLittleCpu();
     }
     PodTemplateSpec template = helper.template(restore.id());
     return new PodBuilder()
         .withNewMetadataLike(template.getMetadata())
         .withNamespace(names.namespace())
-        .withName(Restores.podName(view, restore))
+        .withName(Restores.podName(view, restore.id()))
         .withOwnerReferences(Ownership.owner(view))
         .endMetadata()
         .withSpec(template.getSpec())

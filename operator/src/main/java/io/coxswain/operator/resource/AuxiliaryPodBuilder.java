@@ -28,6 +28,8 @@ final class AuxiliaryPodBuilder {
   /// It is idle for most of the time.
   private static final Quantity MEMORY_REQUEST = new Quantity("192Mi");
 
+  private static final Quantity LITTLE_CPU = new Quantity("100m");
+
   /// A switch takes a minute at most.
   private static final long STOP_SECONDS = 90;
 
@@ -113,6 +115,37 @@ final class AuxiliaryPodBuilder {
       secret("s3-credentials", s3.credentialsSecretName(), "");
       secret("s3-cacert", s3.caSecretName(), SecretView.TRUSTED);
       Optional.ofNullable(s3.serviceAccountName()).ifPresent(pod::withServiceAccountName);
+    }
+  }
+
+  /// Reads the storage's PVC through the backup agent at this IP address, instead of mounting it.
+  void relayedStorage(BackupStorageSpec storage, String agent) {
+    storage(new BackupStorageSpec(null, null, storage.encryptionSecretName()));
+    flags.add("storage", "/claims/" + storage.claimName()).add("agent", AuxiliaryClient.url(agent));
+    if (AuxiliaryAccess.usesTls(view)) {
+      secret("request-token-from", view.names().operatorSecret(), SecretView.KEY);
+    }
+  }
+
+  /// Schedules it next to the pod with these labels, whose ReadWriteOnce volume it mounts.
+  void shareNodeWith(Map<String, String> labels) {
+    pod.editOrNewAffinity()
+        .withNewPodAffinity()
+        .addNewRequiredDuringSchedulingIgnoredDuringExecution()
+        .withTopologyKey("kubernetes.io/hostname")
+        .withNewLabelSelector()
+        .withMatchLabels(labels)
+        .endLabelSelector()
+        .endRequiredDuringSchedulingIgnoredDuringExecution()
+        .endPodAffinity()
+        .endAffinity();
+  }
+
+  /// A member's node may not have room for a second request of the member's size.
+  void requestLittleCpu() {
+    Quantity request = container.buildResources().getRequests().get("cpu");
+    if (request != null && request.compareTo(LITTLE_CPU) > 0) {
+      container.editResources().addToRequests("cpu", LITTLE_CPU).endResources();
     }
   }
 

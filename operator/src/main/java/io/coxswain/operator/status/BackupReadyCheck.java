@@ -42,12 +42,20 @@ public final class BackupReadyCheck implements ConditionCheck {
     }
     return Backups.rest(view)
         .map(why -> Finding.no(Reason.BACKUP_PENDING, why))
-        .or(() -> Backups.report(view).map(report -> of(spec, report)))
+        .or(() -> Backups.report(view).map(report -> withEviction(view, of(spec, report))))
         .orElseGet(() ->
             Finding.no(
                 Reason.BACKUP_AGENT_DOWN,
                 "the backup agent is unavailable: "
                     + view.helpers().silence(AuxiliaryPod.BACKUP, view.names())));
+  }
+
+  /// An agent that is evicted at every snapshot responds in between, and reports no problem of its own.
+  private static Finding withEviction(ClusterView view, Finding found) {
+    return found.status().equals("True")
+        ? found
+        : Finding.no(
+            found.reason(), found.message() + view.helpers().recentEviction(AuxiliaryPod.BACKUP));
   }
 
   private static Finding of(BackupSpec spec, AgentReport report) {

@@ -56,11 +56,13 @@ public final class AuxiliaryClient {
         .isPresent();
   }
 
+  /// The base URL of the pod with this IP address.
+  public static String url(String address) {
+    return "http://%s:%d".formatted(address.contains(":") ? "[" + address + "]" : address, PORT);
+  }
+
   private static HttpRequest.Builder to(String address, String path) {
-    return HttpRequest.newBuilder(
-        URI.create(
-            "http://%s:%d%s"
-                .formatted(address.contains(":") ? "[" + address + "]" : address, PORT, path)));
+    return HttpRequest.newBuilder(URI.create(url(address) + path));
   }
 
   private static Optional<String> send(HttpRequest.Builder request) {

@@ -13,7 +13,7 @@ import io.coxswain.operator.view.TaskView;
 import java.util.List;
 import java.util.Optional;
 
-/// StoreTasks: one at a time, the oldest first that can begin, and none after its deadline. What one has begun is in its status before anything is done for it.
+/// StoreTasks: one at a time, the oldest first that can begin, and none after its deadline. What one has begun is in its status before the cluster is changed for it.
 public final class CarryOutTask implements Rule {
   @Override
   public Optional<Decision> consider(Situation situation) {
@@ -76,6 +76,11 @@ public final class CarryOutTask implements Rule {
         .or(() ->
             tasks.stream()
                 .filter(task -> verdict(situation, task) instanceof TaskVerdict.Begin)
+                .findFirst())
+        .or(() ->
+            tasks.stream()
+                .filter(
+                    task -> verdict(situation, task) instanceof TaskVerdict.Next(Decision.Act _))
                 .findFirst())
         .or(() ->
             tasks.stream()

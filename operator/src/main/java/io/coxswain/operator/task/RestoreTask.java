@@ -6,16 +6,23 @@ import io.coxswain.crd.v1alpha1.StoreTaskStatus.Begun;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus.Phase;
 import io.coxswain.operator.backup.Imports;
 import io.coxswain.operator.backup.RestoreSource;
+import io.coxswain.operator.backup.RestoreTime;
 import io.coxswain.operator.backup.Restores;
+import io.coxswain.operator.backup.Staging;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.decision.Situation;
 import io.coxswain.operator.decision.Step;
 import io.coxswain.operator.event.Reason;
 import io.coxswain.operator.operation.Operations;
+import io.coxswain.operator.view.AuxiliaryPod;
+import io.coxswain.operator.view.AuxiliaryView.AuxiliaryPodView;
 import io.coxswain.operator.view.ClusterView;
+import io.coxswain.operator.view.PodView;
 import java.util.Objects;
+import java.util.Optional;
 
-/// Restores a cluster in place. It begins the restore and tells of its end; the planner's rule does the rest.
+/// Restores a cluster in place. The task starts only after the backup is staged, so a restore that cannot work is rejected with nothing stopped.
+/// The planner's rule then swaps the data.
 record RestoreTask(String uid, RestoreSpec asked) implements TaskAct {
   @Override
   public TaskVerdict begin(Situation situation) {
@@ -28,11 +35,78 @@ record RestoreTask(String uid, RestoreSpec asked) implements TaskAct {
     return switch (RestoreSource.of(view, asked)) {
       case RestoreSource.Missing(String why) -> TaskVerdict.reject(why);
       case RestoreSource.Unknown(String why) -> TaskVerdict.hold(why);
-      case RestoreSource.Found _ ->
-          new TaskVerdict.Begin(
-              new Begun(Operations.timestamp(view.now()), view.status().clusterId(), null, null),
-              "stopping all members to restore the cluster");
+      case RestoreSource.Found found ->
+          Staging.pod(view, Restores.id(uid))
+              .map(pod -> watch(view, pod))
+              .orElseGet(() -> stage(view, found));
     };
+  }
+
+  private TaskVerdict stage(ClusterView view, RestoreSource.Found source) {
+    String first = view.names().pod(0);
+    if (view.helpers().of(AuxiliaryPod.RESTORE).findAny().isPresent()) {
+      return TaskVerdict.hold("waiting for the pod of another restore to be deleted");
+    }
+    Optional<String> tooEarly = RestoreTime.beforeOldestBackup(view, asked);
+    if (tooEarly.isPresent()) {
+      return reject(tooEarly.get());
+    }
+    boolean hasVolume = Staging.hasVolume(view);
+    if (!Staging.serves(view) && (!hasVolume || view.hindrances().containsKey(first))) {
+      return start(
+          view,
+          "the cluster is down and %s cannot run; stopping all members to restore it"
+              .formatted(first));
+    }
+    Optional<PodView> member = Staging.firstMember(view);
+    if (!hasVolume || member.isEmpty()) {
+      return TaskVerdict.hold(
+          "waiting for the pod and the PVC of %s, where the backup is staged".formatted(first));
+    }
+    // Staging deletes what an earlier restore has staged.
+    if (Restores.toStartFrom(view).isPresent() && member.get().restarts() == 0) {
+      return TaskVerdict.hold("waiting for %s to start from the previous restore".formatted(first));
+    }
+    return new TaskVerdict.Next(
+        new Decision.Act(
+            new Step.StartRestore(running(Operations.timestamp(view.now())), source),
+            Reason.TASK_IN_PROGRESS,
+            "staging the backup on the volume of %s; the members keep running".formatted(first)));
+  }
+
+  private static TaskVerdict watch(ClusterView view, AuxiliaryPodView pod) {
+    if (Staging.hasPassed(pod)) {
+      return start(view, "the backup is valid; stopping all members to restore the cluster");
+    }
+    if (Staging.hasFailed(pod)) {
+      return reject(
+          pod.words().contains("--agent")
+              ? "the backup PVC is mounted on another node, and the members' image is too old to"
+                  + " read it through the backup agent; upgrade the cluster first"
+              : pod.words());
+    }
+    if (Staging.cannotStart(pod)) {
+      return reject(
+          "the restore pod did not start. It needs room on the node of %s, and the backup's PVC and Secrets must be mountable there. %s"
+              .formatted(view.names().pod(0), pod.words())
+              .strip());
+    }
+    return TaskVerdict.hold(
+        "staging the backup while the members keep running; " + Restores.progress(pod));
+  }
+
+  private static TaskVerdict start(ClusterView view, String message) {
+    return new TaskVerdict.Begin(
+        new Begun(Operations.timestamp(view.now()), view.status().clusterId(), null, null),
+        message);
+  }
+
+  private static TaskVerdict reject(String why) {
+    return TaskVerdict.reject("no member was stopped, and nothing was restored: " + why);
+  }
+
+  private RestoreStatus running(String since) {
+    return new RestoreStatus(Restores.id(uid), uid, since, RestoreStatus.Phase.RUNNING, "");
   }
 
   @Override
@@ -45,17 +119,13 @@ record RestoreTask(String uid, RestoreSpec asked) implements TaskAct {
             Phase.FAILED,
             "the cluster ID changed after the task started, so the restore was abandoned");
       }
-      String id = Restores.id(uid);
       return new TaskVerdict.Next(
           new Decision.Act(
-              new Step.SetRestore(
-                  new RestoreStatus(id, uid, begun.at(), RestoreStatus.Phase.RUNNING, "")),
-              Reason.RESTORING,
-              "starting the restore"));
+              new Step.SetRestore(running(begun.at())), Reason.RESTORING, "starting the restore"));
     }
     if (restore.phase() == RestoreStatus.Phase.FAILED) {
       return new TaskVerdict.End(
-          Phase.FAILED, restore.message() + "; the members restart with their previous data");
+          Phase.FAILED, restore.message() + "; the members keep their previous data");
     }
     return restore.phase() == RestoreStatus.Phase.RUNNING || Restores.toStartFrom(view).isPresent()
         ? TaskVerdict.hold(

@@ -12,11 +12,16 @@ import io.coxswain.operator.model.ModelHelpers;
 import io.coxswain.operator.model.ModelPod;
 import io.coxswain.operator.model.ModelViews;
 import io.coxswain.operator.model.ModelWorld;
+import io.coxswain.operator.view.AuxiliaryPod;
+import io.coxswain.operator.view.AuxiliaryView.AuxiliaryPodView;
 import io.coxswain.operator.view.BackupView;
 import io.coxswain.operator.view.ObjectView;
+import io.coxswain.operator.view.PodView;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -59,6 +64,36 @@ class BackupsTest {
             found.type().equals("BackupReady")
                 && found.reason().equals(reason)
                 && found.message().contains(words));
+  }
+
+  @Test
+  void aRecentEvictionOfTheAgentIsNamedUntilBackupsWork() throws IOException {
+    report("listed: true");
+    PodView pod = ModelViews.of(world.cluster).helpers().pods().getFirst().pod();
+    for (int minutes : List.of(90, 5)) {
+      helpers.evicted.add(
+          new AuxiliaryPodView(
+              AuxiliaryPod.BACKUP,
+              pod,
+              "Failed",
+              "evicted %d minutes ago".formatted(minutes),
+              Duration.ofMinutes(minutes),
+              Optional.empty()));
+    }
+    assertThat(backupReady()).endsWith("in progress; evicted 5 minutes ago");
+    helpers.agent = null;
+    assertThat(backupReady()).endsWith("; evicted 5 minutes ago");
+    report("restorable_until {seconds: 95}");
+    assertThat(backupReady()).doesNotContain("evicted");
+  }
+
+  private String backupReady() {
+    world.pass();
+    return Objects.requireNonNull(world.cluster.status.conditions()).stream()
+        .filter(found -> found.type().equals("BackupReady"))
+        .findFirst()
+        .orElseThrow()
+        .message();
   }
 
   @Test

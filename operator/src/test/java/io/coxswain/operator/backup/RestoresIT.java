@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coxswain.api.migration.ImportReport;
 import io.coxswain.api.migration.Switch;
+import io.coxswain.crd.v1alpha1.AuthSpec;
 import io.coxswain.crd.v1alpha1.BackupStorageSpec;
 import io.coxswain.crd.v1alpha1.ImportSpec;
 import io.coxswain.crd.v1alpha1.RestoreSpec;
@@ -11,10 +12,13 @@ import io.coxswain.crd.v1alpha1.StoreBackupStatus;
 import io.coxswain.crd.v1alpha1.StoreClusterStatus;
 import io.coxswain.crd.v1alpha1.StoreTaskSpec;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus.Phase;
+import io.coxswain.crd.v1alpha1.TlsSpec;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.event.Reason;
+import io.coxswain.operator.model.FailedRead;
 import io.coxswain.operator.model.ModelCluster;
 import io.coxswain.operator.model.ModelHelpers;
+import io.coxswain.operator.model.ModelUsers;
 import io.coxswain.operator.model.ModelWire;
 import io.coxswain.operator.model.ModelWorld;
 import io.coxswain.operator.storeclient.MemberId;
@@ -23,6 +27,7 @@ import io.coxswain.operator.view.ObjectView;
 import io.coxswain.operator.view.VolumeView;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -131,7 +136,7 @@ class RestoresIT {
   @Test
   void aTaskThatIsDeletedAtAnyMomentLeavesOneOfTheTwoClusters() {
     Set<Integer> restores = new HashSet<>();
-    for (int passes = 0; passes < 12; passes++) {
+    for (int passes = 0; passes < 16; passes++) {
       ModelWorld world = new ModelWorld(ModelCluster.atRest(3));
       MemberId before = world.cluster.clusterId;
       askForRestore(world.cluster);
@@ -150,7 +155,7 @@ class RestoresIT {
   @ValueSource(ints = {1, 8})
   void failedListsAtAnyMomentDoNotCancelARestore(int outage) {
     for (int passes = 0; passes < 12; passes++) {
-      ModelWorld world = askedToRestoreFromAStoreBackup();
+      ModelWorld world = askedToRestoreFromAStoreBackup(ModelCluster.atRest(3));
       live(world, ModelWire.sound(), passes);
       world.cluster.tasks.unreadable = true;
       live(world, ModelWire.sound(), outage);
@@ -166,8 +171,34 @@ class RestoresIT {
     }
   }
 
-  private static ModelWorld askedToRestoreFromAStoreBackup() {
-    ModelCluster cluster = ModelCluster.atRest(3);
+  /// Each read fails once, in each reconcile of a restore of a cluster with TLS and users.
+  @Test
+  void noFailedReadChangesTheOutcomeOfARestore() {
+    for (int read = 0; ; read++) {
+      ModelCluster cluster = ModelCluster.applied(1);
+      cluster.tls = TlsSpec.STANDARD;
+      cluster.auth = new AuthSpec(true, List.of(ModelUsers.APP));
+      assertThat(new ModelWorld(cluster).settle()).isTrue();
+      List<FailedRead> reads = FailedRead.all(cluster);
+      if (read == reads.size()) {
+        return;
+      }
+      var secrets = Map.copyOf(cluster.secrets);
+      ModelWorld world = askedToRestoreFromAStoreBackup(cluster);
+      for (int pass = 0; pass < 20; pass++) {
+        world.failsNext = reads.get(read);
+        world.pass();
+        live(world, ModelWire.sound(), 1);
+      }
+      assertThat(cluster.tasks.all.getFirst().status().phase())
+          .as("%s", reads.get(read))
+          .isEqualTo(Phase.SUCCEEDED);
+      assertThat(cluster.helpers.taken).hasSize(1);
+      assertThat(cluster.secrets).as("%s", reads.get(read)).isEqualTo(secrets);
+    }
+  }
+
+  private static ModelWorld askedToRestoreFromAStoreBackup(ModelCluster cluster) {
     StoreBackupStatus.Snapshot snapshot =
         new StoreBackupStatus.Snapshot(
             "1", "c1", "backups", STORAGE, "2026-01-01T00:00:00Z", 5L, 1L, "00");
@@ -184,17 +215,6 @@ class RestoresIT {
     cluster.tasks.ask(
         "undo", new StoreTaskSpec("config", null, null, null, null, null, restore, null));
     return new ModelWorld(cluster);
-  }
-
-  @Test
-  void afterAFailureInPlaceTheOldClusterServesAgain() {
-    ModelWorld world = new ModelWorld(ModelCluster.atRest(3));
-    String before = world.cluster.status.clusterId();
-    world.cluster.helpers.failsWith = "--revision=5";
-    askForRestore(world.cluster);
-    assertThat(world.settle()).isTrue();
-    assertThat(world.cluster.tasks.all.getFirst().status().message()).startsWith("no such moment");
-    assertThat(world.cluster.status.clusterId()).isEqualTo(before);
   }
 
   @ParameterizedTest

@@ -32,6 +32,7 @@ public final class HostileKubernetes implements LongConsumer {
     private final ModelCluster cluster;
     private final ModelWorld world;
     private final ModelFaults faults;
+    private final ModelRestoreFaults restores;
 
     History(long seed) {
       this.seed = seed;
@@ -39,6 +40,7 @@ public final class HostileKubernetes implements LongConsumer {
       this.cluster = ModelCluster.applied(FIRST_SIZES[random.nextInt(FIRST_SIZES.length)]);
       this.world = new ModelWorld(cluster);
       this.faults = new ModelFaults(random, cluster, Math.floorMod(seed, TLS_EVERY) == TLS_AT);
+      this.restores = new ModelRestoreFaults(seed, world);
       cluster.startMillis = 1000L * random.nextInt(4);
       cluster.nodes.sidecar =
           ModelSidecar.values()[new Random(~seed).nextInt(ModelSidecar.values().length)];
@@ -46,7 +48,8 @@ public final class HostileKubernetes implements LongConsumer {
 
     void run() {
       for (int tick = 0; tick < TICKS; tick++) {
-        world.note(faults.next());
+        world.note(restores.awaitsImport() ? "" : faults.next());
+        world.note(restores.next());
         world.breathe();
         ModelWire wire =
             random.nextInt(6) == 0
@@ -59,6 +62,7 @@ public final class HostileKubernetes implements LongConsumer {
         requireNoCrime();
       }
       faults.end();
+      restores.end();
       require(world.settle(), "the operator does not come to rest");
       requireNoCrime();
       requireWhatTheSpecWants();

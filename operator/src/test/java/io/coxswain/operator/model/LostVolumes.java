@@ -44,6 +44,12 @@ public final class LostVolumes {
     cluster.member(pod).ifPresent(member -> member.up = false);
   }
 
+  /// A restore puts other data on the PVC with this UID.
+  void replaceData(String uid) {
+    damaged.remove(uid);
+    emptied.remove(uid);
+  }
+
   /// Somebody deletes the volume of a pod, which comes back with a fresh one. Its member can't start from that, but another one can.
   public void empty(String pod) {
     VolumeView before = Objects.requireNonNull(cluster.volumes.get(cluster.names.volume(pod)));

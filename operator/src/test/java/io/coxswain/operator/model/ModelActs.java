@@ -1,6 +1,7 @@
 package io.coxswain.operator.model;
 
 import io.coxswain.crd.v1alpha1.OperationStatus;
+import io.coxswain.crd.v1alpha1.RestoreStatus;
 import io.coxswain.operator.assess.Encryption;
 import io.coxswain.operator.assess.MadeFrom;
 import io.coxswain.operator.assess.MaintenanceWindow;
@@ -123,6 +124,18 @@ public final class ModelActs {
       case Step.DeleteVolume(VolumeView volume) -> volumes.delete(volume);
       case Step.AdoptVolume(VolumeView volume) -> volumes.adopt(volume, fresh);
       case Step.GrowVolume(VolumeView volume, String size) -> volumes.grow(volume, size);
+      case Step.SetRestore(var restore) -> {
+        demand(
+            !fresh
+                || !restore.message().contains("cancelled")
+                || cluster.tasks.open().stream()
+                    .noneMatch(task -> task.uid().equals(restore.taskUid())),
+            "cancelled a restore that is still requested");
+        if (fresh && restore.phase() == RestoreStatus.Phase.SUCCEEDED) {
+          volumes.leaveAllToAPerson();
+        }
+        yield cluster.helpers.run(step);
+      }
       default -> cluster.helpers.run(step);
     };
   }
@@ -253,6 +266,14 @@ public final class ModelActs {
     if (!resourceVersion.equals("" + cluster.setVersion)) {
       return new Outcome.NotDone("the StatefulSet has changed");
     }
+    demand(
+        replicas > 0
+            || cluster.replicas == 0
+            || !fresh
+            || !cluster.hasQuorum()
+            || !cluster.podReady.containsValue(true)
+            || cluster.helpers.hasPassedChecks(),
+        "stopped a serving quorum for a restore that has not passed its checks");
     for (int ordinal = replicas; ordinal < cluster.setReplicas.orElse(0); ordinal++) {
       String pod = cluster.names.pod(ordinal);
       demand(

@@ -2,6 +2,7 @@ package io.coxswain.operator.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.MessageLite;
 import io.coxswain.api.backup.AgentReport;
 import io.coxswain.api.migration.ImportReport;
 import io.coxswain.crd.v1alpha1.BackupSpec;
@@ -9,7 +10,6 @@ import io.coxswain.crd.v1alpha1.ImportSpec;
 import io.coxswain.crd.v1alpha1.RestoreSpec;
 import io.coxswain.operator.assess.ByteSize;
 import io.coxswain.operator.assess.MadeFrom;
-import io.coxswain.operator.backup.Restores;
 import io.coxswain.operator.decision.Step;
 import io.coxswain.operator.resource.AuxiliaryObjects;
 import io.coxswain.operator.status.Outcome;
@@ -20,8 +20,8 @@ import io.coxswain.operator.view.BackupView;
 import io.coxswain.operator.view.PodView;
 import io.coxswain.operator.view.TemplateMark;
 import io.coxswain.operator.view.Transport;
-import io.coxswain.operator.view.VolumeView;
 import io.fabric8.kubernetes.api.model.Pod;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -68,52 +68,70 @@ public final class ModelHelpers {
 
   public final Set<String> switches = new HashSet<>();
 
-  private @Nullable Pod restoring;
-  private int attempts;
-  private boolean succeeded;
+  /// Whether the backup PVC is attached to another node than the first member's.
+  public boolean backupsOnAnotherNode;
+
+  /// Whether the image is that of release 0.1, which cannot stage next to a running member.
+  public boolean releasedImage;
+
+  /// Backup and import pods that were evicted.
+  public final List<AuxiliaryPodView> evicted = new ArrayList<>();
+
+  private @Nullable ModelRestorePod restoring;
   private List<String> staged = List.of();
+
+  /// The UID of the PVC that holds the staged data.
+  private String stagedOn = "";
 
   ModelHelpers(ModelCluster cluster) {
     this.cluster = cluster;
   }
 
-  AuxiliaryView view() {
-    List<AuxiliaryPodView> pods = new ArrayList<>();
+  AuxiliaryView view(boolean backupsListed) {
+    List<AuxiliaryPodView> pods = new ArrayList<>(evicted);
     if (restoring != null) {
-      pods.add(
-          new AuxiliaryPodView(
-              AuxiliaryPod.RESTORE,
-              pod(restoring.getMetadata().getName()),
-              succeeded ? "Succeeded" : "Running",
-              succeeded ? "restored" : attempts > 0 ? "no such moment" : "",
-              Optional.empty()));
+      pods.add(restoring.view());
     }
     if (agent != null) {
-      pods.add(
-          new AuxiliaryPodView(
-              AuxiliaryPod.BACKUP, pod("agent"), "Running", "", Optional.of(agent)));
+      pods.add(running(AuxiliaryPod.BACKUP, agent));
     }
     if (importer != null) {
-      pods.add(
-          new AuxiliaryPodView(
-              AuxiliaryPod.IMPORT, pod("importer"), "Running", "", Optional.of(importer)));
+      pods.add(running(AuxiliaryPod.IMPORT, importer));
     }
     return new AuxiliaryView(
-        pods, backupsUnreadable ? Optional.empty() : Optional.of(List.copyOf(backups)));
+        pods,
+        backupsUnreadable || !backupsListed ? Optional.empty() : Optional.of(List.copyOf(backups)));
   }
 
-  private PodView pod(String name) {
-    return new PodView(
-        name,
-        name,
-        Optional.empty(),
-        Optional.of("10.0.0.2"),
-        false,
-        false,
-        false,
-        attempts,
-        Optional.empty(),
-        new TemplateMark(agentRevision, "", Transport.PLAINTEXT));
+  private AuxiliaryPodView running(AuxiliaryPod kind, MessageLite report) {
+    PodView pod =
+        new PodView(
+            kind.word(),
+            kind.word(),
+            Optional.of("another-node").filter(_ -> backupsOnAnotherNode),
+            Optional.of("10.0.0.2"),
+            false,
+            false,
+            false,
+            0,
+            Optional.empty(),
+            new TemplateMark(agentRevision, "", Transport.PLAINTEXT));
+    return new AuxiliaryPodView(kind, pod, "Running", "", Duration.ZERO, Optional.of(report));
+  }
+
+  /// The restore pod as the operator created it; empty if there is none.
+  public Optional<Pod> restorePod() {
+    return Optional.ofNullable(restoring).map(pod -> pod.spec);
+  }
+
+  /// The kubelet evicts the restore pod, if it is running.
+  public void evictRestorePod() {
+    Optional.ofNullable(restoring).ifPresent(ModelRestorePod::evict);
+  }
+
+  /// Whether a restore pod has found its backup valid.
+  boolean hasPassedChecks() {
+    return restoring != null && restoring.passedChecks;
   }
 
   Outcome run(Step step) {
@@ -128,12 +146,18 @@ public final class ModelHelpers {
             cluster.disks.volume(first, ModelCluster.UID, ByteSize.parse(cluster.storage)));
       }
       case Step.StartRestore(var status, var source) -> {
-        assertThat(cluster.pods).as("members beside a restore").isEmpty();
-        restoring = AuxiliaryObjects.restoring(ModelViews.of(cluster), status, source);
-        attempts = 0;
-        succeeded = false;
+        if (restoring != null) {
+          return new Outcome.NotDone("the pod exists");
+        }
+        restoring =
+            new ModelRestorePod(
+                cluster, AuxiliaryObjects.restoring(ModelViews.of(cluster), status, source));
       }
-      case Step.DeleteRestorePod _ -> restoring = null;
+      case Step.DeleteRestorePod(PodView pod) -> {
+        if (restoring != null && restoring.view().pod().uid().equals(pod.uid())) {
+          restoring = null;
+        }
+      }
       case Step.OrderSwitch(String _, String request) -> switches.add(request);
       default -> assertThat(step).isInstanceOf(Step.SetRestore.class);
     }
@@ -141,25 +165,33 @@ public final class ModelHelpers {
   }
 
   void work() {
-    if (restoring != null
-        && !succeeded
-        && Restores.volume(ModelViews.of(cluster)).filter(VolumeView::bound).isPresent()) {
-      List<String> flags = restoring.getSpec().getContainers().getFirst().getArgs();
-      attempts++;
-      succeeded = !flags.contains(failsWith);
-      staged = succeeded ? flags : List.of();
+    if (restoring != null && restoring.work()) {
+      staged = restoring.flags;
+      stagedOn = cluster.disks.of(cluster.names.pod(0)).orElseThrow().uid();
     }
+    if (isToBeTaken()) {
+      cluster.lost.replaceData(stagedOn);
+    }
+  }
+
+  private boolean isToBeTaken() {
+    return staged.contains("--stage=" + cluster.membersConfig.get("take-staged"))
+        && cluster
+            .disks
+            .of(cluster.names.pod(0))
+            .filter(on -> on.uid().equals(stagedOn))
+            .isPresent();
   }
 
   /// As the store's `--take-staged` does.
   boolean startsFromRestore(String pod) {
-    if (!pod.equals(cluster.names.pod(0))
-        || !staged.contains("--stage=" + cluster.membersConfig.get("take-staged"))) {
+    if (!pod.equals(cluster.names.pod(0)) || !isToBeTaken()) {
       return false;
     }
     taken.add(staged);
     staged = List.of();
     if (!cluster.members.isEmpty()) {
+      cluster.member(pod).orElseGet(() -> cluster.add(pod, false)).up = true;
       cluster.recovery.by(pod);
     }
     return true;

@@ -10,7 +10,6 @@ import io.coxswain.operator.view.PodView;
 import io.coxswain.operator.view.StatefulSetView;
 import io.coxswain.operator.view.UserAnnotations;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -24,6 +23,11 @@ public final class ModelViews {
   private ModelViews() {}
 
   public static ClusterView of(ModelCluster cluster) {
+    return of(cluster, FailedRead.NONE);
+  }
+
+  /// What the operator sees when one of its reads fails.
+  public static ClusterView of(ModelCluster cluster, FailedRead failed) {
     SortedMap<String, PodView> pods = new TreeMap<>();
     cluster.podReady.forEach((pod, ready) ->
         pods.put(pod, cluster.nodes.sidecar.observe(pod(cluster, pod, ready), cluster.upMillis)));
@@ -40,7 +44,9 @@ public final class ModelViews {
         cluster.specProblems,
         cluster.status,
         new UserAnnotations(cluster.acceptedClusterId, cluster.restart),
-        cluster.tasks.unreadable ? Optional.empty() : Optional.of(cluster.tasks.open()),
+        cluster.tasks.unreadable || failed.equals(FailedRead.TASKS)
+            ? Optional.empty()
+            : Optional.of(cluster.tasks.open()),
         cluster.setReplicas.map(replicas ->
             new StatefulSetView(
                 "uid-of-set",
@@ -60,14 +66,16 @@ public final class ModelViews {
         cluster.hindrances,
         cluster.volumes,
         cluster.nodes.all(),
-        Stream.concat(cluster.strangers.stream(), cluster.objects.values().stream()).toList(),
-        cluster.secrets,
+        Stream.concat(cluster.strangers.stream(), cluster.objects.values().stream())
+            .filter(object -> !object.key().equals(failed.key()))
+            .toList(),
+        failed.readable(cluster.secrets),
         cluster.sources,
-        Map.of(),
+        failed.unreadable(),
         answers,
         leader(cluster, answers),
         cluster.memory,
-        cluster.helpers.view());
+        cluster.helpers.view(!failed.equals(FailedRead.BACKUPS)));
   }
 
   private static PodView pod(ModelCluster cluster, String name, boolean ready) {

@@ -34,6 +34,11 @@ final class ModelVolumeActs {
     }
   }
 
+  /// After a restore, the operator deletes no PVC of the previous cluster.
+  void leaveAllToAPerson() {
+    retired.clear();
+  }
+
   /// The PVCs of removed members that still exist.
   List<String> litter() {
     return cluster.volumes.values().stream()

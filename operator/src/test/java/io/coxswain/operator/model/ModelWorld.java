@@ -43,7 +43,10 @@ public final class ModelWorld {
   private static final String BUDGET = "PodDisruptionBudget";
   private static final String VOLUME = "PersistentVolumeClaim";
   private static final String REFUSAL = "refused by a webhook";
-  private static final int STORY_LINES_MAX = 60;
+
+  /// `-Dcoxswain.story=N` shows more of a failed history.
+  private static final int STORY_LINES_MAX = Integer.getInteger("coxswain.story", 60);
+
   private static final long STALE_MILLIS = 8000;
   private static final long LAG_MAX = 5000;
   private static final long COPIED_PER_SECOND = 5000;
@@ -55,6 +58,10 @@ public final class ModelWorld {
 
   public final ModelCluster cluster;
   public final ModelActs acts;
+
+  /// The read that fails in the next pass.
+  public FailedRead failsNext = FailedRead.NONE;
+
   private final Planner planner;
   private final Deque<String> story = new ArrayDeque<>();
   private String lastEvent = "";
@@ -119,13 +126,14 @@ public final class ModelWorld {
 
   /// One pass over a wire that may break. Where the operator dies of it, all it remembered is gone.
   public Decision pass(ModelWire wire) {
-    ClusterView view = ModelViews.of(cluster);
+    ClusterView view = ModelViews.of(cluster, failsNext);
+    failsNext = FailedRead.NONE;
     if (cluster.upMillis - seenMillis > STALE_MILLIS) {
       seen = Optional.of(view);
       seenMillis = cluster.upMillis;
     }
     DesiredObjects desired = DesiredObjects.of(view, SETTINGS);
-    Decision decision = planner.decide(view, refused(desired));
+    Decision decision = planner.decide(view, refused(view, desired));
     note("the operator, on a %s wire: %s".formatted(wire, brief(decision)));
     cluster.memory = MemoryUpdate.of(view, Map.of());
     try {
@@ -164,9 +172,15 @@ public final class ModelWorld {
     if (decision instanceof Decision.Act(var step, var _, var _)) {
       cluster.memory = Refusals.noted(cluster.memory, view, step, outcome.refusal());
     }
-    planner.answers(view, refused(desired), decision).stream()
+    planner.answers(view, refused(view, desired), decision).stream()
         .filter(answer -> !TaskStatuses.of(answer, view.now()).equals(answer.task().status()))
         .forEach(answer -> wire.carry(() -> cluster.tasks.tell(answer)));
+  }
+
+  private RefusedObjects refused(ClusterView view, DesiredObjects desired) {
+    Map<ObjectView.Key, String> refused = new HashMap<>(refused(desired).words());
+    refused.putAll(view.unreadable());
+    return new RefusedObjects(refused);
   }
 
   /// What the API server says of everything that the operator would write beside its act.
@@ -238,7 +252,9 @@ public final class ModelWorld {
   /// No container starts without the ConfigMap that it reads.
   private void bootstrap() {
     boolean founders = cluster.members.isEmpty() && !cluster.podReady.isEmpty();
-    if (founders && cluster.genesis.isPresent()) {
+    // A member takes its staged restore when its container starts.
+    boolean starting = cluster.spec().bringsData() && !cluster.runs(cluster.names.pod(0));
+    if (founders && !starting && cluster.genesis.isPresent()) {
       if (!cluster.helpers.isBornRestored()) {
         acts.demandBirthCertificate();
       }

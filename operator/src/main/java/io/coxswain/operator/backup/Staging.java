@@ -1,0 +1,96 @@
+package io.coxswain.operator.backup;
+
+import io.coxswain.crd.v1alpha1.BackupSpec;
+import io.coxswain.crd.v1alpha1.BackupStorageSpec;
+import io.coxswain.operator.view.AuxiliaryPod;
+import io.coxswain.operator.view.AuxiliaryView.AuxiliaryPodView;
+import io.coxswain.operator.view.ClusterView;
+import io.coxswain.operator.view.PodView;
+import java.time.Duration;
+import java.util.Optional;
+
+/// The part of an in-place restore that runs while the members serve: a pod on the first member's node fetches the backup, checks it, and writes
+/// it next to that member's data.
+public final class Staging {
+  /// A later attempt can succeed, for example after a mesh proxy has started.
+  private static final int RESTARTS_MAX = 2;
+
+  /// For a pod that Kubernetes says it cannot start.
+  private static final Duration BLOCKED_MAX = Duration.ofMinutes(1);
+
+  /// For a pod that is pending without a known reason.
+  private static final Duration PENDING_MAX = Duration.ofMinutes(5);
+
+  private Staging() {}
+
+  /// Whether clients may be served. A ready pod counts, because the operator may be unable to reach a healthy cluster.
+  public static boolean serves(ClusterView view) {
+    return view.confirmedLeader().isPresent()
+        || view.pods().values().stream().anyMatch(PodView::ready);
+  }
+
+  /// The first member's pod, unless it is missing or terminating.
+  public static Optional<PodView> firstMember(ClusterView view) {
+    return Optional.ofNullable(view.pods().get(view.names().pod(0))).filter(pod -> !pod.deleting());
+  }
+
+  /// Whether the first member's PVC is bound and not terminating.
+  public static boolean hasVolume(ClusterView view) {
+    return Restores.volume(view).filter(volume -> volume.bound() && !volume.deleting()).isPresent();
+  }
+
+  /// The pod of the restore with this ID, unless it is missing or terminating.
+  public static Optional<AuxiliaryPodView> pod(ClusterView view, String id) {
+    return view.helpers()
+        .of(AuxiliaryPod.RESTORE)
+        .filter(found -> found.pod().name().equals(Restores.podName(view, id)))
+        .filter(found -> !found.pod().deleting())
+        .findFirst();
+  }
+
+  /// Whether the pod has done all that it can do while the members run.
+  public static boolean hasPassed(AuxiliaryPodView pod) {
+    return pod.hasSucceeded() || needsStoppedMember(pod);
+  }
+
+  /// The image of release 0.1 fetches and checks the backup, but then refuses to write next to a running member.
+  public static boolean needsStoppedMember(AuxiliaryPodView pod) {
+    return !pod.hasSucceeded() && pod.words().endsWith("[DATA_DIR_IN_USE]");
+  }
+
+  /// Whether the pod was evicted, or has failed too often.
+  public static boolean hasFailed(AuxiliaryPodView pod) {
+    return pod.wasEvicted()
+        || (!pod.hasSucceeded() && !pod.pod().running() && pod.pod().restarts() >= RESTARTS_MAX);
+  }
+
+  /// Whether the pod has not started in the time that it gets while the members serve.
+  public static boolean cannotStart(AuxiliaryPodView pod) {
+    return !pod.hasEnded()
+        && !pod.pod().running()
+        && pod.unchangedFor().compareTo(pod.words().isEmpty() ? PENDING_MAX : BLOCKED_MAX) >= 0;
+  }
+
+  /// Whether the first member has moved to another node, where it cannot attach its volume while this pod has it.
+  public static boolean isLeftBehind(ClusterView view, AuxiliaryPodView pod) {
+    Optional<String> node = firstMember(view).flatMap(PodView::node);
+    return node.isPresent() && pod.pod().node().isPresent() && !node.equals(pod.pod().node());
+  }
+
+  /// The IP address of the backup agent, if it has the storage's PVC mounted on another node than the first member's. The restore then reads the
+  /// backups through it.
+  public static Optional<String> relay(ClusterView view, BackupStorageSpec storage) {
+    BackupSpec own = view.spec().backup();
+    if (own == null
+        || storage.claimName() == null
+        || !storage.claimName().equals(own.storage().claimName())) {
+      return Optional.empty();
+    }
+    return firstMember(view)
+        .flatMap(member ->
+            Backups.agent(view)
+                .filter(agent -> agent.report().isPresent())
+                .filter(agent -> !agent.pod().node().equals(member.node())))
+        .flatMap(agent -> agent.pod().address());
+  }
+}

@@ -1,0 +1,92 @@
+package io.coxswain.operator.observe;
+
+import io.coxswain.operator.view.AuxiliaryPod;
+import io.coxswain.operator.view.AuxiliaryView.AuxiliaryPodView;
+import io.coxswain.operator.view.OwnContainer;
+import io.fabric8.kubernetes.api.model.ContainerState;
+import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
+import io.fabric8.kubernetes.api.model.ContainerStatus;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodCondition;
+import io.fabric8.kubernetes.api.model.PodStatus;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/// Reads a backup, restore or import pod into an [AuxiliaryPodView].
+final class AuxiliaryPodViews {
+  private AuxiliaryPodViews() {}
+
+  /// @param failedMount looks up why a volume of the pod cannot be mounted
+  static AuxiliaryPodView of(
+      AuxiliaryPod kind, Pod pod, Instant now, Supplier<Optional<String>> failedMount) {
+    PodStatus status = Objects.requireNonNullElseGet(pod.getStatus(), PodStatus::new);
+    // A sidecar keeps the pod Running after the restore has exited.
+    Optional<ContainerStateTerminated> success =
+        OwnContainer.status(pod)
+            .filter(_ -> kind == AuxiliaryPod.RESTORE)
+            .map(ContainerStatus::getState)
+            .map(ContainerState::getTerminated)
+            .filter(end -> end.getExitCode() == 0);
+    String phase = success.isPresent() ? "Succeeded" : String.valueOf(status.getPhase());
+    String words =
+        success
+            .map(AuxiliaryPodViews::message)
+            .or(() ->
+                phase.equals("Failed") ? Optional.of(eviction(pod, status)) : Optional.empty())
+            .or(() ->
+                PodBlockers.of(List.of(pod), Map.of(), List.of(), now).values().stream()
+                    .findFirst())
+            .or(() -> lastExit(pod).map(AuxiliaryPodViews::message))
+            .or(() -> phase.equals("Pending") ? failedMount.get() : Optional.empty())
+            .orElse("");
+    return new AuxiliaryPodView(
+        kind, Views.of(pod), phase, words, unchangedFor(pod, status, now), Optional.empty());
+  }
+
+  private static String eviction(Pod pod, PodStatus status) {
+    return "the pod %s was %s: %s"
+        .formatted(
+            pod.getMetadata().getName(),
+            "Evicted".equals(status.getReason()) ? "evicted" : "stopped by its node",
+            Objects.requireNonNullElse(status.getMessage(), "see kubectl describe pod").strip());
+  }
+
+  private static Optional<ContainerStateTerminated> lastExit(Pod pod) {
+    return OwnContainer.status(pod).stream()
+        .flatMap(container -> Stream.of(container.getState(), container.getLastState()))
+        .filter(Objects::nonNull)
+        .map(ContainerState::getTerminated)
+        .filter(Objects::nonNull)
+        .findFirst();
+  }
+
+  /// After a failure, the termination message can be the end of the container's logs.
+  private static String message(ContainerStateTerminated end) {
+    List<String> lines = Objects.requireNonNullElse(end.getMessage(), "").strip().lines().toList();
+    if (end.getExitCode() == 0) {
+      return String.join(" ", lines);
+    }
+    return end.getExitCode() == 1 && !lines.isEmpty()
+        ? lines.getLast()
+        : "the container terminated with exit code %d (%s)"
+            .formatted(end.getExitCode(), end.getReason());
+  }
+
+  private static Duration unchangedFor(Pod pod, PodStatus status, Instant now) {
+    return Stream.concat(
+            Stream.of(pod.getMetadata().getCreationTimestamp()),
+            status.getConditions().stream().map(PodCondition::getLastTransitionTime))
+        .filter(Objects::nonNull)
+        .map(Instant::parse)
+        .max(Comparator.naturalOrder())
+        .map(since -> Duration.between(since, now))
+        .orElse(Duration.ZERO);
+  }
+}

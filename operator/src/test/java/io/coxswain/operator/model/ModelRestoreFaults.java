@@ -1,0 +1,112 @@
+package io.coxswain.operator.model;
+
+import io.coxswain.api.migration.ImportReport;
+import io.coxswain.api.migration.Switch;
+import io.coxswain.crd.v1alpha1.BackupStorageSpec;
+import io.coxswain.crd.v1alpha1.ImportSpec;
+import io.coxswain.crd.v1alpha1.RestoreSpec;
+import io.coxswain.crd.v1alpha1.StoreTaskSpec;
+import java.util.List;
+import java.util.Random;
+
+/// Random restores, imports and failed reads in one history.
+final class ModelRestoreFaults {
+  private static final BackupStorageSpec STORAGE = new BackupStorageSpec(null, "backups", null);
+  private static final long GOOD_REVISION = 5;
+  private static final long BAD_REVISION = 4;
+  private static final int SECONDS_BETWEEN = 12;
+
+  private final Random random;
+  private final ModelWorld world;
+  private final ModelCluster cluster;
+  private final boolean active;
+
+  ModelRestoreFaults(long seed, ModelWorld world) {
+    this.random = new Random(new Random(seed).nextLong());
+    this.world = world;
+    this.cluster = world.cluster;
+    this.active = random.nextInt(3) == 0;
+    cluster.helpers.failsWith = "--revision=" + BAD_REVISION;
+    cluster.helpers.releasedImage = random.nextInt(4) == 0;
+    if (active && random.nextInt(4) == 0) {
+      cluster.helpers.importFrom = new ImportSpec(List.of("http://etcd:2379"), null, null);
+      cluster.helpers.importer =
+          ImportReport.newBuilder().setPhase(ImportReport.Phase.FOLLOWING).build();
+    }
+  }
+
+  /// What happens in one second, in words; empty if nothing does.
+  String next() {
+    if (!active) {
+      return "";
+    }
+    switchOverIfOrdered();
+    if (random.nextInt(4) == 0) {
+      List<FailedRead> reads = FailedRead.all(cluster);
+      world.failsNext =
+          random.nextBoolean() ? FailedRead.TASKS : reads.get(random.nextInt(reads.size()));
+    }
+    if (random.nextInt(SECONDS_BETWEEN) > 0) {
+      return "";
+    }
+    return switch (random.nextInt(6)) {
+      case 0 -> restore(GOOD_REVISION);
+      case 1 -> restore(BAD_REVISION);
+      case 2 -> finishImport();
+      case 3 -> {
+        cluster.helpers.evictRestorePod();
+        yield "a running restore pod is evicted";
+      }
+      default ->
+          cluster.tasks.all.removeIf(task -> task.isOpen() && task.spec().restore() != null)
+              ? "the open restore tasks are deleted"
+              : "";
+    };
+  }
+
+  /// Whether the first member still lacks the imported data. The model cannot start members without them, so nobody may scale it by hand.
+  boolean awaitsImport() {
+    return cluster.helpers.importFrom != null && cluster.helpers.taken.isEmpty();
+  }
+
+  /// Completes an import, so that the cluster can come to rest.
+  void end() {
+    world.failsNext = FailedRead.NONE;
+    if (cluster.helpers.importer != null) {
+      cluster.helpers.switches.add("by-hand");
+      switchOverIfOrdered();
+    }
+  }
+
+  private String restore(long revision) {
+    RestoreSpec restore =
+        new RestoreSpec(
+            new RestoreSpec.From(null, STORAGE, null, null),
+            new RestoreSpec.At(null, revision),
+            null);
+    cluster.tasks.ask(
+        "restore-at-" + cluster.upMillis,
+        new StoreTaskSpec("config", null, null, null, null, 120, restore, null));
+    return "StoreTask: restore to revision " + revision;
+  }
+
+  private String finishImport() {
+    cluster.tasks.ask(
+        "switch-at-" + cluster.upMillis,
+        new StoreTaskSpec(
+            "config", null, null, null, null, 60, null, new StoreTaskSpec.FinishImport(null)));
+    return "StoreTask: finishImport";
+  }
+
+  private void switchOverIfOrdered() {
+    cluster.helpers.switches.stream()
+        .findFirst()
+        .ifPresent(request ->
+            cluster.helpers.importer =
+                ImportReport.newBuilder()
+                    .setPhase(ImportReport.Phase.FINISHED)
+                    .setLastSwitch(
+                        Switch.newBuilder().setRequest(request).setStep(Switch.Step.SUCCEEDED))
+                    .build());
+  }
+}

@@ -1,0 +1,72 @@
+package io.coxswain.operator.model;
+
+import io.coxswain.operator.observe.ModelSidecar;
+import io.coxswain.operator.observe.ObservedRestorePod;
+import io.coxswain.operator.view.AuxiliaryView.AuxiliaryPodView;
+import io.coxswain.operator.view.VolumeView;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.util.List;
+
+/// The pod of one restore.
+final class ModelRestorePod {
+  private static final int WORK_TICKS = 2;
+
+  final Pod spec;
+  final List<String> flags;
+  private final ModelCluster cluster;
+  private final ObservedRestorePod status;
+  private int ticks;
+  private boolean ended;
+
+  /// Whether it has fetched the backup and found it valid.
+  boolean passedChecks;
+
+  ModelRestorePod(ModelCluster cluster, Pod spec) {
+    this.cluster = cluster;
+    this.spec = spec;
+    this.flags = spec.getSpec().getContainers().getFirst().getArgs();
+    this.status =
+        new ObservedRestorePod(spec, cluster.nodes.sidecar != ModelSidecar.NONE, cluster.now());
+  }
+
+  AuxiliaryPodView view() {
+    return status.view(cluster.now());
+  }
+
+  void evict() {
+    if (!ended && ticks > 0) {
+      ended = true;
+      status.evict(cluster.now());
+    }
+  }
+
+  /// Works for one tick, and returns whether that has completed the restore.
+  boolean work() {
+    ModelHelpers helpers = cluster.helpers;
+    String first = cluster.names.pod(0);
+    if (ended || cluster.disks.of(first).filter(VolumeView::bound).isEmpty()) {
+      return false;
+    }
+    boolean beside = cluster.pods.containsKey(first);
+    boolean mountsBackups =
+        spec.getSpec().getVolumes().stream().anyMatch(volume -> volume.getName().equals("storage"));
+    if (ticks == 0 && beside && mountsBackups && helpers.backupsOnAnotherNode) {
+      status.findNoNode();
+      return false;
+    }
+    if (++ticks < WORK_TICKS) {
+      status.run();
+      return false;
+    }
+    passedChecks = !flags.contains(helpers.failsWith);
+    if (!passedChecks) {
+      status.fail("no such moment");
+    } else if (helpers.releasedImage && cluster.runs(first)) {
+      status.fail("The directory cannot be used, because it is locked. [DATA_DIR_IN_USE]");
+    } else {
+      ended = true;
+      status.succeed();
+    }
+    return ended;
+  }
+}
