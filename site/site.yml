@@ -44,6 +44,7 @@ nav:
       - Runbooks:
           - docs/runbooks/quorum-lost.md
           - docs/runbooks/keys-deleted.md
+          - docs/runbooks/pvc-deleted.md
           - docs/runbooks/everything-lost.md
           - docs/runbooks/restore-elsewhere.md
           - docs/runbooks/more-memory.md

@@ -15,7 +15,7 @@ import java.util.Optional;
 /// For how long the passes over a cluster may go by Kubernetes' objects as they were read, if no watch tells of a change. The members are asked
 /// each time.
 final class Freshness {
-  /// No watch covers claims and service accounts.
+  /// No watch covers ServiceAccounts, and the watch of PVCs is optional.
   private static final Duration AT_REST = Duration.ofMinutes(20);
 
   /// While only its members keep it waiting, it is looked at every second. A thousand clusters that start together would each have a

@@ -24,6 +24,9 @@ public final class Rights {
           new Kind("", "configmaps"),
           new Kind("policy", "poddisruptionbudgets"));
 
+  /// Watched only where that is allowed.
+  static final Kind VOLUMES = new Kind("", "persistentvolumeclaims");
+
   private final KubernetesClient client;
   private final List<ResourceAttributes> needed;
 

@@ -102,6 +102,14 @@ public final class StoreClusterController implements AutoCloseable {
   ///
   /// @param namespaces served namespaces; empty: all
   public void register(Operator operator, Set<String> namespaces) {
+    if (mayWatchVolumes(namespaces)) {
+      reconciler.watchVolumes();
+    } else {
+      LOG.atWarn()
+          .addKeyValue(
+              "remedy", "grant the verb watch on persistentvolumeclaims, and restart the operator")
+          .log("cannot watch PVCs, so a deleted PVC may go unreported for 20 minutes");
+    }
     operator.register(
         reconciler,
         configuration -> {
@@ -113,6 +121,17 @@ public final class StoreClusterController implements AutoCloseable {
         });
     var _ = pulse.start(beats);
     calls.execute(this::watchNodes);
+  }
+
+  /// The Role of an earlier release does not allow it, and JOSDK exits if an informer is forbidden.
+  private boolean mayWatchVolumes(Set<String> namespaces) {
+    try {
+      return (namespaces.isEmpty() ? Set.of("") : namespaces)
+          .stream().allMatch(namespace -> Rights.mayWatch(client, Rights.VOLUMES, namespace));
+    } catch (KubernetesClientException unanswered) {
+      LOG.debug("cannot check the permission to watch PVCs", unanswered);
+      return false;
+    }
   }
 
   /// Nodes are read where that is allowed, and from the moment on when it is.

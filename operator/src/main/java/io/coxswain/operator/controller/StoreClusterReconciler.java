@@ -8,6 +8,7 @@ import io.coxswain.operator.schema.UntypedStoreCluster;
 import io.coxswain.operator.view.ClusterNames;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -72,6 +73,8 @@ final class StoreClusterReconciler implements Reconciler<UntypedStoreCluster> {
   /// What was last logged of a cluster that can't be looked after.
   private final Map<ClusterNames, String> told = new ConcurrentHashMap<>();
 
+  private boolean watchesVolumes;
+
   StoreClusterReconciler(
       ReconcilePass pass,
       LeaderWatcher pulse,
@@ -81,6 +84,11 @@ final class StoreClusterReconciler implements Reconciler<UntypedStoreCluster> {
     this.pulse = pulse;
     this.wakes = wakes;
     this.metrics = metrics;
+  }
+
+  /// Also watches PVCs. Must be called before the reconciler is registered.
+  void watchVolumes() {
+    watchesVolumes = true;
   }
 
   @Override
@@ -94,6 +102,9 @@ final class StoreClusterReconciler implements Reconciler<UntypedStoreCluster> {
     sources.add(informer(Service.class, context));
     sources.add(informer(ConfigMap.class, context));
     sources.add(informer(PodDisruptionBudget.class, context));
+    if (watchesVolumes) {
+      sources.add(informer(PersistentVolumeClaim.class, context));
+    }
     return sources;
   }
 

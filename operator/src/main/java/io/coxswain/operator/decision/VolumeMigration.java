@@ -5,6 +5,7 @@ import io.coxswain.operator.assess.ByteSize;
 import io.coxswain.operator.assess.MadeFrom;
 import io.coxswain.operator.assess.OutOfReach;
 import io.coxswain.operator.assess.Rollout;
+import io.coxswain.operator.assess.TerminatingVolumes;
 import io.coxswain.operator.assess.WantedSpace;
 import io.coxswain.operator.storeclient.MemberReport;
 import io.coxswain.operator.view.ClusterView;
@@ -15,7 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/// Volumes that can't become what the spec asks for: of another storage class, larger than wanted, of a class that can't grow them, or out of
+/// Volumes that can't become what the spec asks for: of another storage class, Terminating, larger than wanted, of a class that can't grow them, or out of
 /// reach of the nodes that `spec.pod` names. Their members copy the data to new ones, and meanwhile there is one member more: never fewer full copies than `replicas`.
 public final class VolumeMigration {
   /// What the API server says of a storage class without `allowVolumeExpansion`.
@@ -28,8 +29,11 @@ public final class VolumeMigration {
     return view.names().pods(view.spec().wantedReplicas()).stream()
         .filter(pod ->
             Optional.ofNullable(view.volumes().get(view.names().volume(pod)))
-                .filter(volume -> view.owns(volume) && volume.bound() && !volume.deleting())
-                .filter(volume -> !suits(view, volume) || isLeftBehind(view, pod))
+                .filter(volume -> view.owns(volume) && volume.bound())
+                .filter(volume ->
+                    volume.deleting()
+                        ? TerminatingVolumes.has(view, pod)
+                        : !suits(view, volume) || isLeftBehind(view, pod))
                 .isPresent())
         .toList();
   }

@@ -64,6 +64,12 @@ public enum Reason {
       "The existing volumes cannot be changed to match the spec. An extra member joins temporarily,"
           + " and each member in turn rejoins with a new volume.",
       "Wait. If this persists, the message says what blocks the migration."),
+  VOLUME_TERMINATING(
+      Where.PROGRESSING_AND_VOLUMES,
+      "A member's PVC was deleted and exists only until its pod is gone. The operator does not"
+          + " restart that pod, and moves the data to a new volume.",
+      "Do not delete the pod or drain its node. If this persists, see the"
+          + " [runbook](runbooks/pvc-deleted.md)."),
   VOLUME_TOO_SMALL(
       Where.PROGRESSING_AND_VOLUMES,
       "spec.storage.size is too small for the data, so the existing volumes are kept.",

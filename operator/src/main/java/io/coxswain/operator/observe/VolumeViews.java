@@ -58,7 +58,7 @@ final class VolumeViews {
         Optional.ofNullable(metadata.getOwnerReferences()).orElse(List.of()).stream()
             .anyMatch(
                 reference -> reference.getKind().equals(HasMetadata.getKind(StoreCluster.class))),
-        metadata.getDeletionTimestamp() != null);
+        Optional.ofNullable(metadata.getDeletionTimestamp()).map(Instant::parse));
   }
 
   static long requested(PersistentVolumeClaimSpec claim) {

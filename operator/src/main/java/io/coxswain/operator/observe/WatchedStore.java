@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -44,6 +45,10 @@ public final class WatchedStore<T extends HasMetadata> extends BasicItemStore<T>
       case PodDisruptionBudget budget -> {
         budget.setSpec(null);
         budget.setStatus(null);
+      }
+      case PersistentVolumeClaim claim -> {
+        claim.setSpec(null);
+        claim.setStatus(null);
       }
       case ConfigMap map -> map.setData(null);
       case UntypedStoreCluster cluster -> {

@@ -23,6 +23,12 @@ public final class StabilityGate {
           "%s in the next maintenance window (spec.update.windows), which opens at %s"
               .formatted(what, Operations.timestamp(opening)));
     }
+    return forRepair(situation, what);
+  }
+
+  /// The same for a repair, which does not wait for a maintenance window.
+  public static Optional<String> forRepair(Situation situation, String what) {
+    ClusterView view = situation.view();
     if (situation.health().isEmpty()) {
       return Optional.of(what + " when the cluster has a confirmed leader");
     }

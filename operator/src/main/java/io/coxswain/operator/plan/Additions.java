@@ -2,6 +2,7 @@ package io.coxswain.operator.plan;
 
 import io.coxswain.crd.v1alpha1.OperationStatus;
 import io.coxswain.operator.assess.Health;
+import io.coxswain.operator.assess.TerminatingVolumes;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.decision.Situation;
 import io.coxswain.operator.decision.Step;
@@ -30,6 +31,10 @@ final class Additions {
     Health health = situation.health().orElseThrow();
     if (situation.learner().isPresent()) {
       return Optional.empty();
+    }
+    if (TerminatingVolumes.isAnyRecent(view)) {
+      return Optional.of(
+          ScaleByOne.hold("a PVC was just deleted; %s is added in a few seconds".formatted(pod)));
     }
     if (!health.complete() || !view.votersHealthyFor(HEALTHY_FOR)) {
       return Optional.of(

@@ -3,6 +3,7 @@ package io.coxswain.operator.plan;
 import io.coxswain.crd.v1alpha1.OperationStatus;
 import io.coxswain.operator.assess.Health;
 import io.coxswain.operator.assess.QuorumMath;
+import io.coxswain.operator.assess.TerminatingVolumes;
 import io.coxswain.operator.assess.WantedSpace;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.decision.Rule;
@@ -86,11 +87,16 @@ final class MigrateVolumes implements Rule {
     }
     boolean proven =
         Optional.ofNullable(view.volumes().get(view.names().volume(spare)))
-            .filter(volume -> VolumeMigration.isNew(view, volume.madeFrom()))
+            .filter(volume -> VolumeMigration.isNew(view, volume.madeFrom()) && !volume.deleting())
             .isPresent();
-    List<String> pods = proven ? VolumeMigration.pods(view) : List.of(spare);
+    List<String> due = VolumeMigration.pods(view);
+    List<String> urgent = due.stream().filter(pod -> TerminatingVolumes.has(view, pod)).toList();
+    List<String> pods = proven ? (urgent.isEmpty() ? due : urgent) : List.of(spare);
+    String what = "the next volume is migrated";
     return Optional.of(
-        StabilityGate.of(situation, "the next volume is migrated")
+        (urgent.isEmpty()
+                ? StabilityGate.of(situation, what)
+                : StabilityGate.forRepair(situation, what))
             .map(MigrateVolumes::hold)
             .orElseGet(() -> next(situation, pods)));
   }

@@ -102,7 +102,8 @@ public final class Planner {
   private static Decision orRest(Situation situation, Decision.Act act) {
     return situation.refused().stop(situation, act.step())
         ? situation.refused().told().orElse(act)
-        : Refusals.orRest(situation.view(), act);
+        : TerminatingVolumeGuard.check(situation.view(), act)
+            .orElseGet(() -> Refusals.orRest(situation.view(), act));
   }
 
   private static Decision atRest(ClusterView view) {

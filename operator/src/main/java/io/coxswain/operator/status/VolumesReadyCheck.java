@@ -1,6 +1,7 @@
 package io.coxswain.operator.status;
 
 import io.coxswain.operator.assess.ByteSize;
+import io.coxswain.operator.assess.TerminatingVolumes;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.decision.Refusals;
 import io.coxswain.operator.decision.Step;
@@ -21,6 +22,10 @@ final class VolumesReadyCheck implements ConditionCheck {
   @Override
   public Finding check(StatusInput input) {
     ClusterView view = input.view();
+    List<VolumeView> terminating = TerminatingVolumes.all(view);
+    if (!terminating.isEmpty()) {
+      return terminating(terminating);
+    }
     if (input.decision() instanceof Decision.Blocked(Reason reason, String message)
         && (reason == Reason.FOREIGN_VOLUME
             || reason == Reason.VOLUME_KEPT
@@ -42,6 +47,15 @@ final class VolumesReadyCheck implements ConditionCheck {
         .or(() -> resizing(view, ours))
         .orElseGet(
             () -> Finding.yes(Reason.VOLUMES_BOUND, "%d PVCs are bound".formatted(ours.size())));
+  }
+
+  private static Finding terminating(List<VolumeView> volumes) {
+    return Finding.no(
+        Reason.VOLUME_TERMINATING,
+        "these PVCs were deleted, and their data is lost when their pods stop: %s. Do not delete or evict %s until the operator has moved the data to new volumes; see docs/runbooks/pvc-deleted.md"
+            .formatted(
+                String.join(", ", volumes.stream().map(VolumeView::name).toList()),
+                String.join(", ", volumes.stream().map(VolumeView::pod).toList())));
   }
 
   private static Optional<Finding> migrating(ClusterView view) {

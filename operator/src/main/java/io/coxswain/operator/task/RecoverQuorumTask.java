@@ -6,6 +6,7 @@ import io.coxswain.crd.v1alpha1.StoreTaskStatus.Begun;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus.Phase;
 import io.coxswain.operator.assess.LostData;
 import io.coxswain.operator.assess.QuorumMath;
+import io.coxswain.operator.assess.TerminatingVolumes;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.decision.Situation;
 import io.coxswain.operator.decision.Step;
@@ -163,7 +164,13 @@ record RecoverQuorumTask(StoreTaskSpec.RecoverQuorum asked) implements TaskAct {
           "%d of %d voters respond, which is enough for a quorum without a recovery"
               .formatted(heard, voters.size()));
     }
-    return silent.stream().flatMap(pod -> mayRun(view, pod).stream()).findFirst();
+    return answering.keySet().stream()
+        .filter(pod -> survivor.equals(answering.get(pod)) && TerminatingVolumes.has(view, pod))
+        .map(pod ->
+            TerminatingVolumes.danger(view, pod)
+                + ", and a recovery restarts the survivor; see docs/runbooks/pvc-deleted.md")
+        .findFirst()
+        .or(() -> silent.stream().flatMap(pod -> mayRun(view, pod).stream()).findFirst());
   }
 
   /// Why a silent member may still serve clients, or come back by itself; empty: it does neither.

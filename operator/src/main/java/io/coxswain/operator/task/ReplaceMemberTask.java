@@ -6,6 +6,7 @@ import io.coxswain.crd.v1alpha1.StoreTaskStatus.Begun;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus.Phase;
 import io.coxswain.operator.assess.Health;
 import io.coxswain.operator.assess.QuorumMath;
+import io.coxswain.operator.assess.TerminatingVolumes;
 import io.coxswain.operator.decision.Situation;
 import io.coxswain.operator.event.Reason;
 import io.coxswain.operator.operation.Operations;
@@ -117,6 +118,19 @@ record ReplaceMemberTask(ReplaceMember asked) implements TaskAct {
               .formatted(
                   asked.member(), String.join(", ", health.unhealthyPods(situation.view()))));
     }
-    return isWell ? StabilityGate.of(situation, asked.member() + " is replaced") : Optional.empty();
+    return isWell
+        ? safeCopyNeeded(situation.view())
+            .or(() -> StabilityGate.of(situation, asked.member() + " is replaced"))
+        : Optional.empty();
+  }
+
+  /// A copy on a sound PVC is not discarded while another member's PVC is Terminating.
+  private Optional<String> safeCopyNeeded(ClusterView view) {
+    return TerminatingVolumes.all(view).stream()
+        .findFirst()
+        .filter(_ -> !TerminatingVolumes.has(view, asked.member()))
+        .map(volume ->
+            "%s is replaced when the data of the Terminating PVC %s has moved to a new volume"
+                .formatted(asked.member(), volume.name()));
   }
 }

@@ -4,6 +4,7 @@ import io.coxswain.crd.v1alpha1.RestoreSpec;
 import io.coxswain.crd.v1alpha1.RestoreStatus;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus.Begun;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus.Phase;
+import io.coxswain.operator.assess.TerminatingVolumes;
 import io.coxswain.operator.backup.Imports;
 import io.coxswain.operator.backup.RestoreSource;
 import io.coxswain.operator.backup.RestoreTime;
@@ -31,6 +32,10 @@ record RestoreTask(String uid, RestoreSpec asked) implements TaskAct {
       return TaskVerdict.reject(
           "cannot restore in place because the cluster is not known to have served clients; create"
               + " a StoreCluster with spec.restore instead");
+    }
+    Optional<String> terminating = TerminatingVolumes.obstacle(view);
+    if (terminating.isPresent()) {
+      return TaskVerdict.hold(terminating.get() + "; the restore waits until that PVC is gone");
     }
     return switch (RestoreSource.of(view, asked)) {
       case RestoreSource.Missing(String why) -> TaskVerdict.reject(why);

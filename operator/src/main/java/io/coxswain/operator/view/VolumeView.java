@@ -1,5 +1,6 @@
 package io.coxswain.operator.view;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -19,7 +20,7 @@ import java.util.Optional;
 /// @param expansion the progress of its last expansion
 /// @param place from where it can be reached; empty: from everywhere, or that is not known
 /// @param goesWithTheCluster it is deleted with a StoreCluster
-/// @param deleting it is being deleted
+/// @param deletedAt when its deletion was requested; empty unless it is Terminating
 public record VolumeView(
     String name,
     String uid,
@@ -37,7 +38,7 @@ public record VolumeView(
     VolumeExpansion expansion,
     Optional<VolumePlace> place,
     boolean goesWithTheCluster,
-    boolean deleting) {
+    Optional<Instant> deletedAt) {
   public VolumeView {
     previousOwnerUids = List.copyOf(previousOwnerUids);
   }
@@ -45,5 +46,10 @@ public record VolumeView(
   /// Whether there is a volume behind the claim.
   public boolean bound() {
     return capacityBytes > 0;
+  }
+
+  /// Whether the PVC is Terminating.
+  public boolean deleting() {
+    return deletedAt.isPresent();
   }
 }

@@ -87,6 +87,7 @@ class AccessTest {
       needed.add("list %s/%s".formatted(kind.group(), kind.resource()));
       needed.add("watch %s/%s".formatted(kind.group(), kind.resource()));
     }
+    needed.add("watch /" + Rights.VOLUMES.resource());
     // What RequestFeed's informers do.
     needed.addAll(List.of("watch coxswain.dev/storetasks", "watch coxswain.dev/storebackups"));
     // An object that server-side apply makes anew is also a creation.

@@ -3,6 +3,7 @@ package io.coxswain.operator.model;
 import io.coxswain.operator.view.Transport;
 import io.coxswain.operator.view.VolumeExpansion;
 import io.coxswain.operator.view.VolumeView;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -20,7 +21,7 @@ final class ChangedVolume {
   long capacityBytes;
   VolumeExpansion expansion;
   boolean goesWithTheCluster;
-  boolean deleting;
+  Optional<Instant> deletedAt;
 
   private ChangedVolume(VolumeView volume) {
     ownerUid = volume.ownerUid();
@@ -34,7 +35,7 @@ final class ChangedVolume {
     capacityBytes = volume.capacityBytes();
     expansion = volume.expansion();
     goesWithTheCluster = volume.goesWithTheCluster();
-    deleting = volume.deleting();
+    deletedAt = volume.deletedAt();
   }
 
   /// The same PVC after a change.
@@ -58,6 +59,6 @@ final class ChangedVolume {
         copy.expansion,
         volume.place(),
         copy.goesWithTheCluster,
-        copy.deleting);
+        copy.deletedAt);
   }
 }

@@ -33,6 +33,7 @@ public final class HostileKubernetes implements LongConsumer {
     private final ModelWorld world;
     private final ModelFaults faults;
     private final ModelRestoreFaults restores;
+    private final ModelVolumeFaults volumeFaults;
 
     History(long seed) {
       this.seed = seed;
@@ -41,6 +42,7 @@ public final class HostileKubernetes implements LongConsumer {
       this.world = new ModelWorld(cluster);
       this.faults = new ModelFaults(random, cluster, Math.floorMod(seed, TLS_EVERY) == TLS_AT);
       this.restores = new ModelRestoreFaults(seed, world);
+      this.volumeFaults = new ModelVolumeFaults(seed, cluster);
       cluster.startMillis = 1000L * random.nextInt(4);
       cluster.nodes.sidecar =
           ModelSidecar.values()[new Random(~seed).nextInt(ModelSidecar.values().length)];
@@ -50,6 +52,7 @@ public final class HostileKubernetes implements LongConsumer {
       for (int tick = 0; tick < TICKS; tick++) {
         world.note(restores.awaitsImport() ? "" : faults.next());
         world.note(restores.next());
+        world.note(volumeFaults.next());
         world.breathe();
         ModelWire wire =
             random.nextInt(6) == 0
@@ -86,6 +89,7 @@ public final class HostileKubernetes implements LongConsumer {
           "a pod was not made from the spec");
       require(
           pods.stream().allMatch(this::hasTheVolumeOfTheSpec), "a volume is not that of the spec");
+      require(!cluster.disks.isAnyTerminating(), "a member still runs on a Terminating PVC");
       require(world.acts.litter().isEmpty(), "the volume of a removed member is left");
       require(
           cluster.users.fit(cluster.spec()),

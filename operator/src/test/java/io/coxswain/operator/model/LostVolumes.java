@@ -1,5 +1,6 @@
 package io.coxswain.operator.model;
 
+import io.coxswain.operator.assess.ByteSize;
 import io.coxswain.operator.storeclient.MemberId;
 import io.coxswain.operator.view.VolumeView;
 import java.util.HashMap;
@@ -52,8 +53,8 @@ public final class LostVolumes {
 
   /// Somebody deletes the volume of a pod, which comes back with a fresh one. Its member can't start from that, but another one can.
   public void empty(String pod) {
-    VolumeView before = Objects.requireNonNull(cluster.volumes.get(cluster.names.volume(pod)));
-    VolumeView fresh = cluster.disks.volume(pod, ModelCluster.UID, before.requestedBytes());
+    VolumeView fresh =
+        cluster.disks.volume(pod, ModelCluster.UID, ByteSize.parse(cluster.setStorage.size()));
     cluster.volumes.put(fresh.name(), fresh);
     cluster
         .member(pod)

@@ -230,6 +230,9 @@ public final class ModelActs {
     if (present == null || !present.uid().equals(pod.uid())) {
       return new Outcome.NotDone("it is another pod");
     }
+    if (fresh) {
+      volumes.demandCopySurvives(pod.name());
+    }
     cluster.deletePod(pod.name());
     cluster.member(pod.name()).ifPresent(member -> member.up = false);
     return new Outcome.Done();
@@ -276,6 +279,9 @@ public final class ModelActs {
         "stopped a serving quorum for a restore that has not passed its checks");
     for (int ordinal = replicas; ordinal < cluster.setReplicas.orElse(0); ordinal++) {
       String pod = cluster.names.pod(ordinal);
+      if (fresh) {
+        volumes.demandCopySurvives(pod);
+      }
       demand(
           cluster.member(pod).isEmpty()
               || cluster.replicas == 0

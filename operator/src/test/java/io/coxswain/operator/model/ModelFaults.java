@@ -196,6 +196,9 @@ final class ModelFaults {
   }
 
   private String scaleByHand() {
+    if (cluster.disks.isAnyTerminating()) {
+      return "";
+    }
     cluster.setReplicas = cluster.setReplicas.map(_ -> random.nextInt(8));
     cluster.setVersion++;
     return "somebody scales the StatefulSet to " + cluster.setReplicas;
@@ -270,7 +273,10 @@ final class ModelFaults {
   /// Not amid a change: what it was about is forgotten with the status, and that is told of elsewhere.
   private String deleteByMistake() {
     boolean born = Boolean.TRUE.equals(cluster.status.bootstrapped());
-    if (!born || cluster.status.operation() != null || random.nextInt(4) > 0) {
+    if (!born
+        || cluster.status.operation() != null
+        || random.nextInt(4) > 0
+        || cluster.disks.isAnyTerminating()) {
       return "";
     }
     cluster.adoptExisting = random.nextInt(4) > 0;

@@ -27,6 +27,9 @@ public final class ModelStorage {
   /// The UIDs of the PVCs to which a member has written.
   final Set<String> written = new HashSet<>();
 
+  /// When a person last deleted a PVC.
+  long lastDeletedMillis;
+
   private final ModelCluster cluster;
   private int created;
 
@@ -59,7 +62,22 @@ public final class ModelStorage {
         VolumeExpansion.NONE,
         cluster.nodes.placeFor(pod),
         false,
-        false);
+        Optional.empty());
+  }
+
+  /// `kubectl delete pvc --wait=false`.
+  public void deleteByHand(String pod) {
+    lastDeletedMillis = cluster.upMillis;
+    change(of(pod).orElseThrow(), volume -> volume.deletedAt = Optional.of(cluster.now()));
+  }
+
+  /// Whether a member's data is on a PVC that exists only as long as its pod.
+  boolean isTerminating(String pod) {
+    return cluster.member(pod).isPresent() && isWritten(pod) && of(pod).orElseThrow().deleting();
+  }
+
+  boolean isAnyTerminating() {
+    return cluster.members.stream().anyMatch(member -> isTerminating(member.pod));
   }
 
   /// Binds every PVC.
@@ -91,6 +109,10 @@ public final class ModelStorage {
 
   /// Removes the Terminating PVCs that no pod uses.
   void release() {
+    cluster.members.stream()
+        .map(member -> member.pod)
+        .filter(pod -> isTerminating(pod) && !cluster.pods.containsKey(pod))
+        .forEach(cluster.lost::empty);
     cluster
         .volumes
         .values()

@@ -1,6 +1,7 @@
 package io.coxswain.operator.model;
 
 import io.coxswain.operator.assess.ByteSize;
+import io.coxswain.operator.assess.Health;
 import io.coxswain.operator.status.Outcome;
 import io.coxswain.operator.view.VolumeView;
 import java.util.HashSet;
@@ -47,6 +48,28 @@ final class ModelVolumeActs {
         .toList();
   }
 
+  /// No step may stop a member on a Terminating PVC, unless it is unhealthy and a quorum has the data on sound PVCs. A quorum recovery
+  /// needs only its survivor.
+  void demandCopySurvives(String pod) {
+    if (!cluster.disks.isTerminating(pod)) {
+      return;
+    }
+    List<String> safe =
+        cluster.voters().stream()
+            .map(voter -> voter.pod)
+            .filter(other -> !cluster.disks.isTerminating(other) && !cluster.lost.isDamaged(other))
+            .toList();
+    boolean givenUp =
+        cluster.status.openRecovery().filter(open -> safe.contains(open.survivor())).isPresent();
+    demand(!safe.isEmpty(), "removed the last copy of the data by stopping %s", pod);
+    demand(
+        givenUp || 2 * safe.size() > cluster.voters().size(),
+        "stopped %s on a Terminating PVC, and no quorum has the data",
+        pod);
+    demand(
+        givenUp || !isHealthyVoter(pod), "stopped the healthy voter %s on a Terminating PVC", pod);
+  }
+
   Outcome adopt(VolumeView volume, boolean fresh) {
     demand(
         cluster.adoptExisting || !volume.bound() || !fresh,
@@ -72,7 +95,7 @@ final class ModelVolumeActs {
           "deleted the volume of %s, which the operator did not remove",
           pod);
     }
-    Outcome outcome = change(volume, deleted -> deleted.deleting = true);
+    Outcome outcome = change(volume, deleted -> deleted.deletedAt = Optional.of(cluster.now()));
     if (!cluster.pods.containsKey(pod)) {
       cluster.volumes.remove(volume.name());
     }
@@ -101,5 +124,12 @@ final class ModelVolumeActs {
     if (!holds) {
       violations.accept(violation.formatted(about));
     }
+  }
+
+  private boolean isHealthyVoter(String pod) {
+    ModelMember member = cluster.require(pod);
+    return member.up
+        && !member.learner
+        && cluster.lastIndex - member.matchIndex <= Health.LAG_ENTRIES_MAX;
   }
 }

@@ -110,7 +110,11 @@ public final class ModelWorld {
   /// A pass of a second operator that doesn't know yet that it lost its lease: it decides from what
   /// it saw a while ago, and its status write fails.
   public Decision stalePass() {
-    ClusterView old = seen.orElseGet(() -> ModelViews.of(cluster));
+    // No precondition of an eviction covers a PVC, so no operator can allow for a deletion that
+    // follows its read.
+    ClusterView old =
+        seen.filter(_ -> seenMillis > cluster.disks.lastDeletedMillis)
+            .orElseGet(() -> ModelViews.of(cluster));
     Decision decision = planner.decide(old, refused(DesiredObjects.of(old, SETTINGS)));
     if (decision instanceof Decision.Act(var step, var _, var _)) {
       acts.run(step, false);

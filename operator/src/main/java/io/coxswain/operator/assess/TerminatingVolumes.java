@@ -1,0 +1,93 @@
+package io.coxswain.operator.assess;
+
+import io.coxswain.operator.view.ClusterView;
+import io.coxswain.operator.view.VolumeView;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/// PVCs that were deleted while a member's pod uses them. Kubernetes keeps such a PVC only until the pod is gone, so a restart destroys the
+/// member's data.
+public final class TerminatingVolumes {
+  /// People discard a volume by deleting the PVC and then the pod. The operator adds no member between those two commands.
+  private static final Duration POD_MAY_FOLLOW = Duration.ofSeconds(15);
+
+  private TerminatingVolumes() {}
+
+  /// The Terminating PVCs of members, in the order of their names.
+  public static List<VolumeView> all(ClusterView view) {
+    return view.volumes().values().stream()
+        .filter(volume -> volume.deleting() && volume.bound() && view.owns(volume))
+        .filter(volume -> isInUse(view, volume.pod()) && isMember(view, volume.pod()))
+        .toList();
+  }
+
+  /// Whether the member of a pod runs on a Terminating PVC.
+  public static boolean has(ClusterView view, String pod) {
+    return all(view).stream().anyMatch(volume -> volume.pod().equals(pod));
+  }
+
+  /// Whether a PVC was deleted so recently that its pod may be deleted next.
+  public static boolean isAnyRecent(ClusterView view) {
+    return all(view).stream()
+        .flatMap(volume -> volume.deletedAt().stream())
+        .anyMatch(deleted -> view.now().isBefore(deleted.plus(POD_MAY_FOLLOW)));
+  }
+
+  /// Whether stopping a pod would destroy a copy of the data that the cluster still needs.
+  public static boolean holdsNeededCopy(ClusterView view, String pod) {
+    return has(view, pod) && view.hasFormed() && !isDispensable(view, pod);
+  }
+
+  /// Why no operation may stop all members; empty if none holds a needed copy on a Terminating PVC.
+  public static Optional<String> obstacle(ClusterView view) {
+    return all(view).stream()
+        .filter(volume -> holdsNeededCopy(view, volume.pod()))
+        .findFirst()
+        .map(volume -> danger(view, volume.pod()));
+  }
+
+  /// Says what stopping a pod would do.
+  public static String danger(ClusterView view, String pod) {
+    return "PVC %s is Terminating, so stopping %s would destroy its data"
+        .formatted(view.names().volume(pod), pod);
+  }
+
+  private static boolean isInUse(ClusterView view, String pod) {
+    return Optional.ofNullable(view.pods().get(pod)).filter(found -> !found.deleting()).isPresent();
+  }
+
+  private static boolean isMember(ClusterView view, String pod) {
+    return view.membership().isPresent()
+        ? view.membersByPod().containsKey(pod)
+        : LastKnownList.names(view).contains(pod);
+  }
+
+  private static boolean isDispensable(ClusterView view, String pod) {
+    return Health.of(view)
+        .map(health -> isDownBesideASafeQuorum(view, health, pod))
+        .orElseGet(() -> isGivenUp(view, pod));
+  }
+
+  /// A restart may be the only cure for such a member, and a migration would wait for it to become healthy.
+  private static boolean isDownBesideASafeQuorum(ClusterView view, Health health, String pod) {
+    Set<String> healthy =
+        view.membersByPod().entrySet().stream()
+            .filter(member -> health.healthy().contains(member.getValue().memberId()))
+            .map(Map.Entry::getKey)
+            .collect(Collectors.toSet());
+    int safe = (int) healthy.stream().filter(other -> !has(view, other)).count();
+    return !healthy.contains(pod) && QuorumMath.canCommit(health.voterCount(), safe);
+  }
+
+  /// A quorum recovery keeps only the survivor's data.
+  private static boolean isGivenUp(ClusterView view, String pod) {
+    return view.status()
+        .openRecovery()
+        .filter(recovery -> !recovery.survivor().equals(pod) && !has(view, recovery.survivor()))
+        .isPresent();
+  }
+}

@@ -1,0 +1,53 @@
+package io.coxswain.operator.model;
+
+import java.util.List;
+import java.util.Random;
+import java.util.SplittableRandom;
+import java.util.function.Supplier;
+
+/// Random faults of PVCs and their storage provider. They have a random source of their own, so they leave the other faults of a seed as
+/// they are.
+final class ModelVolumeFaults {
+  private static final int SECONDS_BETWEEN = 30;
+
+  private final Random random;
+  private final ModelCluster cluster;
+  private final List<Supplier<String>> faults;
+
+  ModelVolumeFaults(long seed, ModelCluster cluster) {
+    this.random = new Random(new SplittableRandom(seed).nextLong());
+    this.cluster = cluster;
+    this.faults = all().stream().filter(_ -> random.nextInt(3) == 0).toList();
+  }
+
+  private List<Supplier<String>> all() {
+    return List.of(this::deleteClaim);
+  }
+
+  /// What happens in a second, in words; empty if nothing does.
+  String next() {
+    return faults.isEmpty() || random.nextInt(SECONDS_BETWEEN) > 0
+        ? ""
+        : faults.get(random.nextInt(faults.size())).get();
+  }
+
+  /// Only under a pod that runs and stays, and not during a quorum recovery: otherwise no operator could keep the data.
+  private String deleteClaim() {
+    String pod = cluster.names.pod(random.nextInt(3));
+    boolean stays = cluster.names.pods(cluster.setReplicas.orElse(0)).contains(pod);
+    boolean serves =
+        Boolean.TRUE.equals(cluster.status.bootstrapped())
+            && cluster.hasQuorum()
+            && cluster.status.openRecovery().isEmpty();
+    if (!stays
+        || !serves
+        || !cluster.runs(pod)
+        || cluster.member(pod).filter(member -> member.started).isEmpty()
+        || !cluster.disks.isWritten(pod)
+        || cluster.disks.isTerminating(pod)) {
+      return "";
+    }
+    cluster.disks.deleteByHand(pod);
+    return "somebody deletes the PVC of " + pod;
+  }
+}

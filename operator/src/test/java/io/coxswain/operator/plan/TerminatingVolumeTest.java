@@ -1,0 +1,141 @@
+package io.coxswain.operator.plan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coxswain.crd.v1alpha1.StoreTaskSpec;
+import io.coxswain.crd.v1alpha1.UpdateSpec;
+import io.coxswain.operator.decision.Decision;
+import io.coxswain.operator.model.ModelCluster;
+import io.coxswain.operator.model.ModelPod;
+import io.coxswain.operator.storeclient.MemberId;
+import io.coxswain.operator.view.VolumeView;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// A PVC is deleted while its pod runs.
+class TerminatingVolumeTest {
+  @Test
+  void theFirstReconcileWarns() {
+    VolumeScenario scenario = new VolumeScenario(3);
+    scenario.cluster.disks.deleteByHand("config-1");
+    scenario.run(1);
+    assertThat(scenario.condition("VolumesReady").reason()).isEqualTo("VolumeTerminating");
+    assertThat(scenario.condition("VolumesReady").message())
+        .contains("data-config-1", "Do not delete or evict config-1");
+    assertThat(scenario.condition("Ready").status()).isEqualTo("False");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3})
+  void theDataMovesBeforeARollingRestartReachesThePod(int replicas) {
+    VolumeScenario scenario = new VolumeScenario(replicas);
+    ModelCluster cluster = scenario.cluster;
+    MemberId old = cluster.require("config-0").id;
+    cluster.disks.deleteByHand("config-0");
+    cluster.restart = Optional.of("now");
+
+    assertThat(scenario.stepsUntilRest())
+        .containsSubsequence(
+            "AddLearner config-" + replicas,
+            "RemoveMember " + old,
+            "DeletePod config-0",
+            "AddLearner config-0")
+        .doesNotContain("EvictPod config-0");
+    assertThat(cluster.volumes.values()).hasSize(replicas).noneMatch(VolumeView::deleting);
+    assertThat(cluster.pods.values()).allMatch(pod -> pod.template().equals(cluster.setTemplate));
+  }
+
+  @Test
+  void allPvcsAreReplacedWithoutWaitingForAMaintenanceWindow() {
+    VolumeScenario scenario = new VolumeScenario(3);
+    scenario.cluster.update = new UpdateSpec(null, null, List.of("12:00-13:00"));
+    scenario.cluster.names.pods(3).forEach(scenario.cluster.disks::deleteByHand);
+    scenario.stepsUntilRest();
+    assertThat(scenario.cluster.volumes.values()).hasSize(3).noneMatch(VolumeView::deleting);
+  }
+
+  @Test
+  void noMemberIsAddedIfThePodIsDeletedNext() {
+    VolumeScenario scenario = new VolumeScenario(3);
+    scenario.cluster.disks.deleteByHand("config-1");
+    assertThat(scenario.run(5)).noneMatch(Decision.Act.class::isInstance);
+    scenario.cluster.deletePod("config-1");
+    assertThat(scenario.stepsUntilRest())
+        .contains("AddLearner config-1")
+        .doesNotContain("AddLearner config-3");
+  }
+
+  @Test
+  void theClusterDoesNotHibernate() {
+    VolumeScenario scenario = new VolumeScenario(1);
+    scenario.cluster.disks.deleteByHand("config-0");
+    scenario.cluster.replicas = 0;
+    assertThat(scenario.run(30).getLast().text())
+        .contains("data-config-0", "set spec.replicas back");
+    assertThat(scenario.cluster.pods).containsOnlyKeys("config-0");
+    assertThat(scenario.condition("Stalled").status()).isEqualTo("True");
+  }
+
+  @Test
+  void theOnlyMemberIsNotRecreatedEvenIfItCrashes() {
+    VolumeScenario scenario = new VolumeScenario(1);
+    ModelPod pod = Objects.requireNonNull(scenario.cluster.pods.get("config-0"));
+    scenario.cluster.disks.deleteByHand("config-0");
+    scenario.cluster.crashing.add("config-0");
+    scenario.cluster.restart = Optional.of("now");
+    assertThat(scenario.run(30).getLast().text()).contains("docs/runbooks/pvc-deleted.md");
+    assertThat(scenario.cluster.pods).containsValue(pod);
+  }
+
+  @Test
+  void aCrashingMemberIsRecreatedIfAQuorumHasSoundPvcs() {
+    VolumeScenario scenario = new VolumeScenario(3);
+    scenario.cluster.disks.deleteByHand("config-1");
+    scenario.cluster.crashing.add("config-1");
+    scenario.cluster.restart = Optional.of("now");
+    String deleted = scenario.volume("config-1").uid();
+    scenario.run(5);
+    assertThat(scenario.volume("config-1").uid()).isNotEqualTo(deleted);
+  }
+
+  @Test
+  void aSoundCopyIsNotDiscardedOnRequest() {
+    VolumeScenario scenario = new VolumeScenario(3);
+    scenario.cluster.disks.deleteByHand("config-0");
+    scenario.cluster.tasks.ask(
+        "replace",
+        new StoreTaskSpec(
+            "config",
+            null,
+            null,
+            new StoreTaskSpec.ReplaceMember("config-2"),
+            null,
+            null,
+            null,
+            null));
+    scenario.run(10);
+    assertThat(scenario.cluster.tasks.open().getFirst().status().message())
+        .contains("Terminating PVC data-config-0");
+    assertThat(scenario.cluster.voters()).hasSize(3);
+  }
+
+  @Test
+  void aQuorumRecoveryDoesNotRestartTheSurvivor() {
+    VolumeScenario scenario = new VolumeScenario(3);
+    scenario.cluster.disks.deleteByHand("config-0");
+    scenario.cluster.lost.damage("config-1");
+    scenario.cluster.lost.damage("config-2");
+    scenario.cluster.tasks.ask(
+        "recover",
+        new StoreTaskSpec(
+            "config", null, null, null, new StoreTaskSpec.RecoverQuorum(null), null, null, null));
+    scenario.run(100);
+    assertThat(scenario.cluster.tasks.open().getFirst().status().message())
+        .contains("PVC data-config-0 is Terminating");
+    assertThat(scenario.cluster.status.openRecovery()).isEmpty();
+  }
+}

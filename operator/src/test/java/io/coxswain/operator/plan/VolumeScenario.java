@@ -1,0 +1,62 @@
+package io.coxswain.operator.plan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coxswain.crd.v1alpha1.Condition;
+import io.coxswain.operator.decision.Decision;
+import io.coxswain.operator.model.ModelCluster;
+import io.coxswain.operator.model.ModelWorld;
+import io.coxswain.operator.view.VolumeView;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+/// A model cluster at rest, for the tests of volumes.
+final class VolumeScenario {
+  private static final int PASSES_MAX = 600;
+
+  final ModelCluster cluster;
+  final ModelWorld world;
+
+  VolumeScenario(int replicas) {
+    cluster = ModelCluster.atRest(replicas);
+    world = new ModelWorld(cluster);
+  }
+
+  /// Runs one reconcile a second, and returns the decisions.
+  List<Decision> run(int seconds) {
+    List<Decision> decisions = new ArrayList<>();
+    for (int i = 0; i < seconds; i++) {
+      world.breathe();
+      decisions.add(world.pass());
+    }
+    assertThat(world.acts.crimes()).isEmpty();
+    return decisions;
+  }
+
+  /// Runs until the planner rests, and returns the keys of its steps.
+  List<String> stepsUntilRest() {
+    List<String> steps = new ArrayList<>();
+    for (int i = 0; i < PASSES_MAX; i++) {
+      cluster.members.forEach(member -> member.up = true);
+      Decision decision = run(1).getFirst();
+      if (decision instanceof Decision.Act act) {
+        steps.add(act.step().key());
+      } else if (decision instanceof Decision.Rest && cluster.status.operation() == null) {
+        return steps;
+      }
+    }
+    throw new AssertionError("no rest: " + world.decide());
+  }
+
+  Condition condition(String type) {
+    return Objects.requireNonNull(cluster.status.conditions()).stream()
+        .filter(condition -> condition.type().equals(type))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  VolumeView volume(String pod) {
+    return cluster.disks.of(pod).orElseThrow();
+  }
+}
