@@ -9,6 +9,7 @@ import io.coxswain.operator.view.VolumeView;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.ToLongFunction;
 
 /// The quota and the compaction that the spec asks for.
 public final class WantedSpace {
@@ -29,30 +30,46 @@ public final class WantedSpace {
     return new SpaceSettings(quotaBytes(view), Optional.of(retention(view)));
   }
 
-  /// The quota that fits on the smallest volume there is now: one that is still to grow has no room for more yet.
+  /// The quota that fits on the smallest volume of a member: one that is still to grow has no room for more yet. If the data is too large
+  /// for that quota, the one in force stays, because a single small volume must not stop the writes of all members.
   public static long quotaBytes(ClusterView view) {
     long wanted = isTooSmall(view) ? Long.MAX_VALUE : ByteSize.parse(view.spec().storage().size());
-    return quotaBytes(
-        view,
-        volumes(view).stream().mapToLong(VolumeView::capacityBytes).reduce(wanted, Math::min));
+    long fitting =
+        quotaBytes(
+            view,
+            volumes(view).stream().mapToLong(VolumeView::capacityBytes).reduce(wanted, Math::min));
+    long inForce = largest(view, space -> space.settings().quotaBytes());
+    return isNearlyFull(view, fitting)
+        ? Math.clamp(inForce, fitting, quotaBytes(view, wanted))
+        : fitting;
   }
 
   /// Whether the spec asks for smaller volumes than there are, and the data would soon be too large for them.
   public static boolean isTooSmall(ClusterView view) {
     long wanted = ByteSize.parse(view.spec().storage().size());
-    long used =
-        view.answers().values().stream()
-            .flatMap(answer -> answer.answer().flatMap(MemberReport::space).stream())
-            .mapToLong(MemberReport.Space::usedBytes)
-            .max()
-            .orElse(0);
-    return volumes(view).stream().anyMatch(volume -> volume.requestedBytes() > wanted)
-        && used > quotaBytes(view, wanted) / 100 * FULL_FROM_PERCENT;
+    return volumes(view).stream()
+            .anyMatch(volume -> Math.min(volume.requestedBytes(), volume.capacityBytes()) > wanted)
+        && isNearlyFull(view, quotaBytes(view, wanted));
   }
 
+  private static boolean isNearlyFull(ClusterView view, long quota) {
+    return largest(view, MemberReport.Space::usedBytes) > quota / 100 * FULL_FROM_PERCENT;
+  }
+
+  private static long largest(ClusterView view, ToLongFunction<MemberReport.Space> figure) {
+    return view.answers().values().stream()
+        .flatMap(answer -> answer.answer().flatMap(MemberReport::space).stream())
+        .mapToLong(figure)
+        .max()
+        .orElse(0);
+  }
+
+  /// Without the retained PVCs of removed members, which never grow.
   private static List<VolumeView> volumes(ClusterView view) {
+    List<String> wanted = view.names().pods(view.spec().wantedReplicas());
     return view.volumes().values().stream()
         .filter(found -> view.owns(found) && found.bound())
+        .filter(found -> wanted.contains(found.pod()) || view.pods().containsKey(found.pod()))
         .toList();
   }
 

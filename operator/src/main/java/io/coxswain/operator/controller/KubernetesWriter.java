@@ -7,6 +7,7 @@ import io.coxswain.crd.v1alpha1.StoreTaskStatus;
 import io.coxswain.operator.decision.RefusedObjects;
 import io.coxswain.operator.observe.ApiErrors;
 import io.coxswain.operator.observe.ReadLimiter;
+import io.coxswain.operator.operation.Operations;
 import io.coxswain.operator.resource.ConfigMaps;
 import io.coxswain.operator.resource.DesiredObjects;
 import io.coxswain.operator.resource.Ownership;
@@ -259,14 +260,24 @@ final class KubernetesWriter {
   }
 
   /// From then on it is no longer as it was made. A bound claim has annotations.
-  void grow(ClusterNames names, VolumeView volume, String size) {
+  void grow(ClusterView view, VolumeView volume, String size) {
+    ClusterNames names = view.names();
     String patch =
         """
         [{"op":"test","path":"/metadata/uid","value":"%s"},
          {"op":"add","path":"/metadata/annotations/%s","value":""},
+         {"op":"add","path":"/metadata/annotations/%s","value":"%s"},
+         {"op":"add","path":"/metadata/annotations/%s","value":"%s"},
          {"op":"replace","path":"/spec/resources/requests/storage","value":"%s"}]
         """
-            .formatted(volume.uid(), ClusterNames.VOLUMES_ANNOTATION.replace("/", "~1"), size);
+            .formatted(
+                volume.uid(),
+                ClusterNames.VOLUMES_ANNOTATION.replace("/", "~1"),
+                ClusterNames.EXPANDED_AT_ANNOTATION.replace("/", "~1"),
+                Operations.timestamp(view.now()),
+                ClusterNames.EXPANDED_POD_ANNOTATION.replace("/", "~1"),
+                Optional.ofNullable(view.pods().get(volume.pod())).map(PodView::uid).orElse(""),
+                size);
     client
         .persistentVolumeClaims()
         .inNamespace(names.namespace())

@@ -71,7 +71,7 @@ final class StepRunner {
         case Step.DeleteVolume(var volume) -> done(() -> kubernetes.delete(view.names(), volume));
         case Step.AdoptVolume(var volume) -> done(() -> kubernetes.adopt(view, volume));
         case Step.GrowVolume(var volume, String size) ->
-            done(() -> kubernetes.grow(view.names(), volume, size));
+            done(() -> kubernetes.grow(view, volume, size));
         case Step.AddLearner(String pod, long index) ->
             change(view, index, new MembershipChange.AddLearner(Encryption.peerUrl(view, pod)));
         case Step.Promote(String _, var id, long index) ->

@@ -2,6 +2,7 @@ package io.coxswain.operator.decision;
 
 import io.coxswain.crd.v1alpha1.OperationStatus;
 import io.coxswain.operator.assess.ByteSize;
+import io.coxswain.operator.assess.Expansions;
 import io.coxswain.operator.assess.MadeFrom;
 import io.coxswain.operator.assess.OutOfReach;
 import io.coxswain.operator.assess.Rollout;
@@ -16,7 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/// Volumes that can't become what the spec asks for: of another storage class, Terminating, larger than wanted, of a class that can't grow them, or out of
+/// Volumes that can't become what the spec asks for: of another storage class, Terminating, larger than wanted, not expandable in place, or out of
 /// reach of the nodes that `spec.pod` names. Their members copy the data to new ones, and meanwhile there is one member more: never fewer full copies than `replicas`.
 public final class VolumeMigration {
   /// What the API server says of a storage class without `allowVolumeExpansion`.
@@ -79,6 +80,7 @@ public final class VolumeMigration {
     boolean tooLarge = Math.min(volume.requestedBytes(), volume.capacityBytes()) > wanted;
     return !ofAnotherClass
         && !tooLarge
+        && Expansions.failure(view, volume).isEmpty()
         && (volume.requestedBytes() >= wanted || !cannotGrow(view, volume));
   }
 

@@ -237,7 +237,10 @@ public enum Reason {
       Where.VOLUMES,
       "A member's PVC is not bound.",
       "Run kubectl describe pvc, and check that the StorageClass exists."),
-  RESIZING(Where.VOLUMES, "Volumes are being expanded to spec.storage.size.", "Wait."),
+  RESIZING(
+      Where.PROGRESSING_AND_VOLUMES,
+      "Volumes are being expanded to spec.storage.size.",
+      "Wait, or revert spec.storage.size."),
   RESIZE_REFUSED(
       Where.VOLUMES,
       "The API server rejected a volume expansion.",

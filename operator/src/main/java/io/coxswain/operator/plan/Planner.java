@@ -26,6 +26,7 @@ public final class Planner {
           new BootstrapCluster(),
           new RecoverQuorum(),
           new KeepAPodForEveryMember(),
+          new RenewClaimTemplate(),
           new FinishRemoval(),
           new TendLearner(),
           new ReplaceLostMember(),

@@ -1,6 +1,7 @@
 package io.coxswain.operator.status;
 
 import io.coxswain.operator.assess.ByteSize;
+import io.coxswain.operator.assess.Expansions;
 import io.coxswain.operator.assess.TerminatingVolumes;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.decision.Refusals;
@@ -11,6 +12,7 @@ import io.coxswain.operator.view.ClusterView;
 import io.coxswain.operator.view.VolumeView;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /// `VolumesReady`: has every member the volume it needs?
 final class VolumesReadyCheck implements ConditionCheck {
@@ -45,8 +47,10 @@ final class VolumesReadyCheck implements ConditionCheck {
     }
     return migrating(view)
         .or(() -> resizing(view, ours))
-        .orElseGet(
-            () -> Finding.yes(Reason.VOLUMES_BOUND, "%d PVCs are bound".formatted(ours.size())));
+        .orElseGet(() ->
+            Finding.yes(
+                Reason.VOLUMES_BOUND,
+                "%d PVCs are bound%s".formatted(ours.size(), abandoned(ours))));
   }
 
   private static Finding terminating(List<VolumeView> volumes) {
@@ -65,7 +69,8 @@ final class VolumesReadyCheck implements ConditionCheck {
         : Optional.of(
             Finding.no(
                 Reason.MIGRATING_VOLUMES,
-                "migrating %s to new volumes, one at a time".formatted(String.join(", ", pods))));
+                "migrating %s to new volumes, one at a time%s"
+                    .formatted(String.join(", ", pods), failedExpansion(view, pods))));
   }
 
   private static Optional<Finding> resizing(ClusterView view, List<VolumeView> ours) {
@@ -84,8 +89,10 @@ final class VolumesReadyCheck implements ConditionCheck {
     }
     List<String> growing =
         ours.stream()
-            .filter(volume -> volume.capacityBytes() < volume.requestedBytes())
-            .map(VolumeView::name)
+            .filter(volume ->
+                volume.capacityBytes() < wanted
+                    && view.names().pods(view.spec().wantedReplicas()).contains(volume.pod()))
+            .map(volume -> volume.name() + progress(volume))
             .toList();
     return growing.isEmpty()
         ? Optional.empty()
@@ -93,5 +100,42 @@ final class VolumesReadyCheck implements ConditionCheck {
             Finding.no(
                 Reason.RESIZING,
                 "waiting for the volume expansion of " + String.join(", ", growing)));
+  }
+
+  private static String progress(VolumeView volume) {
+    return volume.expansion().fileSystemPendingSince().isPresent()
+        ? " (FileSystemResizePending)"
+        : providerError(volume);
+  }
+
+  private static String providerError(VolumeView volume) {
+    return volume.expansion().error().map(" (%s)"::formatted).orElse("");
+  }
+
+  private static String failedExpansion(ClusterView view, List<String> pods) {
+    return view.volumes().values().stream()
+        .filter(volume -> pods.contains(volume.pod()))
+        .flatMap(volume ->
+            Expansions.failure(view, volume)
+                .map(why ->
+                    "; the expansion of %s failed: %s%s; to cancel, set spec.storage.size back to %s"
+                        .formatted(
+                            volume.name(),
+                            why,
+                            providerError(volume),
+                            ByteSize.format(volume.capacityBytes())))
+                .stream())
+        .findFirst()
+        .orElse("");
+  }
+
+  /// Kubernetes does not let the request of a PVC go back to its capacity.
+  private static String abandoned(List<VolumeView> volumes) {
+    return volumes.stream()
+        .filter(volume -> volume.capacityBytes() < volume.requestedBytes())
+        .map(volume ->
+            "; %s still requests %s, which is not needed"
+                .formatted(volume.name(), ByteSize.format(volume.requestedBytes())))
+        .collect(Collectors.joining());
   }
 }

@@ -248,7 +248,7 @@ class AccessTest {
     writer.evict(view.names(), pod);
     writer.delete(view.names(), pod);
     writer.delete(view.names(), set, "Foreground");
-    writer.grow(view.names(), volume, "2Gi");
+    writer.grow(view, volume, "2Gi");
     writer.delete(view.names(), volume);
     writer.deleteSecret(view, "config-user-a");
     writer.writeStatus(view, view.status());

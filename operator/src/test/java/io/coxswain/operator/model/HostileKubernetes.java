@@ -99,7 +99,7 @@ public final class HostileKubernetes implements LongConsumer {
 
     private boolean hasTheVolumeOfTheSpec(String pod) {
       return Optional.ofNullable(cluster.volumes.get(cluster.names.volume(pod)))
-          .filter(volume -> volume.requestedBytes() == ByteSize.parse(cluster.storage))
+          .filter(volume -> volume.capacityBytes() == ByteSize.parse(cluster.storage))
           .filter(volume ->
               cluster.storageClass == null
                   || volume.storageClass().equals(Optional.of(cluster.storageClass)))

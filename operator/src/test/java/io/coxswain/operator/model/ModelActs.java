@@ -349,6 +349,9 @@ public final class ModelActs {
   }
 
   private Outcome add(String pod, long index) {
+    if (fresh) {
+      volumes.demandCurrentSize(pod);
+    }
     boolean used = cluster.disks.isWritten(pod);
     demand(!used || !fresh, "added %s onto a volume that was used before", pod);
     boolean room =
@@ -443,6 +446,7 @@ public final class ModelActs {
 
   private Outcome configure(String pod, SpaceSettings settings) {
     Optional<ModelMember> member = cluster.member(pod).filter(found -> found.up);
+    member.filter(_ -> fresh).ifPresent(found -> volumes.demandRoomForTheData(found, settings));
     member.ifPresent(found -> found.space = settings);
     return member.isPresent() ? new Outcome.Done() : new Outcome.NotDone("connection refused");
   }

@@ -24,6 +24,8 @@ public final class ModelStorage {
   /// Whether new PVCs stay unbound until [#provision()].
   public boolean provisionsLate;
 
+  public final ModelResizer resizer;
+
   /// The UIDs of the PVCs to which a member has written.
   final Set<String> written = new HashSet<>();
 
@@ -35,6 +37,7 @@ public final class ModelStorage {
 
   ModelStorage(ModelCluster cluster) {
     this.cluster = cluster;
+    this.resizer = new ModelResizer(cluster);
   }
 
   /// The PVC of a pod.
@@ -63,6 +66,17 @@ public final class ModelStorage {
         cluster.nodes.placeFor(pod),
         false,
         Optional.empty());
+  }
+
+  /// Changes the size of a PVC behind the operator's back.
+  public void resize(String pod, String requested, String capacity) {
+    change(
+        of(pod).orElseThrow(),
+        volume -> {
+          volume.madeFrom = Optional.empty();
+          volume.requestedBytes = ByteSize.parse(requested);
+          volume.capacityBytes = ByteSize.parse(capacity);
+        });
   }
 
   /// `kubectl delete pvc --wait=false`.

@@ -3,6 +3,8 @@ package io.coxswain.operator.model;
 import io.coxswain.operator.assess.ByteSize;
 import io.coxswain.operator.assess.Health;
 import io.coxswain.operator.status.Outcome;
+import io.coxswain.operator.storeclient.SpaceSettings;
+import io.coxswain.operator.view.VolumeExpansion;
 import io.coxswain.operator.view.VolumeView;
 import java.util.HashSet;
 import java.util.List;
@@ -70,6 +72,22 @@ final class ModelVolumeActs {
         givenUp || !isHealthyVoter(pod), "stopped the healthy voter %s on a Terminating PVC", pod);
   }
 
+  /// A new member must get a volume of the size in the spec.
+  void demandCurrentSize(String pod) {
+    demand(
+        ByteSize.parse(cluster.setStorage.size()) >= ByteSize.parse(cluster.storage),
+        "added %s while the StatefulSet creates volumes of %s",
+        pod,
+        cluster.setStorage.size());
+  }
+
+  /// Only the spec may lower a quota below the data.
+  void demandRoomForTheData(ModelMember member, SpaceSettings settings) {
+    boolean lowered =
+        settings.quotaBytes() < Math.min(cluster.usedBytes, member.space.quotaBytes());
+    demand(!lowered || cluster.store != null, "lowered the quota of %s below its data", member.pod);
+  }
+
   Outcome adopt(VolumeView volume, boolean fresh) {
     demand(
         cluster.adoptExisting || !volume.bound() || !fresh,
@@ -106,12 +124,25 @@ final class ModelVolumeActs {
     if (!cluster.disks.expandable) {
       return new Outcome.NotDone("the storageclass that provisions the pvc must support resize");
     }
+    if (cluster
+        .disks
+        .present(volume)
+        .filter(now -> now.requestedBytes() > ByteSize.parse(size))
+        .isPresent()) {
+      return new Outcome.NotDone("field can not be less than previous value");
+    }
     return change(
         volume,
         grown -> {
           grown.madeFrom = Optional.empty();
           grown.requestedBytes = ByteSize.parse(size);
-          grown.capacityBytes = grown.requestedBytes;
+          grown.expansion =
+              new VolumeExpansion(
+                  Optional.of(cluster.now()),
+                  Optional.ofNullable(cluster.pods.get(volume.pod())).map(ModelPod::uid),
+                  grown.expansion.fileSystemPendingSince(),
+                  false,
+                  Optional.empty());
         });
   }
 

@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 /// they are.
 final class ModelVolumeFaults {
   private static final int SECONDS_BETWEEN = 30;
+  private static final List<String> SIZES = List.of("1Gi", "2Gi", "4Gi");
 
   private final Random random;
   private final ModelCluster cluster;
@@ -21,7 +22,7 @@ final class ModelVolumeFaults {
   }
 
   private List<Supplier<String>> all() {
-    return List.of(this::deleteClaim);
+    return List.of(this::deleteClaim, this::expand);
   }
 
   /// What happens in a second, in words; empty if nothing does.
@@ -49,5 +50,14 @@ final class ModelVolumeFaults {
     }
     cluster.disks.deleteByHand(pod);
     return "somebody deletes the PVC of " + pod;
+  }
+
+  /// The provider keeps its ways after the faults have ended.
+  private String expand() {
+    ModelResizer.Mode[] modes = ModelResizer.Mode.values();
+    cluster.disks.resizer.mode = modes[random.nextInt(modes.length)];
+    cluster.storage = SIZES.get(random.nextInt(SIZES.size()));
+    return "storage: %s, and volumes grow %s"
+        .formatted(cluster.storage, cluster.disks.resizer.mode);
   }
 }

@@ -218,6 +218,7 @@ public final class ModelWorld {
   public void breathe() {
     cluster.helpers.work();
     keepPods();
+    cluster.disks.resizer.work();
     cluster.recovery.startContainers();
     bootstrap();
     cluster.members.forEach(this::live);

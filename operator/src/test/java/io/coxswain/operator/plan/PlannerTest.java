@@ -409,6 +409,8 @@ class PlannerTest {
     cluster.storage = "2Gi";
     assertThat(acts(cluster))
         .containsExactly(
+            "OrphanPods",
+            "CreateStatefulSet",
             "GrowVolume config-0",
             "GrowVolume config-1",
             "GrowVolume config-2",
