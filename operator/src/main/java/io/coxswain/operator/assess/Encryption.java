@@ -6,6 +6,7 @@ import io.coxswain.operator.view.GenesisView;
 import io.coxswain.operator.view.StatefulSetView;
 import io.coxswain.operator.view.TemplateMark;
 import io.coxswain.operator.view.Transport;
+import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -43,8 +44,20 @@ public final class Encryption {
     return view.membership()
         .map(list -> all(list, asked == Transport.TLS) ? asked : Transport.BOTH)
         .or(() -> template(view))
-        // Data of an earlier cluster may know its members under either URL.
-        .orElse(asked == Transport.TLS ? Transport.BOTH : asked);
+        // Members that accepted plaintext may know each other under either URL.
+        .orElseGet(() ->
+            asked == Transport.TLS && recorded(view).filter(Transport::takesPlaintext).isPresent()
+                ? Transport.BOTH
+                : asked);
+  }
+
+  /// What the members' ports accepted when they last ran; empty if no PVC says. The lowest ordinal decides, because a higher one may be
+  /// the retained PVC of a member that was removed long ago.
+  public static Optional<Transport> recorded(ClusterView view) {
+    return view.volumes().values().stream()
+        .sorted(Comparator.comparing(volume -> view.names().ordinal(volume.pod()).orElseThrow()))
+        .flatMap(volume -> volume.transport().stream())
+        .findFirst();
   }
 
   /// Whether a member has certificates now. A member elsewhere that is called over TLS gives nobody any.

@@ -262,7 +262,9 @@ public final class Certificates {
   /// The Secrets that are still to be made, but for those of users.
   public static List<String> missing(ClusterView view) {
     return areUsed(view)
-        ? view.names().secrets().stream().filter(name -> !view.secrets().containsKey(name)).toList()
+        ? view.names().secrets().stream()
+            .filter(name -> !view.secrets().containsKey(name) || isForeign(view, name))
+            .toList()
         : List.of();
   }
 
@@ -272,5 +274,11 @@ public final class Certificates {
         .flatMap(secret -> secret.keyed().stream())
         .map(keyed -> keyed.certificate().getNotAfter().toInstant())
         .min(Comparator.naturalOrder());
+  }
+
+  private static boolean isForeign(ClusterView view, String secret) {
+    ObjectView.Key key = new ObjectView.Key("Secret", secret);
+    return view.objects().stream()
+        .anyMatch(object -> object.key().equals(key) && view.isForeign(object));
   }
 }

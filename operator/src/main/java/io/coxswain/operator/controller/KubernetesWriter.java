@@ -50,6 +50,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -297,6 +298,7 @@ final class KubernetesWriter {
     String path =
         switch (surplus.kind()) {
           case "Deployment" -> "/apis/apps/v1/namespaces/%s/deployments/%s";
+          case "Secret" -> "/api/v1/namespaces/%s/secrets/%s";
           case "Service" -> "/api/v1/namespaces/%s/services/%s";
           case "PersistentVolumeClaim" -> "/api/v1/namespaces/%s/persistentvolumeclaims/%s";
           case "NetworkPolicy" -> "/apis/networking.k8s.io/v1/namespaces/%s/networkpolicies/%s";
@@ -315,8 +317,14 @@ final class KubernetesWriter {
     Secret present = client.secrets().inNamespace(view.names().namespace()).withName(name).get();
     boolean ours =
         present != null
-            && present.getMetadata().getOwnerReferences().stream()
-                .anyMatch(owner -> owner.getUid().equals(view.uid()));
+            && Stream.concat(
+                    present.getMetadata().getOwnerReferences().stream().map(OwnerReference::getUid),
+                    Stream.ofNullable(
+                        present.getMetadata().getLabels().get(ClusterNames.OWNER_UID_LABEL)))
+                .anyMatch(uid ->
+                    uid.equals(view.uid())
+                        || view.volumes().values().stream()
+                            .anyMatch(volume -> view.owns(volume) && volume.belongedTo(uid)));
     if (ours) {
       client.raw(
           "/api/v1/namespaces/%s/secrets/%s".formatted(view.names().namespace(), name),
@@ -330,7 +338,14 @@ final class KubernetesWriter {
     merge(
         view.names(),
         volume,
-        "\"labels\":{\"%s\":\"%s\"}".formatted(ClusterNames.OWNER_UID_LABEL, view.uid()));
+        "\"labels\":{\"%s\":\"%s\"},\"annotations\":%s"
+            .formatted(
+                ClusterNames.OWNER_UID_LABEL,
+                view.uid(),
+                Serialization.asJson(
+                    Map.of(
+                        ClusterNames.PREVIOUS_OWNERS_ANNOTATION,
+                        String.join(",", volume.ownersAfterAdoption())))));
   }
 
   private void mark(ClusterView view, VolumeMark mark) {
@@ -342,13 +357,8 @@ final class KubernetesWriter {
     merge(
         view.names(),
         mark.volume(),
-        "\"annotations\":{\"%s\":\"%s\",\"%s\":\"%s\"},\"ownerReferences\":%s"
-            .formatted(
-                ClusterNames.MEMBER_ID_ANNOTATION,
-                mark.memberId(),
-                ClusterNames.CLUSTER_ID_ANNOTATION,
-                mark.clusterId(),
-                Serialization.asJson(owners)));
+        "\"annotations\":%s,\"ownerReferences\":%s"
+            .formatted(Serialization.asJson(mark.annotations()), Serialization.asJson(owners)));
   }
 
   private void merge(ClusterNames names, VolumeView volume, String metadata) {

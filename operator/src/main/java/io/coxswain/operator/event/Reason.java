@@ -276,7 +276,7 @@ public enum Reason {
   NAME_TAKEN(
       Where.SPEC,
       "An object with a name that the cluster needs already exists and belongs to something else.",
-      "Delete or rename the named object, or use another cluster name."),
+      "Use another cluster name or namespace, or find out who owns the named object."),
 
   MEMBERS_SPREAD(
       Where.TOPOLOGY,

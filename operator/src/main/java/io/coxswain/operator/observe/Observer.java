@@ -198,7 +198,7 @@ public final class Observer {
         Stream.<Stream<? extends HasMetadata>>of(
                 read.others().stream(), read.statefulSet().stream(), read.genesis().stream())
             .<HasMetadata>flatMap(Function.identity())
-            .map(object -> Views.of(object, words.hashAnnotation()))
+            .map(object -> Views.of(names, object, words.hashAnnotation()))
             .toList(),
         SecretView.byName(read.others()),
         Views.sources(read.sources(), read.others()),

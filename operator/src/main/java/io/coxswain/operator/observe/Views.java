@@ -22,6 +22,7 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimSpec;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -106,20 +107,28 @@ final class Views {
         .map(TerminationMessage::of);
   }
 
-  static ObjectView of(HasMetadata object, String hashAnnotation) {
+  static ObjectView of(ClusterNames names, HasMetadata object, String hashAnnotation) {
     return new ObjectView(
         object.getKind(),
         object.getMetadata().getName(),
         object.getMetadata().getUid(),
         object.getMetadata().getResourceVersion(),
-        owner(object),
-        isOrphan(object.getMetadata()),
+        owner(object).or(() -> retainedFor(object)),
+        isOrphan(names, object.getMetadata()),
         entry(object.getMetadata().getAnnotations(), hashAnnotation));
   }
 
-  private static boolean isOrphan(ObjectMeta metadata) {
+  private static Optional<String> retainedFor(HasMetadata object) {
+    return object instanceof Secret
+        ? entry(object.getMetadata().getLabels(), ClusterNames.OWNER_UID_LABEL)
+        : Optional.empty();
+  }
+
+  /// The label's value matters: `config` and `config-client` both need a Secret `config-client-ca`.
+  private static boolean isOrphan(ClusterNames names, ObjectMeta metadata) {
     return Optional.ofNullable(metadata.getOwnerReferences()).orElse(List.of()).isEmpty()
-        && entry(metadata.getLabels(), ClusterNames.CLUSTER_LABEL).isPresent();
+        && entry(metadata.getLabels(), ClusterNames.CLUSTER_LABEL)
+            .equals(Optional.of(names.name()));
   }
 
   static UserAnnotations annotations(HasMetadata cluster) {

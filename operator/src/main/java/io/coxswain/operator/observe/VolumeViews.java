@@ -43,6 +43,7 @@ final class VolumeViews {
         metadata.getName().substring(names.volume("").length()),
         owner,
         annotation(claim, ClusterNames.PREVIOUS_OWNERS_ANNOTATION)
+            .filter(uids -> !uids.isEmpty())
             .map(uids -> List.of(uids.split(",", -1)))
             .orElse(List.of()),
         owner.isEmpty() && Views.entry(metadata.getLabels(), ClusterNames.CLUSTER_LABEL).isEmpty(),

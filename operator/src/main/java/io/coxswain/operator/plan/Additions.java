@@ -79,6 +79,9 @@ final class Additions {
   }
 
   private static Optional<Decision> standingInTheWay(ClusterView view, VolumeView leftover) {
+    if (leftover.foreign()) {
+      return Optional.of(Adoption.nameTaken(leftover));
+    }
     if (!view.owns(leftover)) {
       return Optional.of(
           new Decision.Blocked(

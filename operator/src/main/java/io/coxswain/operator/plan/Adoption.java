@@ -1,14 +1,19 @@
 package io.coxswain.operator.plan;
 
+import io.coxswain.operator.assess.Encryption;
+import io.coxswain.operator.assess.LastKnownList;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.decision.Step;
 import io.coxswain.operator.event.Reason;
+import io.coxswain.operator.view.ClusterNames;
 import io.coxswain.operator.view.ClusterView;
 import io.coxswain.operator.view.VolumeView;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Volumes that an earlier StoreCluster of the same name has left behind. If the user says so, the members start from them as after a
 /// restart: with their data, their ids and their member list. Nothing is founded anew, and nothing on a volume is changed.
@@ -19,8 +24,52 @@ final class Adoption {
 
   /// What to do about them before any member starts; empty: there are none.
   static Optional<Decision> next(ClusterView view) {
-    List<VolumeView> left =
-        view.volumes().values().stream().filter(volume -> !view.owns(volume)).toList();
+    return foreign(view).or(() -> withoutTls(view)).or(() -> adopt(view));
+  }
+
+  /// The StatefulSet would mount any PVC with the right name.
+  private static Optional<Decision> foreign(ClusterView view) {
+    int genesis =
+        view.names().podsWith(Objects.requireNonNullElse(view.status().genesis(), List.of()));
+    int needed =
+        view.bootstrapped()
+            ? LastKnownList.pods(view)
+            : Math.max(genesis, Math.max(pods(view), view.spec().wantedReplicas()));
+    return view.volumes().values().stream()
+        .filter(volume -> volume.foreign() && view.names().pods(needed).contains(volume.pod()))
+        .findFirst()
+        .map(Adoption::nameTaken);
+  }
+
+  /// What to say of another program's PVC. It never suggests deleting it.
+  static Decision nameTaken(VolumeView volume) {
+    return new Decision.Blocked(
+        Reason.NAME_TAKEN,
+        "%s needs the PVC name %s, but that PVC lacks the label %s and may hold another program's data; the operator leaves it alone. Use another cluster name or namespace"
+            .formatted(volume.pod(), volume.name(), ClusterNames.CLUSTER_LABEL));
+  }
+
+  /// The members would serve the data in plaintext, and could not reach each other.
+  private static Optional<Decision> withoutTls(ClusterView view) {
+    boolean stopped = !view.bootstrapped() && view.pods().isEmpty() && view.statefulSet().isEmpty();
+    return Encryption.recorded(view)
+        .filter(before ->
+            before.takesTls()
+                && view.spec().tls() == null
+                && stopped
+                && view.spec().storage().adopts())
+        .map(_ ->
+            blocked(
+                "the PVCs hold the data of a cluster with TLS, and spec.tls is not set; delete this"
+                    + " StoreCluster and apply it again with spec.tls"));
+  }
+
+  private static Stream<VolumeView> ofCoxswain(ClusterView view) {
+    return view.volumes().values().stream().filter(volume -> !volume.foreign());
+  }
+
+  private static Optional<Decision> adopt(ClusterView view) {
+    List<VolumeView> left = ofCoxswain(view).filter(volume -> !view.owns(volume)).toList();
     if (left.isEmpty()) {
       return Optional.empty();
     }
@@ -54,11 +103,7 @@ final class Adoption {
   /// With how many pods the cluster begins that was there before; 0: nothing was.
   static int pods(ClusterView view) {
     return view.names()
-        .podsWith(
-            view.volumes().values().stream()
-                .filter(VolumeView::bound)
-                .map(VolumeView::pod)
-                .toList());
+        .podsWith(ofCoxswain(view).filter(VolumeView::bound).map(VolumeView::pod).toList());
   }
 
   private static long clusters(ClusterView view) {

@@ -7,9 +7,11 @@ import io.coxswain.operator.decision.Step;
 import io.coxswain.operator.event.Reason;
 import io.coxswain.operator.view.ClusterView;
 import io.coxswain.operator.view.ObjectView;
+import io.coxswain.operator.view.RetainedSecret;
 import io.coxswain.operator.view.StatefulSetView;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /// Server-side apply would take over an object of the same name that belongs to somebody else. What an earlier StoreCluster of this name has
 /// left on purpose (`--cascade=orphan`) is taken over if the user says so, and its members run on.
@@ -22,7 +24,7 @@ final class RefuseTakenNames implements Rule {
             .filter(object -> !view.owns(object) && !view.names().isOptional(object.key()))
             .toList();
     return others.stream()
-        .filter(object -> !view.mayTake(object))
+        .filter(object -> !view.mayTake(object) && !followsTheVolumes(view, object))
         .findFirst()
         .map(object -> blocked(view, object))
         .or(() ->
@@ -30,6 +32,25 @@ final class RefuseTakenNames implements Rule {
                 .filter(
                     _ -> others.stream().anyMatch(object -> object.kind().equals("StatefulSet")))
                 .map(RefuseTakenNames::take));
+  }
+
+  /// [Adoption] asks about the volumes, and the answer settles the Secret.
+  private static boolean followsTheVolumes(ClusterView view, ObjectView object) {
+    return RetainedSecret.DISCARD.appliesTo(view, object)
+        || RetainedSecret.AWAIT_VOLUMES.appliesTo(view, object);
+  }
+
+  private static Decision unmatched(ClusterView view, ObjectView secret) {
+    String all =
+        view.objects().stream()
+            .filter(object -> RetainedSecret.of(view, object).isPresent() && view.isForeign(object))
+            .map(ObjectView::name)
+            .sorted()
+            .collect(Collectors.joining(" "));
+    return new Decision.Blocked(
+        Reason.FOREIGN_VOLUME,
+        "an earlier StoreCluster with the same name left Secret %s behind, which is adopted only together with that cluster's PVCs. Restore those PVCs with their labels, or get new CAs and passwords with: kubectl -n %s delete secret %s"
+            .formatted(secret.name(), view.names().namespace(), all));
   }
 
   /// Its claims would go on being made for the earlier StoreCluster, and that can't be changed.
@@ -41,6 +62,9 @@ final class RefuseTakenNames implements Rule {
   }
 
   private static Decision blocked(ClusterView view, ObjectView object) {
+    if (RetainedSecret.of(view, object).isPresent()) {
+      return unmatched(view, object);
+    }
     if (object.orphan()) {
       return new Decision.Blocked(
           Reason.FOREIGN_VOLUME,

@@ -63,7 +63,9 @@ final class RestartBootstrap {
 
   private static Optional<Decision> reclaim(ClusterView view) {
     Optional<VolumeView> unbound =
-        view.volumes().values().stream().filter(volume -> !volume.bound()).findFirst();
+        view.volumes().values().stream()
+            .filter(volume -> view.owns(volume) && !volume.bound())
+            .findFirst();
     if (unbound.isEmpty()) {
       return Optional.empty();
     }

@@ -10,6 +10,7 @@ import io.coxswain.operator.view.Fingerprint;
 import io.coxswain.operator.view.LeaderView;
 import io.coxswain.operator.view.ObjectView;
 import io.coxswain.operator.view.Plane;
+import io.coxswain.operator.view.RetainedSecret;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.ArrayList;
 import java.util.List;
@@ -75,7 +76,9 @@ public record DesiredObjects(
       wanted.addAll(AuxiliaryObjects.of(view));
     }
     view.objects().stream()
-        .filter(object -> AuxiliaryObjects.isSurplus(view, object))
+        .filter(object ->
+            AuxiliaryObjects.isSurplus(view, object)
+                || RetainedSecret.DISCARD.appliesTo(view, object))
         .forEach(surplus::add);
     NetworkPolicies.guarding(view, settings)
         .ifPresentOrElse(
@@ -162,7 +165,13 @@ public record DesiredObjects(
         .filter(volume -> !volume.deleting())
         .map(volume ->
             new VolumeMark(
-                volume, member.memberId(), clusterId, view.spec().storage().goesWithTheCluster()))
+                volume,
+                member.memberId(),
+                clusterId,
+                Optional.ofNullable(view.pods().get(volume.pod()))
+                    .map(pod -> pod.template().transport())
+                    .or(volume::transport),
+                view.spec().storage().goesWithTheCluster()))
         .filter(mark -> !mark.isWritten());
   }
 }

@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -32,6 +33,24 @@ public final class Ownership {
         .withLabels(labels(view.names()))
         .withOwnerReferences(owner(view))
         .build();
+  }
+
+  /// For a Secret, which shares the fate of the volumes: it has an owner reference only under `whenDeleted: Delete`.
+  static ObjectMeta retainedMetadata(ClusterView view, String name) {
+    return metadata(view, name)
+        .edit()
+        .withLabels(retainedLabels(view))
+        .withOwnerReferences(
+            view.spec().storage().goesWithTheCluster() ? List.of(owner(view)) : List.of())
+        .build();
+  }
+
+  /// Labels of an object that may outlive its StoreCluster.
+  static Map<String, String> retainedLabels(ClusterView view) {
+    Map<String, String> labels = labels(view.names());
+    labels.remove(INSTANCE_LABEL);
+    labels.put(ClusterNames.OWNER_UID_LABEL, view.uid());
+    return labels;
   }
 
   /// Labels of objects and pods; the selector is among them.

@@ -29,7 +29,7 @@ final class Secrets {
                 entry,
                 Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.ISO_8859_1))));
     return new SecretBuilder()
-        .withMetadata(Ownership.metadata(view, name))
+        .withMetadata(Ownership.retainedMetadata(view, name))
         .withType("kubernetes.io/tls")
         .withData(data)
         .build();

@@ -153,13 +153,11 @@ public final class StatefulSets {
   }
 
   static PersistentVolumeClaim claim(ClusterView view) {
-    Map<String, String> labels = new TreeMap<>(Ownership.labels(view.names()));
-    labels.remove(Ownership.INSTANCE_LABEL);
-    labels.put(ClusterNames.OWNER_UID_LABEL, view.uid());
+
     return new PersistentVolumeClaimBuilder()
         .withNewMetadata()
         .withName(view.names().volumeClaimTemplate())
-        .withLabels(labels)
+        .withLabels(Ownership.retainedLabels(view))
         .addToAnnotations(ClusterNames.VOLUMES_ANNOTATION, MadeFrom.volumes(view.spec()))
         .endMetadata()
         .withNewSpec()

@@ -19,7 +19,7 @@ public record ClusterNames(String namespace, String name) {
   /// Names the cluster on everything that belongs to it.
   public static final String CLUSTER_LABEL = "coxswain.dev/cluster";
 
-  /// The UID of the StoreCluster that a volume was made for: a later one of the same name is another.
+  /// The UID of the StoreCluster that a volume or a Secret was made for: a later one of the same name is another.
   public static final String OWNER_UID_LABEL = "coxswain.dev/cluster-uid";
 
   /// On a PVC: the UIDs of the StoreClusters from which it was adopted, separated by commas.
@@ -79,7 +79,7 @@ public record ClusterNames(String namespace, String name) {
   /// Where members with TLS answer probes and show metrics, without it.
   public static final int METRICS_PORT = 2381;
 
-  /// On a pod and its template: what the member's ports take, a [Transport].
+  /// On a pod, its template and its PVC: what the member's ports take, a [Transport].
   public static final String TRANSPORT_ANNOTATION = "coxswain.dev/transport";
 
   private static final String VOLUME_CLAIM = "data";

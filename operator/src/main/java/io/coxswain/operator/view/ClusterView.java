@@ -190,7 +190,9 @@ public record ClusterView(
 
   /// Whether an object was left by an earlier StoreCluster of this name, and the user wants what that one has left.
   public boolean mayTake(ObjectView object) {
-    return object.orphan() && spec.storage().adopts();
+    return RetainedSecret.of(this, object)
+        .map(fate -> fate == RetainedSecret.ADOPT)
+        .orElseGet(() -> object.orphan() && spec.storage().adopts());
   }
 
   /// Whether an object is somebody else's, and stays so.

@@ -7,8 +7,8 @@ import java.util.Optional;
 /// @param kind its kind
 /// @param name its name
 /// @param uid its UID
-/// @param ownerUid the StoreCluster that owns it; empty: nobody or somebody else does
-/// @param orphan it belonged to a StoreCluster that was deleted without it (`--cascade=orphan`), and belongs to nobody since
+/// @param ownerUid its controller, or the StoreCluster that a retained Secret names in its label
+/// @param orphan it has this cluster's label and no owner reference: a retained Secret, or what `--cascade=orphan` left
 /// @param resourceVersion changes with every change of it, whoever makes it
 /// @param appliedHash the hash of what the operator applied last
 public record ObjectView(

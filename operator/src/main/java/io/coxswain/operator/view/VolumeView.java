@@ -3,6 +3,7 @@ package io.coxswain.operator.view;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// One PersistentVolumeClaim with a name of this cluster.
 ///
@@ -51,5 +52,17 @@ public record VolumeView(
   /// Whether the PVC is Terminating.
   public boolean deleting() {
     return deletedAt.isPresent();
+  }
+
+  /// Whether a StoreCluster is its owner, or was before an adoption.
+  public boolean belongedTo(String clusterUid) {
+    return ownerUid.equals(Optional.of(clusterUid)) || previousOwnerUids.contains(clusterUid);
+  }
+
+  /// Its previous owners once another StoreCluster has adopted it. A PVC without a volume carries nothing over.
+  public List<String> ownersAfterAdoption() {
+    return bound()
+        ? Stream.concat(previousOwnerUids.stream(), Stream.of(ownerUid.orElse("unknown"))).toList()
+        : List.of();
   }
 }

@@ -238,7 +238,9 @@ class AccessTest {
             wanted.apply(),
             List.of(
                 surplus("PodDisruptionBudget"), surplus("NetworkPolicy"), surplus("Certificate")),
-            List.of(new VolumeMark(volume, new MemberId(1), new MemberId(2), false))));
+            List.of(
+                new VolumeMark(
+                    volume, new MemberId(1), new MemberId(2), Optional.empty(), false))));
     VersionStatus version = Objects.requireNonNull(view.status().version());
     writer.create(StatefulSets.desired(view, version, 3));
     StatefulSetView set = view.statefulSet().orElseThrow();

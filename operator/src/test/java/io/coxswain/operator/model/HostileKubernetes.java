@@ -1,8 +1,12 @@
 package io.coxswain.operator.model;
 
 import io.coxswain.operator.assess.ByteSize;
+import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.model.ModelWire.Break;
 import io.coxswain.operator.observe.ModelSidecar;
+import io.coxswain.operator.view.ObjectView;
+import io.coxswain.operator.view.SecretView;
+import io.coxswain.operator.view.VolumeView;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -34,6 +38,7 @@ public final class HostileKubernetes implements LongConsumer {
     private final ModelFaults faults;
     private final ModelRestoreFaults restores;
     private final ModelVolumeFaults volumeFaults;
+    private Optional<SecretView> ca = Optional.empty();
 
     History(long seed) {
       this.seed = seed;
@@ -49,6 +54,7 @@ public final class HostileKubernetes implements LongConsumer {
     }
 
     void run() {
+      world.note(volumeFaults.begin());
       for (int tick = 0; tick < TICKS; tick++) {
         world.note(restores.awaitsImport() ? "" : faults.next());
         world.note(restores.next());
@@ -58,7 +64,8 @@ public final class HostileKubernetes implements LongConsumer {
             random.nextInt(6) == 0
                 ? ModelWire.breaking(random.nextInt(4), BREAKS.get(random.nextInt(BREAKS.size())))
                 : ModelWire.sound();
-        world.pass(wire);
+        requireForeignVolumesLeftAlone(world.pass(wire));
+        requireTheSameCa();
         if (random.nextInt(8) == 0) {
           world.stalePass();
         }
@@ -66,9 +73,31 @@ public final class HostileKubernetes implements LongConsumer {
       }
       faults.end();
       restores.end();
+      volumeFaults.end();
       require(world.settle(), "the operator does not come to rest");
       requireNoCrime();
       requireWhatTheSpecWants();
+    }
+
+    private void requireForeignVolumesLeftAlone(Decision decision) {
+      cluster.volumes.values().stream()
+          .filter(VolumeView::foreign)
+          .forEach(volume ->
+              require(
+                  !decision.text().contains(volume.name()) || !decision.text().contains("delete"),
+                  "the operator suggests deleting another program's PVC"));
+    }
+
+    /// As long as the spec asks for TLS, also after the StoreCluster was deleted and applied again.
+    private void requireTheSameCa() {
+      ObjectView.Key key = new ObjectView.Key("Secret", cluster.names.memberAuthoritySecret());
+      Optional<SecretView> now = Optional.ofNullable(cluster.secrets.get(key.name()));
+      require(cluster.tls == null || ca.isEmpty() || ca.equals(now), "the cluster has lost its CA");
+      boolean ours =
+          Optional.ofNullable(cluster.objects.get(key))
+              .flatMap(ObjectView::ownerUid)
+              .equals(Optional.of(ModelCluster.UID));
+      ca = cluster.tls == null ? Optional.empty() : ours ? now : ca;
     }
 
     private void requireNoCrime() {

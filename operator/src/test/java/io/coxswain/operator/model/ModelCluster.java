@@ -341,7 +341,7 @@ public final class ModelCluster {
             "uid-of-" + key.name(),
             version,
             Optional.of(UID),
-            false,
+            object.getMetadata().getOwnerReferences().isEmpty(),
             Optional.of(Fingerprint.of(object))));
     if (ConfigMaps.isTaken(object)) {
       return version;
@@ -364,6 +364,9 @@ public final class ModelCluster {
     if (surplus.kind().equals("PodDisruptionBudget")) {
       minAvailable = 0;
     }
+    if (surplus.kind().equals("Secret")) {
+      secrets.remove(surplus.name());
+    }
     return objects.remove(surplus.key()) != null;
   }
 
@@ -373,14 +376,16 @@ public final class ModelCluster {
     membershipIndex++;
   }
 
-  /// `kubectl delete stc config` by mistake, and its file applied again: only the volumes are left.
+  /// `kubectl delete stc config` by mistake, and its file applied again: only the volumes and Secrets are left.
   public void deleteAndApplyAgain() {
     disks.disown();
     members.forEach(member -> member.up = false);
     leader = Optional.empty();
     pods.clear();
     podReady.clear();
-    objects.clear();
+    objects.values().removeIf(object -> !object.orphan() || !object.kind().equals("Secret"));
+    secrets.keySet().removeIf(name -> !objects.containsKey(new ObjectView.Key("Secret", name)));
+    objects.replaceAll((key, _) -> orphan(key));
     setReplicas = Optional.empty();
     orphaned = false;
     setMadeFrom = Optional.empty();
@@ -397,20 +402,23 @@ public final class ModelCluster {
     disks.disown();
     Stream.concat(objects.keySet().stream(), setReplicas.map(_ -> SET).stream())
         .toList()
-        .forEach(key ->
-            objects.put(
-                key,
-                new ObjectView(
-                    key.kind(),
-                    key.name(),
-                    "uid-of-" + key.name(),
-                    "rv-" + nextId++,
-                    Optional.empty(),
-                    true,
-                    Optional.empty())));
+        .forEach(key -> objects.put(key, orphan(key)));
     status = StoreClusterStatus.UNWRITTEN;
     memory = ClusterMemory.EMPTY;
     setVersion++;
+  }
+
+  private ObjectView orphan(ObjectView.Key key) {
+    Optional<String> label =
+        Optional.of(ModelStorage.EARLIER_UID).filter(_ -> key.kind().equals("Secret"));
+    return new ObjectView(
+        key.kind(),
+        key.name(),
+        "uid-of-" + key.name(),
+        "rv-" + nextId++,
+        label,
+        true,
+        Optional.empty());
   }
 
   /// `etcdctl member add --learner`, for a pod of ours.

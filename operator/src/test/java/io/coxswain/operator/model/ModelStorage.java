@@ -102,7 +102,9 @@ public final class ModelStorage {
 
   /// Puts the data of another cluster on a pod's volume.
   public void markOfAnother(String pod, MemberId clusterId) {
-    mark(new VolumeMark(of(pod).orElseThrow(), new MemberId(0xb0), clusterId, false));
+    mark(
+        new VolumeMark(
+            of(pod).orElseThrow(), new MemberId(0xb0), clusterId, Optional.empty(), false));
   }
 
   /// Records on a PVC whose data it holds.
@@ -112,13 +114,14 @@ public final class ModelStorage {
         volume -> {
           volume.memberId = Optional.of(mark.memberId().toString());
           volume.clusterId = Optional.of(mark.clusterId().toString());
+          volume.transport = mark.transport();
           volume.goesWithTheCluster = mark.goesWithTheCluster();
         });
   }
 
   /// Leaves all PVCs to a StoreCluster that was deleted.
   void disown() {
-    changeAll(volume -> volume.ownerUid = Optional.of(EARLIER_UID));
+    changeAll(volume -> volume.ownerUid = volume.ownerUid.map(_ -> EARLIER_UID));
   }
 
   /// Removes the Terminating PVCs that no pod uses.

@@ -93,7 +93,13 @@ final class ModelVolumeActs {
         cluster.adoptExisting || !volume.bound() || !fresh,
         "took over the data on %s unasked",
         volume.name());
-    return change(volume, adopted -> adopted.ownerUid = Optional.of(ModelCluster.UID));
+    demand(!volume.foreign(), "adopted %s, which belongs to another program", volume.name());
+    return change(
+        volume,
+        adopted -> {
+          adopted.ownerUid = Optional.of(ModelCluster.UID);
+          adopted.previousOwnerUids = volume.ownersAfterAdoption();
+        });
   }
 
   Outcome delete(VolumeView volume) {
@@ -102,6 +108,7 @@ final class ModelVolumeActs {
       return ANOTHER_VOLUME;
     }
     String pod = volume.pod();
+    demand(!volume.foreign(), "deleted %s, which belongs to another program", volume.name());
     if (present.get().bound()) {
       demand(cluster.member(pod).isEmpty(), "deleted the volume of the member %s", pod);
       demand(

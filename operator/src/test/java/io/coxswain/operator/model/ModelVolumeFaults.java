@@ -1,5 +1,6 @@
 package io.coxswain.operator.model;
 
+import io.coxswain.operator.view.VolumeView;
 import java.util.List;
 import java.util.Random;
 import java.util.SplittableRandom;
@@ -19,6 +20,24 @@ final class ModelVolumeFaults {
     this.random = new Random(new SplittableRandom(seed).nextLong());
     this.cluster = cluster;
     this.faults = all().stream().filter(_ -> random.nextInt(3) == 0).toList();
+  }
+
+  /// In some histories another program has a PVC with the name of a member's.
+  String begin() {
+    if (random.nextInt(8) > 0) {
+      return "";
+    }
+    VolumeView foreign =
+        cluster.disks.volume(
+            cluster.names.pod(random.nextInt(5)), null, random.nextInt(2) * (1L << 30));
+    cluster.volumes.put(foreign.name(), foreign);
+    cluster.adoptExisting = random.nextBoolean();
+    return "another program has the PVC " + foreign.name();
+  }
+
+  /// The other program goes away.
+  void end() {
+    cluster.volumes.values().removeIf(VolumeView::foreign);
   }
 
   private List<Supplier<String>> all() {

@@ -1,6 +1,7 @@
 package io.coxswain.operator.model;
 
 import io.coxswain.crd.v1alpha1.StoreClusterStatus;
+import io.coxswain.crd.v1alpha1.TlsSpec;
 import io.coxswain.operator.assess.MemoryUpdate;
 import io.coxswain.operator.assess.PlanSettings;
 import io.coxswain.operator.decision.Decision;
@@ -326,6 +327,9 @@ public final class ModelWorld {
       acts.demandStrangersWork(kept);
       cluster.volumes.keySet().removeAll(kept);
       named(decision, "delete pod (\\S+)").forEach(cluster::deletePod);
+    }
+    if (decision.text().contains("apply it again with spec.tls")) {
+      cluster.tls = new TlsSpec(true, null, null, null, null, null);
     }
     if (decision.text().contains("data of different clusters")) {
       // Those that a recovered quorum has left behind.

@@ -2,6 +2,7 @@ package io.coxswain.operator.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coxswain.crd.v1alpha1.TlsSpec;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.event.Reason;
 import io.coxswain.operator.model.ModelCluster;
@@ -14,6 +15,8 @@ import io.coxswain.operator.view.VolumeView;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// A StoreCluster was deleted, and its file is applied again.
 class AdoptionTest {
@@ -127,6 +130,46 @@ class AdoptionTest {
     ModelWorld world = new ModelWorld(cluster);
     assertThat(world.settle()).isTrue();
     assertThat(cluster.members).hasSize(3);
+    assertThat(world.acts.crimes()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {0, 1L << 30})
+  void anotherProgramsPvcIsNeitherAdoptedNorSuggestedForDeletion(long bytes) {
+    ModelCluster cluster = ModelCluster.applied(3);
+    cluster.adoptExisting = true;
+    cluster.volumes.put("data-config-0", cluster.disks.volume("config-0", null, bytes));
+    Decision blocked = new ModelWorld(cluster).pass();
+    assertThat(blocked.why()).isEqualTo(Reason.NAME_TAKEN);
+    assertThat(blocked.text()).contains("data-config-0").doesNotContain("delete", "adoptExisting");
+  }
+
+  @Test
+  void anotherProgramsPvcStopsOnlyTheMemberThatNeedsItsName() {
+    ModelCluster cluster = ModelCluster.applied(3);
+    ModelWorld world = new ModelWorld(cluster);
+    VolumeView foreign = cluster.disks.volume("config-3", null, 1L << 30);
+    cluster.volumes.put(foreign.name(), foreign);
+    assertThat(world.settle()).isTrue();
+    cluster.advance(10_000);
+    cluster.replicas = 5;
+    Decision blocked = world.pass();
+    assertThat(blocked.why()).isEqualTo(Reason.NAME_TAKEN);
+    assertThat(blocked.text()).doesNotContain("delete");
+    assertThat(cluster.members).hasSize(3);
+    assertThat(cluster.volumes).containsValue(foreign);
+  }
+
+  @Test
+  void theVolumesOfAClusterWithoutTlsAreMovedToTls() {
+    ModelCluster cluster = ModelCluster.atRest(3);
+    ModelWorld world = new ModelWorld(cluster);
+    world.pass();
+    cluster.deleteAndApplyAgain();
+    cluster.adoptExisting = true;
+    cluster.tls = TlsSpec.STANDARD;
+    assertThat(world.settle()).isTrue();
+    assertThat(cluster.members).allMatch(member -> member.tls);
     assertThat(world.acts.crimes()).isEmpty();
   }
 }

@@ -1,0 +1,49 @@
+package io.coxswain.operator.view;
+
+import java.util.List;
+import java.util.Optional;
+
+/// What becomes of a Secret that an earlier StoreCluster of the same name left behind. Its CA or password belongs to that cluster's data,
+/// so it follows that cluster's volumes.
+public enum RetainedSecret {
+  /// Its volumes were adopted.
+  ADOPT,
+  /// Its volumes exist, and have not been adopted yet.
+  AWAIT_VOLUMES,
+  /// No earlier volume exists. A new cluster must not trust the clients of the old one, so it gets new Secrets.
+  DISCARD,
+  /// It cannot be matched to the volumes, so a person decides.
+  REFUSE;
+
+  /// Empty if the object is not such a Secret.
+  public static Optional<RetainedSecret> of(ClusterView view, ObjectView object) {
+    return object.kind().equals("Secret") && object.orphan() && !view.owns(object)
+        ? Optional.of(fate(view, object))
+        : Optional.empty();
+  }
+
+  /// Whether this is the fate of an object.
+  public boolean appliesTo(ClusterView view, ObjectView object) {
+    return of(view, object).equals(Optional.of(this));
+  }
+
+  private static RetainedSecret fate(ClusterView view, ObjectView secret) {
+    List<VolumeView> earlier =
+        view.volumes().values().stream()
+            .filter(volume -> volume.bound() && !volume.foreign())
+            .filter(volume -> !view.owns(volume) || !volume.previousOwnerUids().isEmpty())
+            .toList();
+    if (earlier.isEmpty()) {
+      return secret.ownerUid().isPresent() ? DISCARD : REFUSE;
+    }
+    // A Secret of an earlier release does not name its StoreCluster.
+    List<VolumeView> its =
+        earlier.stream()
+            .filter(volume -> secret.ownerUid().map(volume::belongedTo).orElse(true))
+            .toList();
+    if (its.isEmpty()) {
+      return REFUSE;
+    }
+    return its.stream().anyMatch(view::owns) ? ADOPT : AWAIT_VOLUMES;
+  }
+}
