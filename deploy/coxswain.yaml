@@ -1306,6 +1306,10 @@ spec:
                       description: "The version that the member reports."
                       maxLength: 64
                       type: "string"
+                    volumeUid:
+                      description: "UID of the PVC that holds the member's data."
+                      maxLength: 64
+                      type: "string"
                     zone:
                       description: "The node's zone. Absent if the operator lacks\
                         \ permission to read nodes."

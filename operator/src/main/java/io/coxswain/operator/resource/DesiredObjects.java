@@ -2,6 +2,7 @@ package io.coxswain.operator.resource;
 
 import io.coxswain.operator.assess.LostData;
 import io.coxswain.operator.assess.PlanSettings;
+import io.coxswain.operator.assess.RecreatedVolumes;
 import io.coxswain.operator.storeclient.MemberId;
 import io.coxswain.operator.storeclient.MemberReport;
 import io.coxswain.operator.view.CertificateSources;
@@ -162,7 +163,7 @@ public record DesiredObjects(
     return view.podOf(member)
         .flatMap(pod -> Optional.ofNullable(view.volumes().get(view.names().volume(pod))))
         .filter(view::owns)
-        .filter(volume -> !volume.deleting())
+        .filter(volume -> !volume.deleting() && !RecreatedVolumes.isEmpty(view, volume.pod()))
         .map(volume ->
             new VolumeMark(
                 volume,

@@ -1,6 +1,7 @@
 package io.coxswain.operator.status;
 
 import io.coxswain.crd.v1alpha1.MemberStatus;
+import io.coxswain.operator.assess.RecreatedVolumes;
 import io.coxswain.operator.operation.Operations;
 import io.coxswain.operator.storeclient.MemberId;
 import io.coxswain.operator.storeclient.MemberReport;
@@ -75,7 +76,8 @@ final class Members {
         before
             .filter(member -> member.phase() == phase)
             .map(MemberStatus::since)
-            .orElseGet(() -> Operations.timestamp(view.now())));
+            .orElseGet(() -> Operations.timestamp(view.now())),
+        id.flatMap(member -> RecreatedVolumes.dataUid(view, name, member)).orElse(null));
   }
 
   private static MemberStatus.Role role(ClusterView view, MemberId id, boolean learner) {

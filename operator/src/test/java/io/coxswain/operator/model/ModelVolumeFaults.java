@@ -41,7 +41,7 @@ final class ModelVolumeFaults {
   }
 
   private List<Supplier<String>> all() {
-    return List.of(this::deleteClaim, this::expand);
+    return List.of(this::deleteClaim, this::expand, this::recreateClaim);
   }
 
   /// What happens in a second, in words; empty if nothing does.
@@ -78,5 +78,27 @@ final class ModelVolumeFaults {
     cluster.storage = SIZES.get(random.nextInt(SIZES.size()));
     return "storage: %s, and volumes grow %s"
         .formatted(cluster.storage, cluster.disks.resizer.mode);
+  }
+
+  /// Somebody deletes a PVC and its pod. A quorum keeps the data.
+  private String recreateClaim() {
+    String pod = cluster.names.pod(random.nextInt(3));
+    boolean calm =
+        Boolean.TRUE.equals(cluster.status.bootstrapped())
+            && cluster.status.operation() == null
+            && cluster.status.openRecovery().isEmpty();
+    if (!calm
+        || cluster.replicas < 3
+        || cluster.healthyVoters() < 3
+        || cluster.disks.fullCopies() < cluster.voters().size()
+        || cluster.disks.isAnyTerminating()
+        || cluster.member(pod).isEmpty()
+        || !cluster.runs(pod)) {
+      return "";
+    }
+    cluster.disks.deleteByHand(pod);
+    cluster.deletePod(pod);
+    cluster.disks.release();
+    return "somebody deletes the PVC and the pod of " + pod;
   }
 }

@@ -136,7 +136,7 @@ class RecoverQuorumTaskTest {
     ask(null);
     acts(3 * LONG);
     assertThat(answer().phase()).isEqualTo(Phase.SUCCEEDED);
-    assertThat(world.decide().why()).isEqualTo(Reason.VOLUME_KEPT);
+    assertThat(cluster.voters()).hasSize(5);
   }
 
   @Test
