@@ -281,4 +281,21 @@ public final class Certificates {
     return view.objects().stream()
         .anyMatch(object -> object.key().equals(key) && view.isForeign(object));
   }
+
+  /// When the first of the operator's own certificates expires, if it has expired or will soon because renewal is paused.
+  public static Optional<Instant> unrenewed(ClusterView view) {
+    boolean paused = view.spec().changesStopped();
+    return view.secrets().entrySet().stream()
+        .filter(secret -> !isForeign(view, secret.getKey()))
+        .flatMap(secret -> secret.getValue().keyed().stream())
+        .map(KeyedCertificate::certificate)
+        .filter(certificate ->
+            !view.now()
+                .isBefore(
+                    paused
+                        ? Authority.lastMoment(certificate)
+                        : certificate.getNotAfter().toInstant()))
+        .map(certificate -> certificate.getNotAfter().toInstant())
+        .min(Comparator.naturalOrder());
+  }
 }

@@ -316,9 +316,8 @@ public enum Reason {
       "Fix the problem in the message. See the [certificate requirements](security.md)."),
   CERTIFICATE_EXPIRING(
       Where.CERTIFICATES,
-      "A certificate that the operator does not issue is about to expire.",
-      "Put a renewed certificate into its Secret, or find out why cert-manager has not renewed"
-          + " it."),
+      "A certificate has expired, or is about to expire and is not being renewed.",
+      "Unset spec.paused, put a renewed certificate into its Secret, or check cert-manager."),
   AUTHORITY_CHANGING(
       Where.CERTIFICATES,
       "A CA rotation is in progress. The new CA is trusted, and the members present its"

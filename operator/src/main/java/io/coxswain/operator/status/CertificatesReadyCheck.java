@@ -58,6 +58,10 @@ final class CertificatesReadyCheck implements ConditionCheck {
                 .formatted(end.get(), plane.sourceSecret(view.names(), view.spec()).orElseThrow()));
       }
     }
+    Optional<Instant> unrenewed = Certificates.unrenewed(view);
+    if (unrenewed.isPresent()) {
+      return expiring(view, unrenewed.get());
+    }
     String valid =
         "the certificates are valid until %s and %s"
             .formatted(end.get().atZone(ZoneOffset.UTC).toLocalDate(), renewal(view));
@@ -73,6 +77,18 @@ final class CertificatesReadyCheck implements ConditionCheck {
                     "%s; a new CA is trusted, and the members may present its certificates from %s (spec.tls.authorityTrustDelay)"
                         .formatted(valid, due.truncatedTo(ChronoUnit.SECONDS))))
             .orElseGet(() -> Finding.yes(Reason.CERTIFICATES_VALID, valid));
+  }
+
+  private static Finding expiring(ClusterView view, Instant end) {
+    return Finding.no(
+        Reason.CERTIFICATE_EXPIRING,
+        "a certificate %s at %s; %s"
+            .formatted(
+                view.now().isBefore(end) ? "expires" : "expired",
+                end,
+                view.spec().changesStopped()
+                    ? "set spec.paused to false so that the operator renews it"
+                    : "if this persists, the Progressing condition says why it is not renewed"));
   }
 
   private static String renewal(ClusterView view) {

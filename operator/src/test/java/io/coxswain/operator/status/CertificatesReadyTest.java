@@ -2,9 +2,11 @@ package io.coxswain.operator.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coxswain.crd.v1alpha1.Condition;
 import io.coxswain.crd.v1alpha1.TlsSpec;
 import io.coxswain.operator.model.ModelCluster;
 import io.coxswain.operator.model.ModelWorld;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
@@ -32,5 +34,29 @@ class CertificatesReadyTest {
     assertThat(message()).contains("none has connected");
     cluster.members.get(1).plaintextClients = List.of("10.0.0.8", "10.0.0.9");
     assertThat(message()).endsWith("for example from 10.0.0.8, 10.0.0.9");
+  }
+
+  @Test
+  void certificatesThatExpireDuringAPauseAreReported() {
+    cluster.tls = new TlsSpec(true, null, null, null, null, null);
+    assertThat(message()).contains("valid until");
+    cluster.paused = true;
+    assertThat(after(Duration.ofDays(100)).status()).isEqualTo("True");
+    assertThat(after(Duration.ofDays(19).plusHours(23)).message())
+        .contains("expires at", "spec.paused");
+    Condition expired = after(Duration.ofDays(1));
+    assertThat(expired.status()).isEqualTo("False");
+    assertThat(expired.message()).contains("expired at");
+    cluster.paused = false;
+    assertThat(message()).contains("valid until");
+  }
+
+  private Condition after(Duration time) {
+    cluster.advance(time.toMillis());
+    new ModelWorld(cluster).pass();
+    return Objects.requireNonNull(cluster.status.conditions()).stream()
+        .filter(condition -> condition.type().equals("CertificatesReady"))
+        .findFirst()
+        .orElseThrow();
   }
 }
