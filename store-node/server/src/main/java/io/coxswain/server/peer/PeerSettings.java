@@ -25,6 +25,8 @@ public record PeerSettings(
     Duration redialMax,
     Duration warmUp,
     long snapshotBytesPerSecond) {
+  /// Other members may have a higher request limit, or had one: a member must be able to receive every entry that they have committed.
+  private static final int OTHERS_REQUEST_BYTES_MAX = 10 << 20;
 
   /// Suits requests of up to `requestBytesMax`: a link holds what the core lets be on its way to one member
   /// (64 MiB). Pauses between dials stay short, because a member that came back should not wait.
@@ -32,7 +34,7 @@ public record PeerSettings(
       int requestBytesMax, long snapshotBytesPerSecond, Deadlines deadlines) {
     int overhead = 512 << 10;
     return new PeerSettings(
-        Math.max(2 << 20, requestBytesMax + overhead),
+        Math.max(OTHERS_REQUEST_BYTES_MAX, requestBytesMax) + overhead,
         4096,
         72L << 20,
         Duration.ofMillis(500),
