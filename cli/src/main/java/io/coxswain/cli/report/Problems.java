@@ -74,6 +74,7 @@ final class Problems {
     }
     CONDITIONS.forEach(problems::condition);
     facts.resource().ifPresent(problems::unseen);
+    facts.resource().flatMap(Exposure::problem).ifPresent(problems.found::add);
     return problems.found.stream()
         .sorted(Comparator.comparing(problem -> !problem.harmful()))
         .toList();
