@@ -185,6 +185,33 @@ spec:
                     maxLength: 128
                     pattern: "^(@(hourly|daily|weekly|monthly)|[-*/,0-9A-Za-z]+( [-*/,0-9A-Za-z]+){4})$"
                     type: "string"
+                  scratch:
+                    description: "A generic ephemeral volume for the working files\
+                      \ of the backup agent and of restores. Default: an emptyDir,\
+                      \ which uses the node's disk and for which kubectl drain needs\
+                      \ --delete-emptydir-data."
+                    properties:
+                      size:
+                        anyOf:
+                        - type: "integer"
+                        - type: "string"
+                        description: "Size of the volume: three times the data, plus\
+                          \ 1Gi."
+                        x-kubernetes-int-or-string: true
+                      storageClassName:
+                        description: "StorageClass of the volume, which must provision\
+                          \ dynamically. Default: storage.storageClassName."
+                        maxLength: 253
+                        type: "string"
+                    required:
+                    - "size"
+                    type: "object"
+                    x-kubernetes-validations:
+                    - fieldPath: ".size"
+                      message: "backup.scratch.size must be a quantity above 0, such\
+                        \ as 8Gi"
+                      rule: "type(self.size) == int ? self.size >= 1 : isQuantity(self.size)\
+                        \ && quantity(self.size).isGreaterThan(quantity('0'))"
                   storage:
                     description: "Where backups are stored. Deleting the cluster does\
                       \ not delete its backups."
@@ -499,8 +526,8 @@ spec:
                   labels:
                     additionalProperties:
                       type: "string"
-                    description: "Additional pod labels. They cannot override the\
-                      \ operator's own."
+                    description: "Additional labels for member and helper pods. They\
+                      \ cannot override the operator's own."
                     type: "object"
                   nodeSelector:
                     additionalProperties:
@@ -513,10 +540,11 @@ spec:
                     maxLength: 253
                     type: "string"
                   resources:
-                    description: "CPU and memory of the store container. Default:\
-                      \ requests of 100m and 384Mi, and a memory limit of 768Mi, which\
-                      \ is raised if the request is larger. A limit of 256Mi is accepted,\
-                      \ but use 384Mi or more: under load, a member needs up to 342Mi."
+                    description: "CPU, memory and ephemeral storage of the store container.\
+                      \ Default: requests of 100m and 384Mi, and a memory limit of\
+                      \ 768Mi, which is raised if the request is larger. A limit of\
+                      \ 256Mi is accepted, but use 384Mi or more: under load, a member\
+                      \ needs up to 342Mi."
                     properties:
                       limits:
                         description: "Maximum resources that the container may use."
@@ -527,6 +555,14 @@ spec:
                             - type: "string"
                             description: "CPU in cores, such as 500m, '0.5' or 2."
                             x-kubernetes-int-or-string: true
+                          ephemeral-storage:
+                            anyOf:
+                            - type: "integer"
+                            - type: "string"
+                            description: "Space on the node's disk, such as 4Gi. Members\
+                              \ need it only for logs. The backup agent gets the same\
+                              \ amount, and needs more unless backup.scratch is set."
+                            x-kubernetes-int-or-string: true
                           memory:
                             anyOf:
                             - type: "integer"
@@ -543,6 +579,11 @@ spec:
                             \ or 1G; remove the field to use the default"
                           rule: "!has(self.memory) || (type(self.memory) == int ?\
                             \ self.memory >= 0 : isQuantity(self.memory) && !quantity(self.memory).isLessThan(quantity('0')))"
+                        - message: "ephemeral-storage must be a quantity such as 512Mi\
+                            \ or 4Gi"
+                          rule: "!has(self.ephemeral__dash__storage) || (type(self.ephemeral__dash__storage)\
+                            \ == int ? self.ephemeral__dash__storage >= 0 : isQuantity(self.ephemeral__dash__storage)\
+                            \ && !quantity(self.ephemeral__dash__storage).isLessThan(quantity('0')))"
                       requests:
                         description: "Resources that the scheduler reserves for the\
                           \ container."
@@ -553,6 +594,14 @@ spec:
                             - type: "string"
                             description: "CPU in cores, such as 500m, '0.5' or 2."
                             x-kubernetes-int-or-string: true
+                          ephemeral-storage:
+                            anyOf:
+                            - type: "integer"
+                            - type: "string"
+                            description: "Space on the node's disk, such as 4Gi. Members\
+                              \ need it only for logs. The backup agent gets the same\
+                              \ amount, and needs more unless backup.scratch is set."
+                            x-kubernetes-int-or-string: true
                           memory:
                             anyOf:
                             - type: "integer"
@@ -569,6 +618,11 @@ spec:
                             \ or 1G; remove the field to use the default"
                           rule: "!has(self.memory) || (type(self.memory) == int ?\
                             \ self.memory >= 0 : isQuantity(self.memory) && !quantity(self.memory).isLessThan(quantity('0')))"
+                        - message: "ephemeral-storage must be a quantity such as 512Mi\
+                            \ or 4Gi"
+                          rule: "!has(self.ephemeral__dash__storage) || (type(self.ephemeral__dash__storage)\
+                            \ == int ? self.ephemeral__dash__storage >= 0 : isQuantity(self.ephemeral__dash__storage)\
+                            \ && !quantity(self.ephemeral__dash__storage).isLessThan(quantity('0')))"
                     type: "object"
                     x-kubernetes-validations:
                     - message: "resources.requests must not exceed resources.limits:\
@@ -592,6 +646,15 @@ spec:
                       rule: "!has(self.limits) || !has(self.limits.memory) || !(type(self.limits.memory)\
                         \ == int || isQuantity(self.limits.memory)) || !(type(self.limits.memory)\
                         \ == int ? quantity('0').add(self.limits.memory) : quantity(self.limits.memory)).isLessThan(quantity('256Mi'))"
+                  securityContext:
+                    description: "Security context of member and helper pods, as in\
+                      \ a pod spec. Each field overrides its default: runAsNonRoot,\
+                      \ the RuntimeDefault seccomp profile, runAsUser 65532, and a\
+                      \ runAsGroup and fsGroup equal to runAsUser. On OpenShift, or\
+                      \ with {}, the three IDs have no default, so that the platform\
+                      \ can assign them."
+                    type: "object"
+                    x-kubernetes-preserve-unknown-fields: true
                   tolerations:
                     description: "Tolerations for node taints, as in a pod spec."
                     items:
@@ -818,7 +881,8 @@ spec:
                   rule: "type(self.size) == int ? self.size > 0 : isQuantity(self.size)\
                     \ && quantity(self.size).isGreaterThan(quantity('0'))"
               store:
-                description: "Storage quota and history compaction."
+                description: "Storage quota, history compaction, request limits and\
+                  \ corruption checks."
                 properties:
                   compaction:
                     description: "Automatic compaction of old revisions. Changes apply\
@@ -833,6 +897,28 @@ spec:
                         pattern: "^(0|([1-9][0-9]{0,3}h)?([1-9][0-9]{0,4}m)?([1-9][0-9]{0,5}s)?)$"
                         type: "string"
                     type: "object"
+                  corruptionCheckInterval:
+                    description: "Interval at which the leader compares the hashes\
+                      \ of all members' data, such as 30m or 12h (--corrupt-check-time).\
+                      \ A difference raises etcd's CORRUPT alarm. 0 disables the check.\
+                      \ A change causes a rolling update. Default: 1h, or 0 for a\
+                      \ cluster that was created by operator 0.1."
+                    maxLength: 20
+                    pattern: "^(0|[1-9][0-9]{0,3}h([0-9]{1,2}m)?([0-9]{1,2}s)?|[1-9][0-9]{0,4}m([0-9]{1,2}s)?|[1-9][0-9]{0,5}s)$"
+                    type: "string"
+                  maxRequestBytes:
+                    description: "Maximum size of a client request in bytes, from\
+                      \ 64 KiB to 10 MiB (--max-request-bytes). A change causes a\
+                      \ rolling update. Default: 1572864."
+                    maximum: 1.048576E7
+                    minimum: 65536.0
+                    type: "integer"
+                  maxTxnOps:
+                    description: "Maximum number of operations in a transaction (--max-txn-ops).\
+                      \ A change causes a rolling update. Default: 128."
+                    maximum: 65536.0
+                    minimum: 1.0
+                    type: "integer"
                   quota:
                     anyOf:
                     - type: "integer"
@@ -842,6 +928,13 @@ spec:
                       \ of storage.size. Changes apply without a restart. Default:\
                       \ 40 % of storage.size, up to 8Gi."
                     x-kubernetes-int-or-string: true
+                  watchProgressNotifyInterval:
+                    description: "Interval between progress notifications to an idle\
+                      \ watch that requests them, such as 500ms, 5s or 1m30s (--watch-progress-notify-interval).\
+                      \ A change causes a rolling update. Default: 10m."
+                    maxLength: 20
+                    pattern: "^([1-9][0-9]{0,3}h([0-9]{1,2}m)?([0-9]{1,2}s)?|[1-9][0-9]{0,4}m([0-9]{1,2}s)?|[1-9][0-9]{0,5}s|[1-9][0-9]{2,5}ms)$"
+                    type: "string"
                 type: "object"
                 x-kubernetes-validations:
                 - fieldPath: ".quota"
@@ -1109,6 +1202,11 @@ spec:
             - message: "restore and import cannot be combined, because a cluster bootstraps\
                 \ from one source: remove one of them"
               rule: "!has(self.restore) || !has(self.__import__)"
+            - message: "an import needs a store.maxRequestBytes of at least 1572864,\
+                \ because it copies keys in batches of that size: lower it after you\
+                \ have removed import"
+              rule: "!has(self.__import__) || !has(self.store) || !has(self.store.maxRequestBytes)\
+                \ || self.store.maxRequestBytes >= 1572864"
           status:
             properties:
               backup:

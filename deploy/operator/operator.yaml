@@ -52,7 +52,7 @@ rules:
     resources: [persistentvolumeclaims]
     verbs: [get, list, watch, create, patch, delete]
   - apiGroups: [""]
-    resources: [services]
+    resources: [services, configmaps, serviceaccounts]
     verbs: [delete]
   - apiGroups: [""]
     resources: [services, configmaps]
@@ -276,6 +276,8 @@ spec:
               value: "coxswain/store-node"
             - name: COXSWAIN_STORE_VERSION
               value: "0.2.0-SNAPSHOT"
+            - name: COXSWAIN_USER_IDS
+              value: "auto"
           ports:
             - name: http
               containerPort: 8080
@@ -305,11 +307,3 @@ spec:
             readOnlyRootFilesystem: true
             capabilities:
               drop: [ALL]
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-      volumes:
-        # Native libraries are unpacked here.
-        - name: tmp
-          emptyDir:
-            sizeLimit: 64Mi

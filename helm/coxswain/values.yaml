@@ -24,6 +24,11 @@ imagePullSecrets: []
 # Do not let two releases watch the same namespace: both would reconcile its StoreClusters.
 watchNamespaces: []
 
+crds:
+  # Accepted for older values files, and has no effect: Helm installs missing CRDs before it reads
+  # any value. To leave the CRDs to someone else, pass --skip-crds.
+  install: true
+
 rbac:
   # Whether to create the RBAC roles and bindings. Set it to false if you manage RBAC separately.
   create: true
@@ -32,7 +37,8 @@ rbac:
   # not replace members whose node is permanently lost.
   nodes: true
   # Lets the operator manage Secrets and cert-manager Certificates, which spec.tls requires. Without
-  # it, a StoreCluster with spec.tls gets no certificates and reports this in its status.
+  # it, a StoreCluster with spec.tls gets no certificates and reports this in its status. The
+  # operator can still create pods, which can mount any Secret of their namespace.
   secrets: true
 
 serviceAccount:
@@ -52,9 +58,13 @@ resources:
   limits:
     memory: 512Mi
 
-# Security context of the operator's pod only. Member pods run as the fixed UID 65532, which
-# OpenShift's restricted policy is expected to reject; OpenShift is not tested (see docs/limits.md).
-# Set runAsUser, runAsGroup and fsGroup to null to let the platform assign the operator's IDs.
+# Who chooses the UID and fsGroup of the operator's, members' and helper pods:
+#   fixed     65532
+#   platform  an admission plugin, such as OpenShift's restricted-v2; the pods set no IDs
+#   auto      platform if the API server serves security.openshift.io, and otherwise fixed
+userIds: auto
+
+# Security context of the operator's pod. For a StoreCluster's pods, use spec.pod.securityContext.
 podSecurityContext:
   runAsNonRoot: true
   runAsUser: 65532

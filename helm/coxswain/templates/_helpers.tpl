@@ -38,6 +38,20 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" }}
 {{- end -}}
 {{- end -}}
 
+{{/* The operator's pod security context, without the default IDs where the platform assigns them. */}}
+{{- define "coxswain.podSecurityContext" -}}
+{{- $context := deepCopy (default dict .Values.podSecurityContext) -}}
+{{- $ids := default "auto" .Values.userIds -}}
+{{- if or (eq $ids "platform") (and (eq $ids "auto") (.Capabilities.APIVersions.Has "security.openshift.io/v1")) -}}
+{{- range list "runAsUser" "runAsGroup" "fsGroup" -}}
+{{- if eq (int (get $context .)) 65532 -}}
+{{- $_ := unset $context . -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
+{{- toYaml $context -}}
+{{- end -}}
+
 {{/* What the operator does to StoreClusters and what belongs to them: each verb is one it uses. */}}
 {{- define "coxswain.rules" -}}
 - apiGroups: [coxswain.dev]
@@ -67,8 +81,9 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" }}
 - apiGroups: [""]
   resources: [persistentvolumeclaims]
   verbs: [get, list, watch, create, patch, delete]
+{{- /* OwnerReferencesPermissionEnforcement requires delete to adopt an object. */}}
 - apiGroups: [""]
-  resources: [services]
+  resources: [services, configmaps, serviceaccounts]
   verbs: [delete]
 - apiGroups: [""]
   resources: [services, configmaps]

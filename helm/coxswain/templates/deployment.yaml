@@ -33,7 +33,7 @@ spec:
       priorityClassName: {{ . }}
       {{- end }}
       securityContext:
-        {{- toYaml .Values.podSecurityContext | nindent 8 }}
+        {{- include "coxswain.podSecurityContext" . | nindent 8 }}
       containers:
         - name: operator
           image: {{ printf "%s:%s" .Values.image.repository (default .Chart.AppVersion .Values.image.tag) }}
@@ -62,6 +62,8 @@ spec:
             - name: COXSWAIN_STORE_PULL_SECRETS
               value: {{ join "," . | quote }}
             {{- end }}
+            - name: COXSWAIN_USER_IDS
+              value: {{ default "auto" .Values.userIds | quote }}
             {{- with .Values.extraEnv }}
             {{- toYaml . | nindent 12 }}
             {{- end }}
@@ -90,14 +92,6 @@ spec:
             readOnlyRootFilesystem: true
             capabilities:
               drop: [ALL]
-          volumeMounts:
-            - name: tmp
-              mountPath: /tmp
-      volumes:
-        # Native libraries are unpacked here.
-        - name: tmp
-          emptyDir:
-            sizeLimit: 64Mi
       {{- with .Values.nodeSelector }}
       nodeSelector:
         {{- toYaml . | nindent 8 }}

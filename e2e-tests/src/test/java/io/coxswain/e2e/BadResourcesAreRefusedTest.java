@@ -358,7 +358,14 @@ class BadResourcesAreRefusedTest {
   }
 
   @ParameterizedTest(name = "{0}")
-  @MethodSource({"specs", "quantities", "pods", "users", "backups"})
+  @MethodSource({
+    "specs",
+    "quantities",
+    "pods",
+    "users",
+    "backups",
+    "io.coxswain.e2e.SettingRows#all"
+  })
   void aSpec(Row row) {
     judge(row, () -> create("tried", row.body()));
   }
@@ -397,6 +404,7 @@ class BadResourcesAreRefusedTest {
                 quantities(),
                 users(),
                 backups(),
+                SettingRows.all(),
                 changesOfFull(),
                 changesOfBare(),
                 names())

@@ -109,9 +109,7 @@ class NodesTest {
       store.awaitSettled(3);
       try (Load load = Load.start(2, store::endpoints)) {
         for (String node : nodes) {
-          TestBed.kubectl(
-                  "drain", node, "--ignore-daemonsets", "--delete-emptydir-data", "--timeout=110s")
-              .ok();
+          TestBed.kubectl("drain", node, "--timeout=110s").ok();
           assertThat(store.pods())
               .extracting(pod -> pod.getSpec().getNodeName())
               .doesNotContain(node);

@@ -1,5 +1,6 @@
 package io.coxswain.operator;
 
+import io.coxswain.operator.controller.PlatformProbe;
 import io.coxswain.operator.controller.Rights;
 import io.coxswain.operator.controller.StoreClusterController;
 import io.coxswain.operator.log.StrayOutput;
@@ -9,6 +10,7 @@ import io.coxswain.operator.observe.ApiErrors;
 import io.coxswain.operator.schema.DefinitionCheck;
 import io.coxswain.operator.storeclient.GrpcStoreAdmin;
 import io.coxswain.operator.storeclient.MemberDeadlines;
+import io.coxswain.operator.view.Platform;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.Operator;
@@ -69,9 +71,6 @@ public final class Main {
     GrpcStoreAdmin store =
         new GrpcStoreAdmin(
             MemberDeadlines.IN_CLUSTER, new MetricCollectingClientInterceptor(metrics.registry()));
-    StoreClusterController controller =
-        new StoreClusterController(client, store, settings.plan(), Clock.systemUTC(), metrics);
-    controller.register(operator, settings.watchNamespaces());
     AtomicBoolean mayBegin = new AtomicBoolean();
     AtomicBoolean started = new AtomicBoolean();
     // A standby watches, too, and is ready to take over.
@@ -87,11 +86,30 @@ public final class Main {
         .log("listening for probes and Prometheus");
     awaitRights(new Rights(client, settings.watchNamespaces(), settings.lease()));
     warnOfOlderDefinition(client);
+    Platform platform = awaitPlatform(client, settings.userIds());
+    StoreClusterController controller =
+        new StoreClusterController(
+            client, platform, store, settings.plan(), Clock.systemUTC(), metrics);
+    controller.register(operator, settings.watchNamespaces());
     mayBegin.set(true);
     operator.start();
     controller.watchTasks(settings.watchNamespaces());
     started.set(true);
     LOG.info("started");
+  }
+
+  private static Platform awaitPlatform(KubernetesClient client, PlatformProbe.UserIds ids)
+      throws InterruptedException {
+    while (true) {
+      try {
+        return PlatformProbe.detect(client, ids);
+      } catch (KubernetesClientException unanswered) {
+        LOG.atWarn()
+            .addKeyValue("reason", ApiErrors.describe(unanswered))
+            .log("cannot read the API server's version and API groups yet");
+        Thread.sleep(RIGHTS_RECHECK);
+      }
+    }
   }
 
   private static void warnOfOlderDefinition(KubernetesClient client) {

@@ -1,6 +1,7 @@
 package io.coxswain.operator;
 
 import io.coxswain.operator.assess.PlanSettings;
+import io.coxswain.operator.controller.PlatformProbe;
 import io.coxswain.operator.controller.Rights;
 import java.io.IOException;
 import java.io.InputStream;
@@ -19,17 +20,20 @@ import java.util.Set;
 /// @param lease by which one operator of several is chosen; empty: this is the only one
 /// @param identity who holds the lease
 /// @param healthPort where /healthz, /readyz and /metrics answer; 0: any free port
+/// @param userIds who chooses the UID and fsGroup of pods
 /// @param plan what is settled for all clusters
 record OperatorSettings(
     Set<String> watchNamespaces,
     Optional<Rights.Lease> lease,
     String identity,
     int healthPort,
+    PlatformProbe.UserIds userIds,
     PlanSettings plan) {
   static final String WATCH_NAMESPACES = "COXSWAIN_WATCH_NAMESPACES";
   static final String STORE_IMAGE = "COXSWAIN_STORE_IMAGE";
   static final String STORE_VERSION = "COXSWAIN_STORE_VERSION";
   static final String STORE_PULL_SECRETS = "COXSWAIN_STORE_PULL_SECRETS";
+  static final String USER_IDS = "COXSWAIN_USER_IDS";
   static final String HEALTH_PORT = "COXSWAIN_HEALTH_PORT";
   static final String JOIN_DEADLINE_SECONDS = "COXSWAIN_JOIN_DEADLINE_SECONDS";
 
@@ -64,6 +68,7 @@ record OperatorSettings(
         reader.text(POD_NAMESPACE).map(namespace -> new Rights.Lease(namespace, lease)),
         reader.text(POD_NAME).orElse(OWN_NAME),
         (int) reader.number(HEALTH_PORT, DEFAULT_HEALTH_PORT, 0, PORT_MAX),
+        userIds(reader.text(USER_IDS).orElse("auto")),
         new PlanSettings(
             reader.text(STORE_IMAGE).orElse(DEFAULT_STORE_IMAGE),
             reader.text(STORE_VERSION).orElseGet(OperatorSettings::ownVersion),
@@ -76,6 +81,17 @@ record OperatorSettings(
                     DEADLINE_SECONDS_MAX)),
             PlanSettings.REPLACEMENT_PAUSE,
             reader.text(POD_NAMESPACE)));
+  }
+
+  private static PlatformProbe.UserIds userIds(String text) {
+    return switch (text) {
+      case "auto" -> PlatformProbe.UserIds.AUTO;
+      case "fixed" -> PlatformProbe.UserIds.FIXED;
+      case "platform" -> PlatformProbe.UserIds.PLATFORM;
+      default ->
+          throw new IllegalArgumentException(
+              "%s is '%s', but must be auto, fixed or platform".formatted(USER_IDS, text));
+    };
   }
 
   /// The version this operator was built as.

@@ -21,7 +21,9 @@ public record BackupSpec(
     @JsonPropertyDescription(
             "Snapshot schedule as a five-field cron expression, in UTC. The first snapshot is taken"
                 + " immediately. Default: 0 */6 * * *.")
-        @Size(max = 128) @Pattern("^(@(hourly|daily|weekly|monthly)|[-*/,0-9A-Za-z]+( [-*/,0-9A-Za-z]+){4})$") @Nullable String schedule,
+        @Size(max = 128)
+        @Pattern("^(@(hourly|daily|weekly|monthly)|[-*/,0-9A-Za-z]+( [-*/,0-9A-Za-z]+){4})$")
+        @Nullable String schedule,
     @JsonPropertyDescription(
             "Which snapshots to keep. If both limits are set, the stricter one applies. The newest"
                 + " snapshot is always kept. Default: the last 28 snapshots.")
@@ -33,14 +35,32 @@ public record BackupSpec(
     @JsonPropertyDescription(
             "Suspends scheduled snapshots, log uploads and retention. Snapshots requested with a"
                 + " StoreBackup are still taken.")
-        @Nullable Boolean paused) {
+        @Nullable Boolean paused,
+    @JsonPropertyDescription(
+            "A generic ephemeral volume for the working files of the backup agent and of restores."
+                + " Default: an emptyDir, which uses the node's disk and for which kubectl drain"
+                + " needs --delete-emptydir-data.")
+        @Nullable ScratchSpec scratch) {
+  /// Backups whose working files are in an `emptyDir`.
+  public BackupSpec(
+      BackupStorageSpec storage,
+      @Nullable String schedule,
+      @Nullable Retention retention,
+      @Nullable Boolean pointInTime,
+      @Nullable Boolean paused) {
+    this(storage, schedule, retention, pointInTime, paused, null);
+  }
+
   /// Whichever limit comes first counts.
   @JsonIgnoreProperties(ignoreUnknown = true)
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record Retention(
-      @JsonPropertyDescription("Number of snapshots to keep.") @Min(1) @Max(1000) @Nullable Integer count,
+      @JsonPropertyDescription("Number of snapshots to keep.") @Min(1) @Max(1000)
+          @Nullable Integer count,
       @JsonPropertyDescription("How far back the cluster must be restorable, such as 36h or 14d.")
-          @Size(max = 6) @Pattern("^[1-9][0-9]{0,4}[hd]$") @Nullable String age) {}
+          @Size(max = 6)
+          @Pattern("^[1-9][0-9]{0,4}[hd]$")
+          @Nullable String age) {}
 
   /// Whether the log is shipped, unless it rests.
   public boolean shipsLog() {

@@ -22,6 +22,13 @@ public final class Messages {
       "cpu must be a quantity such as 2, 0.5 or 500m; remove the field to use the default";
   public static final String MEMORY =
       "memory must be a quantity such as 512Mi, 1.5Gi or 1G; remove the field to use the default";
+  public static final String EPHEMERAL_STORAGE =
+      "ephemeral-storage must be a quantity such as 512Mi or 4Gi";
+  public static final String SCRATCH_SIZE =
+      "backup.scratch.size must be a quantity above 0, such as 8Gi";
+  public static final String IMPORT_REQUEST_BYTES =
+      "an import needs a store.maxRequestBytes of at least 1572864, because it copies keys in"
+          + " batches of that size: lower it after you have removed import";
   public static final String REQUEST_ABOVE_LIMIT =
       "resources.requests must not exceed resources.limits: lower the request or raise the limit";
   public static final String MEMORY_LIMIT_TOO_LOW =

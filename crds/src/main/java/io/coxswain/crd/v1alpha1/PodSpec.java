@@ -2,6 +2,7 @@ package io.coxswain.crd.v1alpha1;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.crdv2.generator.v1.SchemaCustomizer;
 import io.fabric8.generator.annotation.Required;
@@ -9,6 +10,7 @@ import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import io.fabric8.kubernetes.api.model.Affinity;
 import io.fabric8.kubernetes.api.model.EnvVarSource;
+import io.fabric8.kubernetes.api.model.PodSecurityContext;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.Toleration;
 import io.fabric8.kubernetes.api.model.TopologySpreadConstraint;
@@ -22,32 +24,69 @@ import org.jspecify.annotations.Nullable;
 @SchemaCustomizer(value = AsInPods.class, input = "tolerations")
 @SchemaCustomizer(value = AsInPods.class, input = "affinity")
 @SchemaCustomizer(value = AsInPods.class, input = "topologySpreadConstraints")
+@SchemaCustomizer(value = AsInPods.class, input = "securityContext")
 @SchemaCustomizer(value = ListMap.class, input = "env by name")
 public record PodSpec(
     @JsonPropertyDescription(
-            "CPU and memory of the store container. Default: requests of 100m and 384Mi, and a"
-                + " memory limit of 768Mi, which is raised if the request is larger. A limit of"
-                + " 256Mi is accepted, but use 384Mi or more: under load, a member needs up to"
-                + " 342Mi.")
+            "CPU, memory and ephemeral storage of the store container. Default: requests of 100m"
+                + " and 384Mi, and a memory limit of 768Mi, which is raised if the request is"
+                + " larger. A limit of 256Mi is accepted, but use 384Mi or more: under load, a"
+                + " member needs up to 342Mi.")
         @Nullable Resources resources,
-    @JsonPropertyDescription("Additional pod labels. They cannot override the operator's own.")
+    @JsonPropertyDescription(
+            "Additional labels for member and helper pods. They cannot override the operator's"
+                + " own.")
         @Nullable Map<String, String> labels,
     @JsonPropertyDescription("Additional pod annotations. They cannot override the operator's own.")
         @Nullable Map<String, String> annotations,
     @JsonPropertyDescription(
             "Additional environment variables for the store container, such as JAVA_TOOL_OPTIONS.")
-        @Size(max = 100) @Nullable List<Variable> env,
+        @Size(max = 100)
+        @Nullable List<Variable> env,
     @JsonPropertyDescription("Node labels required to schedule a member, as in a pod spec.")
         @Nullable Map<String, String> nodeSelector,
-    @JsonPropertyDescription("Tolerations for node taints, as in a pod spec.") @Size(max = 50) @Nullable List<Toleration> tolerations,
+    @JsonPropertyDescription("Tolerations for node taints, as in a pod spec.") @Size(max = 50)
+        @Nullable List<Toleration> tolerations,
     @JsonPropertyDescription("Node affinity, pod affinity and pod anti-affinity, as in a pod spec.")
         @Nullable Affinity affinity,
     @JsonPropertyDescription(
             "Topology spread constraints, as in a pod spec. A constraint without a labelSelector"
                 + " selects this cluster's members. Default: best-effort spreading across zones and"
                 + " nodes.")
-        @Size(max = 10) @Nullable List<TopologySpreadConstraint> topologySpreadConstraints,
-    @JsonPropertyDescription("PriorityClass of the member pods.") @Size(max = 253) @Nullable String priorityClassName) {
+        @Size(max = 10)
+        @Nullable List<TopologySpreadConstraint> topologySpreadConstraints,
+    @JsonPropertyDescription("PriorityClass of the member pods.") @Size(max = 253)
+        @Nullable String priorityClassName,
+    @JsonPropertyDescription(
+            "Security context of member and helper pods, as in a pod spec. Each field overrides its"
+                + " default: runAsNonRoot, the RuntimeDefault seccomp profile, runAsUser 65532, and"
+                + " a runAsGroup and fsGroup equal to runAsUser. On OpenShift, or with {}, the"
+                + " three IDs have no default, so that the platform can assign them.")
+        @Nullable PodSecurityContext securityContext) {
+  /// Pods with the default security context.
+  public PodSpec(
+      @Nullable Resources resources,
+      @Nullable Map<String, String> labels,
+      @Nullable Map<String, String> annotations,
+      @Nullable List<Variable> env,
+      @Nullable Map<String, String> nodeSelector,
+      @Nullable List<Toleration> tolerations,
+      @Nullable Affinity affinity,
+      @Nullable List<TopologySpreadConstraint> topologySpreadConstraints,
+      @Nullable String priorityClassName) {
+    this(
+        resources,
+        labels,
+        annotations,
+        env,
+        nodeSelector,
+        tolerations,
+        affinity,
+        topologySpreadConstraints,
+        priorityClassName,
+        null);
+  }
+
   /// Pods that differ from the default in their resources alone.
   public static PodSpec of(@Nullable Resources resources) {
     return new PodSpec(resources, null, null, null, null, null, null, null, null);
@@ -55,6 +94,9 @@ public record PodSpec(
 
   /// With less, the kernel kills a member as soon as it is used: with 160Mi at the fourth value of 700 kB.
   public static final String MEMORY_LIMIT_MIN = "256Mi";
+
+  /// The memory limit of a spec that sets none and requests no more.
+  public static final String MEMORY_LIMIT_DEFAULT = "768Mi";
 
   /// An environment variable.
   @JsonIgnoreProperties(ignoreUnknown = true)
@@ -66,7 +108,8 @@ public record PodSpec(
       message = Messages.RESERVED_VARIABLE)
   @SchemaCustomizer(value = AsInPods.class, input = "valueFrom")
   public record Variable(
-      @JsonPropertyDescription("Name of the variable.") @Required @Size(min = 1, max = 253) String name,
+      @JsonPropertyDescription("Name of the variable.") @Required @Size(min = 1, max = 253)
+          String name,
       @JsonPropertyDescription("Value of the variable.") @Size(max = 32_768) @Nullable String value,
       @JsonPropertyDescription("Source of the value, as in a pod spec.")
           @Nullable EnvVarSource valueFrom) {}
@@ -120,8 +163,24 @@ public record PodSpec(
           "!has(self.memory) || (type(self.memory) == int ? self.memory >= 0"
               + " : isQuantity(self.memory) && !quantity(self.memory).isLessThan(quantity('0')))",
       message = Messages.MEMORY)
+  @ValidationRule(
+      value =
+          "!has(self.ephemeral__dash__storage) || (type(self.ephemeral__dash__storage) == int"
+              + " ? self.ephemeral__dash__storage >= 0 : isQuantity(self.ephemeral__dash__storage)"
+              + " && !quantity(self.ephemeral__dash__storage).isLessThan(quantity('0')))",
+      message = Messages.EPHEMERAL_STORAGE)
   public record Amounts(
       @JsonPropertyDescription("CPU in cores, such as 500m, '0.5' or 2.") @Nullable Quantity cpu,
       @JsonPropertyDescription("Memory in bytes, such as 512Mi or 1.5Gi.")
-          @Nullable Quantity memory) {}
+          @Nullable Quantity memory,
+      @JsonPropertyDescription(
+              "Space on the node's disk, such as 4Gi. Members need it only for logs. The backup"
+                  + " agent gets the same amount, and needs more unless backup.scratch is set.")
+          @JsonProperty("ephemeral-storage")
+          @Nullable Quantity ephemeralStorage) {
+    /// CPU and memory only.
+    public Amounts(@Nullable Quantity cpu, @Nullable Quantity memory) {
+      this(cpu, memory, null);
+    }
+  }
 }

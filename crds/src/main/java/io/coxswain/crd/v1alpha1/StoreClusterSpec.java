@@ -58,6 +58,11 @@ import org.jspecify.annotations.Nullable;
 @ValidationRule(
     value = "!has(self.restore) || !has(self.__import__)",
     message = Messages.RESTORE_OR_IMPORT)
+@ValidationRule(
+    value =
+        "!has(self.__import__) || !has(self.store) || !has(self.store.maxRequestBytes)"
+            + " || self.store.maxRequestBytes >= 1572864",
+    message = Messages.IMPORT_REQUEST_BYTES)
 public record StoreClusterSpec(
     @JsonPropertyDescription(
             "Number of voting members: 1, 3, 5, 7 or 9. The operator scales one member at a time; a"
@@ -66,19 +71,25 @@ public record StoreClusterSpec(
                 + " up again.")
         @SpecReplicas
         @Default("3")
-        @Min(0) @Max(9) @Nullable Integer replicas,
+        @Min(0)
+        @Max(9)
+        @Nullable Integer replicas,
     @JsonPropertyDescription(
             "Store version, which is also the image tag unless image overrides it. A change causes"
                 + " a rolling update; upgrade one minor version at a time. If empty, the operator"
                 + " records its own version when it creates the cluster, so upgrading the operator"
                 + " does not upgrade the cluster.")
-        @Size(max = 64) @Pattern("^([0-9]+\\.[0-9]+\\.[0-9]+(-[0-9A-Za-z.-]+)?)?$") @Nullable String version,
+        @Size(max = 64)
+        @Pattern("^([0-9]+\\.[0-9]+\\.[0-9]+(-[0-9A-Za-z.-]+)?)?$")
+        @Nullable String version,
     @JsonPropertyDescription("The store's container image. A change causes a rolling update.")
         @Nullable ImageSpec image,
     @JsonPropertyDescription("The persistent volume of each member.") @Required StorageSpec storage,
     @JsonPropertyDescription("Raft heartbeat interval and election timeout.")
         @Nullable TimingSpec timing,
-    @JsonPropertyDescription("Storage quota and history compaction.") @Nullable StoreSpec store,
+    @JsonPropertyDescription(
+            "Storage quota, history compaction, request limits and corruption checks.")
+        @Nullable StoreSpec store,
     @JsonPropertyDescription("Settings of the member pods. A change causes a rolling update.")
         @Nullable PodSpec pod,
     @JsonPropertyDescription("Update strategy for changes that require a member restart.")

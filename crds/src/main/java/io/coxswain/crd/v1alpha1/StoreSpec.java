@@ -4,6 +4,10 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.crd.generator.annotation.SchemaFrom;
+import io.fabric8.generator.annotation.Max;
+import io.fabric8.generator.annotation.Min;
+import io.fabric8.generator.annotation.Pattern;
+import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import io.fabric8.kubernetes.api.model.Quantity;
 import org.jspecify.annotations.Nullable;
@@ -26,4 +30,38 @@ public record StoreSpec(
         @Nullable String quota,
     @JsonPropertyDescription(
             "Automatic compaction of old revisions. Changes apply without a restart.")
-        @Nullable CompactionSpec compaction) {}
+        @Nullable CompactionSpec compaction,
+    @JsonPropertyDescription(
+            "Interval at which the leader compares the hashes of all members' data, such as 30m or"
+                + " 12h (--corrupt-check-time). A difference raises etcd's CORRUPT alarm. 0"
+                + " disables the check. A change causes a rolling update. Default: 1h, or 0 for a"
+                + " cluster that was created by operator 0.1.")
+        @Size(max = 20)
+        @Pattern(
+            "^(0|[1-9][0-9]{0,3}h([0-9]{1,2}m)?([0-9]{1,2}s)?|[1-9][0-9]{0,4}m([0-9]{1,2}s)?|[1-9][0-9]{0,5}s)$")
+        @Nullable String corruptionCheckInterval,
+    @JsonPropertyDescription(
+            "Maximum size of a client request in bytes, from 64 KiB to 10 MiB"
+                + " (--max-request-bytes). A change causes a rolling update. Default: 1572864.")
+        @Min(65_536)
+        @Max(10_485_760)
+        @Nullable Integer maxRequestBytes,
+    @JsonPropertyDescription(
+            "Maximum number of operations in a transaction (--max-txn-ops). A change causes a"
+                + " rolling update. Default: 128.")
+        @Min(1)
+        @Max(65_536)
+        @Nullable Integer maxTxnOps,
+    @JsonPropertyDescription(
+            "Interval between progress notifications to an idle watch that requests them, such as"
+                + " 500ms, 5s or 1m30s (--watch-progress-notify-interval). A change causes a"
+                + " rolling update. Default: 10m.")
+        @Size(max = 20)
+        @Pattern(
+            "^([1-9][0-9]{0,3}h([0-9]{1,2}m)?([0-9]{1,2}s)?|[1-9][0-9]{0,4}m([0-9]{1,2}s)?|[1-9][0-9]{0,5}s|[1-9][0-9]{2,5}ms)$")
+        @Nullable String watchProgressNotifyInterval) {
+  /// Only the settings that apply without a restart.
+  public StoreSpec(@Nullable String quota, @Nullable CompactionSpec compaction) {
+    this(quota, compaction, null, null, null, null);
+  }
+}

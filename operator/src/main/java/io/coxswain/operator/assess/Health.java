@@ -4,6 +4,7 @@ import io.coxswain.operator.storeclient.MemberId;
 import io.coxswain.operator.storeclient.MemberReport;
 import io.coxswain.operator.view.ClusterView;
 import io.coxswain.operator.view.LeaderView;
+import io.coxswain.operator.view.PodView;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -50,6 +51,18 @@ public record Health(Set<MemberId> voters, Set<MemberId> healthy) {
         .forEach(healthy::add);
     healthy.retainAll(voters);
     return new Health(voters, healthy);
+  }
+
+  /// The same without the voters whose pods are terminating. They answer during their `preStop` pause, but no step may count on them.
+  public Health withoutTerminating(ClusterView view) {
+    Set<MemberId> staying = new HashSet<>(healthy);
+    view.membersByPod()
+        .forEach((pod, member) -> {
+          if (Optional.ofNullable(view.pods().get(pod)).filter(PodView::deleting).isPresent()) {
+            staying.remove(member.memberId());
+          }
+        });
+    return new Health(voters, staying);
   }
 
   /// Who could take over the lead best: of the healthy voters that fit and against whom least speaks the one with the longest log.

@@ -20,6 +20,7 @@ public final class MadeFrom {
             Arrays.asList(spec.version(), spec.image(), spec.pod(), spec.storage()));
     // An earlier operator knew no TLS, and what it has made is to stay.
     Optional.ofNullable(spec.tls()).map(TlsSpec::plaintextAllowed).ifPresent(fields::add);
+    fields.addAll(StoreFlags.requested(spec));
     return Fingerprint.of(fields);
   }
 

@@ -29,6 +29,7 @@ public final class PodRevision {
                 view.annotations().restart().orElse(null)));
     // An earlier operator knew no TLS, and its pods are to stay.
     Optional.of(Encryption.wanted(view)).filter(Transport::takesTls).ifPresent(settled::add);
+    settled.addAll(StoreFlags.requested(view.spec()));
     return Fingerprint.of(settled);
   }
 }

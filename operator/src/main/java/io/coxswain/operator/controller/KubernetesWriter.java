@@ -11,6 +11,7 @@ import io.coxswain.operator.operation.Operations;
 import io.coxswain.operator.resource.ConfigMaps;
 import io.coxswain.operator.resource.DesiredObjects;
 import io.coxswain.operator.resource.Ownership;
+import io.coxswain.operator.resource.ServiceAccounts;
 import io.coxswain.operator.resource.VolumeMark;
 import io.coxswain.operator.schema.DefinitionCheck;
 import io.coxswain.operator.schema.UntypedStoreBackup;
@@ -35,6 +36,7 @@ import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.ServiceAccount;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.policy.v1.EvictionBuilder;
 import io.fabric8.kubernetes.client.CustomResource;
@@ -149,7 +151,15 @@ final class KubernetesWriter {
     annotations.put(Ownership.APPLIED_HASH_ANNOTATION, Fingerprint.of(object));
     object.getMetadata().setAnnotations(annotations);
     PatchContext how = ConfigMaps.isTaken(object) ? TAKE_OVER : APPLY;
-    return client.resource(object).patch(how).getMetadata().getResourceVersion();
+    return client.resource(merged(object)).patch(how).getMetadata().getResourceVersion();
+  }
+
+  private HasMetadata merged(HasMetadata object) {
+    if (object instanceof ServiceAccount account && !account.getImagePullSecrets().isEmpty()) {
+      ServiceAccount present = client.resource(account).get();
+      return present == null ? account : ServiceAccounts.keepingOthers(account, present);
+    }
+    return object;
   }
 
   void create(StatefulSet set) {

@@ -11,6 +11,7 @@ import io.coxswain.operator.resource.Ownership;
 import io.coxswain.operator.schema.UntypedStoreCluster;
 import io.coxswain.operator.storeclient.StoreAdmin;
 import io.coxswain.operator.view.ClusterNames;
+import io.coxswain.operator.view.Platform;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.Operator;
@@ -45,6 +46,7 @@ public final class StoreClusterController implements AutoCloseable {
 
   public StoreClusterController(
       KubernetesClient client,
+      Platform platform,
       StoreAdmin store,
       PlanSettings settings,
       Clock clock,
@@ -60,7 +62,8 @@ public final class StoreClusterController implements AutoCloseable {
             new MemberPoll(store, (Executor) calls),
             Ownership.WORDS,
             clock,
-            upMillis);
+            upMillis,
+            platform);
     ReconcilePass pass =
         new ReconcilePass(
             new ReconcilePass.Tools(

@@ -27,7 +27,7 @@ public record Situation(
     return new Situation(
         view,
         settings,
-        Health.of(view),
+        Health.of(view).map(health -> health.withoutTerminating(view)),
         view.membersByPod(),
         VolumeMigration.wantedMembers(view),
         refused);

@@ -144,6 +144,7 @@ final class KubernetesReader {
     Set<ObjectView.Key> unwanted = new HashSet<>();
     if (!spec.wantedNetworkPolicy().wanted()) {
       unwanted.add(new ObjectView.Key(NETWORK_POLICY, names.networkPolicy()));
+      unwanted.add(new ObjectView.Key(NETWORK_POLICY, names.helperNetworkPolicy()));
     }
     Stream.of(Plane.values())
         .filter(plane -> plane.issuer(spec).isEmpty())
@@ -311,7 +312,12 @@ final class KubernetesReader {
         () ->
             read(
                 client.network().v1().networkPolicies().inNamespace(namespace),
-                names.networkPolicy()));
+                names.networkPolicy()),
+        new ObjectView.Key(NETWORK_POLICY, names.helperNetworkPolicy()),
+        () ->
+            read(
+                client.network().v1().networkPolicies().inNamespace(namespace),
+                names.helperNetworkPolicy()));
   }
 
   private Map<ObjectView.Key, Supplier<Optional<HasMetadata>>> ofHelpers(
@@ -324,6 +330,10 @@ final class KubernetesReader {
                 () -> read(client.resources(kind).inNamespace(names.namespace()), name));
     if (AuxiliaryReader.backsUp(cluster)) {
       add.accept(Deployment.class, AuxiliaryPod.BACKUP.objectName(names));
+      add.accept(Service.class, AuxiliaryPod.BACKUP.objectName(names));
+    }
+    if (cluster.status().restore() != null) {
+      add.accept(Service.class, AuxiliaryPod.RESTORE.objectName(names));
     }
     if (AuxiliaryReader.imports(cluster)) {
       Stream.of(Deployment.class, Service.class, PersistentVolumeClaim.class)

@@ -12,6 +12,7 @@ import io.coxswain.operator.view.ClusterMemory;
 import io.coxswain.operator.view.ClusterNames;
 import io.coxswain.operator.view.ClusterView;
 import io.coxswain.operator.view.GenesisView;
+import io.coxswain.operator.view.Platform;
 import io.coxswain.operator.view.PodView;
 import io.coxswain.operator.view.SecretView;
 import io.coxswain.operator.view.StoreAccess;
@@ -44,6 +45,7 @@ public final class Observer {
   private final MemberPoll members;
   private final Words words;
   private final Clock clock;
+  private final Platform platform;
   private final LongSupplier upMillis;
   private final RecentReads recent = new RecentReads();
 
@@ -56,7 +58,7 @@ public final class Observer {
   /// @param genesis reads a genesis ConfigMap
   public record Words(String hashAnnotation, Function<ConfigMap, GenesisView> genesis) {}
 
-  /// @param upMillis a clock that never jumps, in milliseconds
+  /// For a reader that builds no pods, to which the platform does not matter.
   public Observer(
       KubernetesClient client,
       NodeWatch nodeWatch,
@@ -64,6 +66,19 @@ public final class Observer {
       Words words,
       Clock clock,
       LongSupplier upMillis) {
+    this(client, nodeWatch, members, words, clock, upMillis, Platform.UPSTREAM);
+  }
+
+  /// @param upMillis a clock that never jumps, in milliseconds
+  public Observer(
+      KubernetesClient client,
+      NodeWatch nodeWatch,
+      MemberPoll members,
+      Words words,
+      Clock clock,
+      LongSupplier upMillis,
+      Platform platform) {
+    this.platform = platform;
     this.kubernetes = new KubernetesReader(client, words.genesis());
     this.helpers = new AuxiliaryReader(client);
     this.nodeWatch = nodeWatch;
@@ -238,6 +253,7 @@ public final class Observer {
         belongings.hindrances(),
         belongings.volumes(),
         nodeWatch.nodes(),
+        platform,
         belongings.objects(),
         belongings.secrets(),
         belongings.sources(),

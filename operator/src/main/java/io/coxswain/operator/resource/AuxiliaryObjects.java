@@ -36,7 +36,8 @@ public final class AuxiliaryObjects {
     // Status first: by it the agent is found when the spec no longer names one.
     Optional.ofNullable(view.spec().backup())
         .filter(_ -> view.status().backup() != null)
-        .ifPresent(spec -> wanted.add(agent(view, spec)));
+        .ifPresent(spec ->
+            wanted.addAll(List.of(agent(view, spec), Services.helper(view, AuxiliaryPod.BACKUP))));
     ImportSpec spec = view.spec().importFrom();
     if (spec != null && Imports.isFollowing(view)) {
       wanted.add(importer(view, spec));
@@ -45,9 +46,10 @@ public final class AuxiliaryObjects {
               .edit()
               .withMetadata(Ownership.metadata(view, AuxiliaryPod.IMPORT.objectName(view.names())))
               .build());
-      if (spec.learner() != null) {
-        wanted.add(Services.importer(view));
-      }
+      wanted.add(Services.helper(view, AuxiliaryPod.IMPORT));
+    }
+    if (hasRestorePod(view)) {
+      wanted.add(Services.helper(view, AuxiliaryPod.RESTORE));
     }
     return wanted;
   }
@@ -58,7 +60,17 @@ public final class AuxiliaryObjects {
         && ((object.name().equals(AuxiliaryPod.BACKUP.objectName(view.names()))
                 && view.spec().backup() == null)
             || (object.name().equals(AuxiliaryPod.IMPORT.objectName(view.names()))
-                && Imports.isOpen(view)));
+                && Imports.isOpen(view))
+            || (object
+                    .key()
+                    .equals(
+                        new ObjectView.Key(
+                            "Service", AuxiliaryPod.RESTORE.objectName(view.names())))
+                && !hasRestorePod(view)));
+  }
+
+  private static boolean hasRestorePod(ClusterView view) {
+    return view.helpers().pods().stream().anyMatch(pod -> pod.kind() == AuxiliaryPod.RESTORE);
   }
 
   private static Deployment agent(ClusterView view, BackupSpec spec) {

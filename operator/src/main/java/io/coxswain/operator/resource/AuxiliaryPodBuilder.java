@@ -96,8 +96,8 @@ final class AuxiliaryPodBuilder {
   }
 
   void storage(BackupStorageSpec storage) {
-    pod.addNewVolume().withName("scratch").withNewEmptyDir().endEmptyDir().endVolume();
-    flags.add("scratch", mount("scratch", "/scratch")).add("own-scratch", true);
+    pod.addToVolumes(ScratchVolumes.of(view));
+    flags.add("scratch", mount(ScratchVolumes.NAME, "/scratch")).add("own-scratch", true);
     secret("encryption-key", storage.encryptionSecretName(), "key");
     Optional.ofNullable(storage.claimName())
         .ifPresent(name -> flags.add("storage", claim("storage", name, "/claims/" + name)));
@@ -167,8 +167,9 @@ final class AuxiliaryPodBuilder {
   PodTemplateSpec template(String revision) {
     return new PodTemplateSpecBuilder()
         .withNewMetadata()
-        .withLabels(kind.selector(view.names()))
-        .withAnnotations(
+        .withLabels(PodSettings.of(view).helperLabels(kind.selector(view.names())))
+        .withAnnotations(ScratchVolumes.evictable(pod.buildVolumes()))
+        .addToAnnotations(
             PodSettings.of(view).annotations(Map.of(ClusterNames.REVISION_ANNOTATION, revision)))
         .endMetadata()
         .withSpec(pod.withContainers(container.withArgs(flags.list()).build()).build())

@@ -2,6 +2,7 @@ package io.coxswain.operator.resource;
 
 import io.coxswain.crd.v1alpha1.OperationStatus;
 import io.coxswain.operator.assess.LastKnownList;
+import io.coxswain.operator.assess.StoreFlags;
 import io.coxswain.operator.backup.Restores;
 import io.coxswain.operator.view.ClusterNames;
 import io.coxswain.operator.view.ClusterView;
@@ -28,6 +29,7 @@ public final class ConfigMaps {
   static final String QUORUM_SURVIVORS = "quorum-survivors";
   static final String TAKE_STAGED = "take-staged";
   private static final String TOKEN = "token";
+  private static final String CHECKS_CORRUPTION = "checks-corruption";
   private static final String MEMBERS = "members";
 
   private ConfigMaps() {}
@@ -41,6 +43,7 @@ public final class ConfigMaps {
             Map.of(
                 MEMBERS, String.join(",", genesis),
                 INITIAL_CLUSTER, InitialCluster.of(view, genesis),
+                CHECKS_CORRUPTION, String.valueOf(StoreFlags.checksCorruptionByDefault(view)),
                 TOKEN, view.uid()))
         .build();
   }
@@ -63,7 +66,8 @@ public final class ConfigMaps {
         Stream.of(map.getData().getOrDefault(MEMBERS, "").split(",", -1))
             .filter(name -> !name.isBlank())
             .toList(),
-        map.getData().getOrDefault(INITIAL_CLUSTER, "").contains("=https://"));
+        map.getData().getOrDefault(INITIAL_CLUSTER, "").contains("=https://"),
+        Boolean.parseBoolean(map.getData().get(CHECKS_CORRUPTION)));
   }
 
   /// `new` only until the first members have all joined; from then on `existing`, with the list as

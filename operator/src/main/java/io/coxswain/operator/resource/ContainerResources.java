@@ -11,12 +11,13 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// CPU and memory of the store's container. What the spec leaves out is filled in field by field: without a
+/// Resources of the store's container. What the spec leaves out is filled in field by field: without a
 /// limit a member would plan with the memory of its whole node.
 final class ContainerResources {
+  private static final String DISK = "ephemeral-storage";
   private static final Quantity CPU_REQUEST = new Quantity("100m");
   private static final Quantity MEMORY_REQUEST = new Quantity("384Mi");
-  private static final Quantity MEMORY_LIMIT = new Quantity("768Mi");
+  private static final Quantity MEMORY_LIMIT = new Quantity(PodSpec.MEMORY_LIMIT_DEFAULT);
   private static final Comparator<Quantity> BY_AMOUNT =
       Comparator.comparing(Quantity::getNumericalAmount);
 
@@ -33,6 +34,7 @@ final class ContainerResources {
         limits
             .map(PodSpec.Amounts::memory)
             .orElseGet(() -> atLeast(requests.map(PodSpec.Amounts::memory), MEMORY_LIMIT)));
+    limits.map(PodSpec.Amounts::ephemeralStorage).ifPresent(disk -> most.put(DISK, disk));
     return new ResourceRequirementsBuilder()
         .withLimits(most)
         .withRequests(
@@ -40,6 +42,11 @@ final class ContainerResources {
                 "cpu", request(requests, PodSpec.Amounts::cpu, CPU_REQUEST, most.get("cpu")),
                 "memory",
                     request(requests, PodSpec.Amounts::memory, MEMORY_REQUEST, most.get("memory"))))
+        .addToRequests(
+            requests
+                .map(PodSpec.Amounts::ephemeralStorage)
+                .map(disk -> Map.of(DISK, disk))
+                .orElse(Map.of()))
         .build();
   }
 

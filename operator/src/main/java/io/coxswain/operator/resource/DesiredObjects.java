@@ -81,11 +81,13 @@ public record DesiredObjects(
             AuxiliaryObjects.isSurplus(view, object)
                 || RetainedSecret.DISCARD.appliesTo(view, object))
         .forEach(surplus::add);
-    NetworkPolicies.guarding(view, settings)
-        .ifPresentOrElse(
-            wanted::add,
-            () ->
-                ours(view, "NetworkPolicy", view.names().networkPolicy()).ifPresent(surplus::add));
+    wanted.addAll(NetworkPolicies.guarding(view, settings));
+    if (!view.spec().wantedNetworkPolicy().wanted()) {
+      for (String name :
+          List.of(view.names().networkPolicy(), view.names().helperNetworkPolicy())) {
+        ours(view, "NetworkPolicy", name).ifPresent(surplus::add);
+      }
+    }
     for (Plane plane : Plane.values()) {
       CertManagerCertificates.of(view, plane)
           .ifPresentOrElse(

@@ -1,8 +1,10 @@
 package io.coxswain.operator.resource;
 
+import io.coxswain.crd.v1alpha1.ImportSpec;
 import io.coxswain.crd.v1alpha1.NetworkPolicySpec;
 import io.coxswain.operator.assess.PlanSettings;
 import io.coxswain.operator.backup.Imports;
+import io.coxswain.operator.storeclient.AuxiliaryClient;
 import io.coxswain.operator.view.AuxiliaryPod;
 import io.coxswain.operator.view.ClusterNames;
 import io.coxswain.operator.view.ClusterView;
@@ -19,7 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Who may connect to the members. A pod's own node always may, and with it the kubelet's probes: Kubernetes
+/// Who may connect to the members and the helper pods. A pod's own node always may, and with it the kubelet's probes: Kubernetes
 /// asks that of every network plugin.
 final class NetworkPolicies {
   /// Kubernetes puts it on every namespace.
@@ -31,19 +33,21 @@ final class NetworkPolicies {
 
   private NetworkPolicies() {}
 
-  /// Empty: the user wants none.
-  static Optional<NetworkPolicy> guarding(ClusterView view, PlanSettings settings) {
+  /// The members' policy, then the helpers'; empty: the user wants none.
+  static List<NetworkPolicy> guarding(ClusterView view, PlanSettings settings) {
     NetworkPolicySpec wanted = view.spec().wantedNetworkPolicy();
     if (!wanted.wanted()) {
-      return Optional.empty();
+      return List.of();
     }
-    NetworkPolicyPeer members = pods(view.names().selector()).build();
+    ClusterNames names = view.names();
+    Map<String, String> helpers = Map.of(AuxiliaryPod.OF_LABEL, names.name());
+    NetworkPolicyPeer members = pods(names.selector()).build();
     List<NetworkPolicyPeer> clients =
         new ArrayList<>(
             Optional.ofNullable(wanted.clients()).orElseGet(() -> List.of(pods(Map.of()).build())));
     clients.add(members);
     if (view.spec().backup() != null || Imports.isFollowing(view)) {
-      clients.add(pods(Map.of(AuxiliaryPod.OF_LABEL, view.names().name())).build());
+      clients.add(pods(helpers).build());
     }
     settings.operatorNamespace().map(NetworkPolicies::operator).ifPresent(clients::add);
     List<NetworkPolicyIngressRule> rules =
@@ -54,17 +58,40 @@ final class NetworkPolicies {
     if (view.spec().tls() != null) {
       rules.add(rule(ClusterNames.METRICS_PORT, clients));
     }
-    return Optional.of(
-        new NetworkPolicyBuilder()
-            .withMetadata(Ownership.metadata(view, view.names().networkPolicy()))
-            .withNewSpec()
-            .withNewPodSelector()
-            .withMatchLabels(view.names().selector())
-            .endPodSelector()
-            .withPolicyTypes("Ingress")
-            .withIngress(rules)
-            .endSpec()
-            .build());
+    return List.of(
+        policy(view, names.networkPolicy(), names.selector(), rules),
+        policy(view, names.helperNetworkPolicy(), helpers, helperRules(view, clients)));
+  }
+
+  private static List<NetworkPolicyIngressRule> helperRules(
+      ClusterView view, List<NetworkPolicyPeer> clients) {
+    List<NetworkPolicyIngressRule> rules = new ArrayList<>();
+    rules.add(rule(AuxiliaryClient.PORT, clients));
+    // The source etcd can be anywhere. With TLS its certificate identifies it, so any address may
+    // connect.
+    Optional.ofNullable(view.spec().importFrom())
+        .map(ImportSpec::learner)
+        .map(learner ->
+            rule(ClusterNames.PEER_PORT, learner.secretName() == null ? clients : List.of()))
+        .ifPresent(rules::add);
+    return rules;
+  }
+
+  private static NetworkPolicy policy(
+      ClusterView view,
+      String name,
+      Map<String, String> pods,
+      List<NetworkPolicyIngressRule> rules) {
+    return new NetworkPolicyBuilder()
+        .withMetadata(Ownership.metadata(view, name))
+        .withNewSpec()
+        .withNewPodSelector()
+        .withMatchLabels(pods)
+        .endPodSelector()
+        .withPolicyTypes("Ingress")
+        .withIngress(rules)
+        .endSpec()
+        .build();
   }
 
   private static NetworkPolicyPeerBuilder pods(Map<String, String> labels) {

@@ -2,9 +2,11 @@ package io.coxswain.operator.resource;
 
 import io.coxswain.crd.v1alpha1.PodSpec;
 import io.coxswain.operator.view.ClusterView;
+import io.fabric8.kubernetes.api.model.Affinity;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.LabelSelectorBuilder;
+import io.fabric8.kubernetes.api.model.PodAntiAffinity;
 import io.fabric8.kubernetes.api.model.PodSpecBuilder;
 import io.fabric8.kubernetes.api.model.TopologySpreadConstraint;
 import io.fabric8.kubernetes.api.model.TopologySpreadConstraintBuilder;
@@ -12,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// What users say about the members' pods, with the defaults filled in.
@@ -40,6 +43,34 @@ final class PodSettings {
   /// The user's labels and the operator's, which win.
   Map<String, String> labels(Map<String, String> own) {
     return both(wanted.map(PodSpec::labels).orElse(Map.of()), own);
+  }
+
+  /// The same for a helper, without the labels that would make it count as a member: for the Services and the PodDisruptionBudget, or for
+  /// a required anti-affinity, which keeps every matching pod off the members' nodes.
+  Map<String, String> helperLabels(Map<String, String> own) {
+    Map<String, String> users = new TreeMap<>(wanted.map(PodSpec::labels).orElse(Map.of()));
+    Stream.concat(Stream.of(members), repelled()).flatMap(PodSettings::keys).forEach(users::remove);
+    return both(users, own);
+  }
+
+  private Stream<LabelSelector> repelled() {
+    return wanted
+        .map(PodSpec::affinity)
+        .map(Affinity::getPodAntiAffinity)
+        .map(PodAntiAffinity::getRequiredDuringSchedulingIgnoredDuringExecution)
+        .orElse(List.of())
+        .stream()
+        .flatMap(term -> Stream.ofNullable(term.getLabelSelector()));
+  }
+
+  private static Stream<String> keys(LabelSelector selector) {
+    return Stream.concat(
+        Stream.ofNullable(selector.getMatchLabels()).flatMap(labels -> labels.keySet().stream()),
+        Stream.ofNullable(selector.getMatchExpressions())
+            .flatMap(List::stream)
+            .filter(expression ->
+                List.of("In", "Exists").contains(String.valueOf(expression.getOperator())))
+            .flatMap(expression -> Stream.ofNullable(expression.getKey())));
   }
 
   /// The user's annotations and the operator's, which win.

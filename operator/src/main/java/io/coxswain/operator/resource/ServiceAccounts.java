@@ -5,17 +5,53 @@ import io.coxswain.operator.view.ClusterView;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.fabric8.kubernetes.api.model.ServiceAccount;
 import io.fabric8.kubernetes.api.model.ServiceAccountBuilder;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /// The members' identity: without a token, they need nothing from Kubernetes. Pods that name no pull secrets have those that stand here.
-final class ServiceAccounts {
+public final class ServiceAccounts {
+  /// The entries of `imagePullSecrets` that the operator has added, separated by commas.
+  private static final String OWN_PULL_SECRETS = "coxswain.dev/pull-secrets";
+
   private ServiceAccounts() {}
 
   static ServiceAccount store(ClusterView view, PlanSettings settings) {
     return new ServiceAccountBuilder()
         .withMetadata(Ownership.metadata(view, view.names().serviceAccount()))
+        .editMetadata()
+        .addToAnnotations(
+            settings.storePullSecrets().isEmpty()
+                ? Map.of()
+                : Map.of(OWN_PULL_SECRETS, String.join(",", settings.storePullSecrets())))
+        .endMetadata()
         .withAutomountServiceAccountToken(false)
         .withImagePullSecrets(
             settings.storePullSecrets().stream().map(LocalObjectReference::new).toList())
+        .build();
+  }
+
+  /// Keeps the pull secrets that others have added, as OpenShift does for its registry. The list is atomic, so server-side apply would
+  /// remove them. The result can be applied only while `present` is unchanged.
+  public static ServiceAccount keepingOthers(ServiceAccount wanted, ServiceAccount present) {
+    List<String> formerlyOwn =
+        Optional.ofNullable(present.getMetadata().getAnnotations())
+            .map(annotations -> annotations.get(OWN_PULL_SECRETS))
+            .map(names -> List.of(names.split(",", -1)))
+            .orElse(List.of());
+    List<LocalObjectReference> own = wanted.getImagePullSecrets();
+    Stream<LocalObjectReference> kept =
+        present.getImagePullSecrets().stream()
+            .filter(secret ->
+                own.contains(secret)
+                    || formerlyOwn.stream().noneMatch(name -> name.equals(secret.getName())));
+    return wanted
+        .edit()
+        .editMetadata()
+        .withResourceVersion(present.getMetadata().getResourceVersion())
+        .endMetadata()
+        .withImagePullSecrets(Stream.concat(kept, own.stream()).distinct().toList())
         .build();
   }
 }

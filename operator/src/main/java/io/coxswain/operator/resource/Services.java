@@ -1,6 +1,8 @@
 package io.coxswain.operator.resource;
 
 import io.coxswain.crd.v1alpha1.ClientServiceSpec;
+import io.coxswain.crd.v1alpha1.ImportSpec;
+import io.coxswain.operator.storeclient.AuxiliaryClient;
 import io.coxswain.operator.view.AuxiliaryPod;
 import io.coxswain.operator.view.ClusterNames;
 import io.coxswain.operator.view.ClusterView;
@@ -9,11 +11,13 @@ import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.fabric8.kubernetes.api.model.ServicePort;
 import io.fabric8.kubernetes.api.model.ServicePortBuilder;
+import java.util.List;
 
 /// Where clients and members connect.
 final class Services {
   private static final ServicePort CLIENT = port("client", ClusterNames.CLIENT_PORT);
   private static final ServicePort PEER = port("peer", ClusterNames.PEER_PORT);
+  private static final ServicePort HELPER = port("metrics", AuxiliaryClient.PORT);
 
   private Services() {}
 
@@ -35,15 +39,18 @@ final class Services {
         .build();
   }
 
-  /// Where the members of an etcd reach the importer.
-  static Service importer(ClusterView view) {
+  /// Declares a helper's ports. The operator calls it by pod IP, which a service mesh allows only for the ports of a Service. The members
+  /// of an etcd reach an importer that is their learner under this name.
+  static Service helper(ClusterView view, AuxiliaryPod kind) {
+    ImportSpec source = view.spec().importFrom();
+    boolean learner = kind == AuxiliaryPod.IMPORT && source != null && source.learner() != null;
     return new ServiceBuilder()
-        .withMetadata(Ownership.metadata(view, AuxiliaryPod.IMPORT.objectName(view.names())))
+        .withMetadata(Ownership.metadata(view, kind.objectName(view.names())))
         .withNewSpec()
         .withClusterIP("None")
         .withPublishNotReadyAddresses(true)
-        .withSelector(AuxiliaryPod.IMPORT.selector(view.names()))
-        .withPorts(PEER)
+        .withSelector(kind.selector(view.names()))
+        .withPorts(learner ? List.of(PEER, HELPER) : List.of(HELPER))
         .endSpec()
         .build();
   }

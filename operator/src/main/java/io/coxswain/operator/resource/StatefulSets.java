@@ -28,8 +28,6 @@ import java.util.TreeMap;
 /// Volumes are always retained by the StatefulSet controller: a stray `kubectl scale sts` would
 /// delete them otherwise. The operator deletes the volume of a removed member itself.
 public final class StatefulSets {
-  private static final long USER = 65532;
-
   private StatefulSets() {}
 
   /// The StatefulSet of a cluster that has none. Until all first members have joined, a changed spec has it
@@ -104,7 +102,8 @@ public final class StatefulSets {
         .build();
   }
 
-  /// The part that the members' pods share with the helpers'.
+  /// The part that the members' pods share with the helpers'. It has no `emptyDir`, not even for `/tmp`: `kubectl drain` and the cluster
+  /// autoscaler refuse to evict a pod with one.
   static PodSpecBuilder basePod(ClusterView view) {
     return PodSettings.of(view)
         .place(new PodSpecBuilder())
@@ -113,22 +112,7 @@ public final class StatefulSets {
         .withEnableServiceLinks(false)
         .withImagePullSecrets(pullSecrets(view.spec().image()))
         .withTerminationGracePeriodSeconds(30L)
-        .withNewSecurityContext()
-        .withRunAsNonRoot(true)
-        .withRunAsUser(USER)
-        .withRunAsGroup(USER)
-        .withFsGroup(USER)
-        .withFsGroupChangePolicy("OnRootMismatch")
-        .withNewSeccompProfile()
-        .withType("RuntimeDefault")
-        .endSeccompProfile()
-        .endSecurityContext()
-        .addNewVolume()
-        .withName(StoreContainer.SCRATCH_VOLUME)
-        .withNewEmptyDir()
-        .withSizeLimit(new Quantity("64Mi"))
-        .endEmptyDir()
-        .endVolume();
+        .withSecurityContext(SecurityContexts.of(view));
   }
 
   private static List<LocalObjectReference> pullSecrets(

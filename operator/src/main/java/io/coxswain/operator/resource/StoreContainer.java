@@ -2,6 +2,7 @@ package io.coxswain.operator.resource;
 
 import io.coxswain.crd.v1alpha1.ImageSpec;
 import io.coxswain.crd.v1alpha1.VersionStatus;
+import io.coxswain.operator.assess.StoreFlags;
 import io.coxswain.operator.assess.WantedSpace;
 import io.coxswain.operator.view.ClusterNames;
 import io.coxswain.operator.view.ClusterView;
@@ -11,6 +12,8 @@ import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.EnvVarBuilder;
 import io.fabric8.kubernetes.api.model.IntOrString;
+import io.fabric8.kubernetes.api.model.Lifecycle;
+import io.fabric8.kubernetes.api.model.LifecycleBuilder;
 import io.fabric8.kubernetes.api.model.Probe;
 import io.fabric8.kubernetes.api.model.ProbeBuilder;
 import java.util.ArrayList;
@@ -19,8 +22,6 @@ import org.jspecify.annotations.Nullable;
 
 /// The store's container, started with etcd's own flags and variables.
 final class StoreContainer {
-  static final String SCRATCH_VOLUME = "tmp";
-
   private static final String POD_NAME = "POD_NAME";
   static final String MOUNT = "/var/lib/coxswain";
   static final String DATA_DIR = MOUNT + "/data";
@@ -44,6 +45,9 @@ final class StoreContainer {
 
   private static final int ALIVE_SECONDS_MAX = 5;
 
+  /// Time for kube-proxy and load balancers to drop a terminating pod while it still serves.
+  private static final long PRE_STOP_SECONDS = 5;
+
   private StoreContainer() {}
 
   static Container of(ClusterView view, VersionStatus version, StorePorts ports) {
@@ -52,6 +56,7 @@ final class StoreContainer {
         .withArgs(arguments(view, ports))
         .withEnv(environment(view))
         .withPorts(ports.ports())
+        .withLifecycle(view.platform().hasSleepHook() ? pauseBeforeStop() : null)
         .withStartupProbe(probe(ports, ALIVE, 1, ALIVE_SECONDS_MAX, 300))
         .withLivenessProbe(probe(ports, ALIVE, 10, ALIVE_SECONDS_MAX, 6))
         .withReadinessProbe(probe(ports, READY, 2, READY_SECONDS_MAX, READY_FAILURES))
@@ -76,11 +81,16 @@ final class StoreContainer {
         .withNewCapabilities()
         .withDrop("ALL")
         .endCapabilities()
-        .endSecurityContext()
-        .addNewVolumeMount()
-        .withName(SCRATCH_VOLUME)
-        .withMountPath("/tmp")
-        .endVolumeMount();
+        .endSecurityContext();
+  }
+
+  /// The kubelet sleeps, because the image has no shell and no `sleep`.
+  private static Lifecycle pauseBeforeStop() {
+    return new LifecycleBuilder()
+        .withNewPreStop()
+        .withNewSleep(PRE_STOP_SECONDS)
+        .endPreStop()
+        .build();
   }
 
   private static String pullPolicy(@Nullable ImageSpec image) {
@@ -98,6 +108,7 @@ final class StoreContainer {
     arguments.add("--quota-backend-bytes=" + WantedSpace.quotaBytes(view));
     arguments.add("--auto-compaction-mode=periodic");
     arguments.add("--auto-compaction-retention=" + WantedSpace.retention(view).toSeconds() + "s");
+    arguments.addAll(StoreFlags.of(view));
     return arguments;
   }
 

@@ -43,6 +43,7 @@ final class SpecRules {
     if (memory.filter(limit -> above(MEMORY_LIMIT_MIN, limit)).isPresent()) {
       broken.add(Messages.MEMORY_LIMIT_TOO_LOW);
     }
+    RequestMemoryRule.broken(spec).ifPresent(broken::add);
     if (variables(spec).anyMatch(SpecRules::isReserved)) {
       broken.add(Messages.RESERVED_VARIABLE);
     }
@@ -88,7 +89,9 @@ final class SpecRules {
     PodSpec.Amounts limits = resources.limits();
     return requests != null
         && limits != null
-        && (above(requests.cpu(), limits.cpu()) || above(requests.memory(), limits.memory()));
+        && (above(requests.cpu(), limits.cpu())
+            || above(requests.memory(), limits.memory())
+            || above(requests.ephemeralStorage(), limits.ephemeralStorage()));
   }
 
   private static boolean above(@Nullable Quantity request, @Nullable Quantity limit) {

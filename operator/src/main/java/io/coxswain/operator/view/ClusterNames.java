@@ -119,6 +119,11 @@ public record ClusterNames(String namespace, String name) {
     return name;
   }
 
+  /// With a dot, which no StoreCluster's name has, so that it is never the policy of another cluster.
+  public String helperNetworkPolicy() {
+    return name + ".helpers";
+  }
+
   /// The members' ServiceAccount.
   public String serviceAccount() {
     return name + "-store";

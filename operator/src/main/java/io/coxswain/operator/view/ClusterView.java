@@ -36,6 +36,7 @@ import java.util.stream.Collectors;
 ///     any
 /// @param volumes by name
 /// @param nodes all nodes of the Kubernetes cluster by name; empty: they are not known
+/// @param platform what the Kubernetes cluster expects of pods
 /// @param objects everything else with a name that this cluster needs
 /// @param secrets what those of them hold that are Secrets, by name
 /// @param sources the certificates that others provide
@@ -62,6 +63,7 @@ public record ClusterView(
     SortedMap<String, String> hindrances,
     SortedMap<String, VolumeView> volumes,
     Map<String, NodeView> nodes,
+    Platform platform,
     List<ObjectView> objects,
     Map<String, SecretView> secrets,
     CertificateSources sources,
@@ -103,6 +105,7 @@ public record ClusterView(
         hindrances,
         volumes,
         nodes,
+        platform,
         objects,
         secrets,
         sources,

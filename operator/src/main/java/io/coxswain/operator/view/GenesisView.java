@@ -6,7 +6,8 @@ import java.util.List;
 ///
 /// @param members the pods of the first members
 /// @param tls whether these were told to call each other over TLS
-public record GenesisView(List<String> members, boolean tls) {
+/// @param checksCorruption whether corruption checks are on unless the spec says otherwise
+public record GenesisView(List<String> members, boolean tls, boolean checksCorruption) {
   public GenesisView {
     members = List.copyOf(members);
   }

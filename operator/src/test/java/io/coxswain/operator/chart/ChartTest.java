@@ -126,6 +126,28 @@ class ChartTest {
   }
 
   @Test
+  void leavesTheDefaultIdsToAPlatformThatAssignsThem() {
+    assertThat(pod(DEFAULTS).getSecurityContext().getRunAsUser()).isEqualTo(65532);
+    Map<String, ?> values = Map.of("userIds", "platform", "podSecurityContext.fsGroup", 7);
+    assertThat(pod(values).getSecurityContext())
+        .extracting("runAsUser", "runAsGroup", "fsGroup", "runAsNonRoot")
+        .containsExactly(null, null, 7L, true);
+    assertThat(environment(values, "COXSWAIN_USER_IDS")).contains("platform");
+  }
+
+  /// `kubectl drain` refuses a pod with an `emptyDir`.
+  @Test
+  void theOperatorsPodHasNoVolume() {
+    assertThat(pod(DEFAULTS).getVolumes()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true", "false"})
+  void acceptsTheValuesOfEarlierReleases(boolean install) {
+    assertThat(Chart.text(Map.of("crds.install", install))).isEqualTo(Chart.text(DEFAULTS));
+  }
+
+  @Test
   void takesTheImagesOfItsOwnVersion() {
     String version = version();
     assertThat(pod(DEFAULTS).getContainers().getFirst().getImage())
@@ -195,6 +217,7 @@ class ChartTest {
     "rbac.remove, true, remove",
     "watchNamespaces[0], Not_A_Namespace, watchNamespaces",
     "resources, plenty, resources",
+    "userIds, random, userIds",
     "logFormat, logfmt, logFormat",
     "watchNamespaces, not-a-list, watchNamespaces"
   })

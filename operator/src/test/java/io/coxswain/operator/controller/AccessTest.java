@@ -95,6 +95,11 @@ class AccessTest {
         .filter(right -> right.startsWith("patch "))
         .filter(right -> !right.contains("/status") && !right.contains("claims"))
         .forEach(right -> needed.add(right.replace("patch ", "create ")));
+    // OwnerReferencesPermissionEnforcement: giving an existing object an owner requires delete.
+    Set.copyOf(needed).stream()
+        .filter(right -> right.startsWith("patch "))
+        .filter(right -> !right.contains("/status") && !right.endsWith("/events"))
+        .forEach(right -> needed.add(right.replace("patch ", "delete ")));
     assertThat(rules(Map.of("watchNamespaces[0]", "*"), "coxswain"))
         .containsExactlyInAnyOrderElementsOf(needed);
   }
@@ -186,7 +191,9 @@ class AccessTest {
       server.clusters().add("config", OPEN);
       assertThat(readEverything(client).objects()).isEmpty();
       server.clusters().add("config", GUARDED);
-      assertThat(readEverything(client).objects()).hasSize(1);
+      assertThat(readEverything(client).objects())
+          .extracting(ObjectView::name)
+          .containsOnly("config");
     }
   }
 
@@ -203,7 +210,7 @@ class AccessTest {
               client,
               nodes,
               new MemberPoll(store, Runnable::run),
-              new Observer.Words("hash", _ -> new GenesisView(List.of(), false)),
+              new Observer.Words("hash", _ -> new GenesisView(List.of(), false, false)),
               Clock.systemUTC(),
               () -> 0);
       return observer
@@ -231,7 +238,7 @@ class AccessTest {
     VolumeView volume = view.volumes().values().iterator().next();
     KubernetesWriter writer = new KubernetesWriter(client);
     DesiredObjects wanted = DesiredObjects.of(view, ModelWorld.SETTINGS);
-    assertThat(wanted.apply()).hasSize(10);
+    assertThat(wanted.apply()).hasSize(11);
     writer.apply(
         view,
         new DesiredObjects(

@@ -54,6 +54,7 @@ public final class RecordingApiServer implements AutoCloseable {
   private final Map<String, BlockingQueue<String>> announcements =
       Map.of(
           "storetasks", new LinkedBlockingQueue<>(), "storebackups", new LinkedBlockingQueue<>());
+  private final Map<String, Refusal> discovery = new ConcurrentHashMap<>();
   private volatile boolean populated;
 
   RecordingApiServer() throws IOException {
@@ -61,6 +62,8 @@ public final class RecordingApiServer implements AutoCloseable {
     server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
     server.createContext("/", this::answer);
     server.createContext("/apis/authorization.k8s.io/", this::review);
+    server.createContext("/version", this::discover);
+    server.createContext("/apis/security.openshift.io", this::discover);
     server.start();
   }
 
@@ -120,6 +123,19 @@ public final class RecordingApiServer implements AutoCloseable {
             send(exchange, 200, schemas);
           }
         });
+  }
+
+  /// From now on this is the response to `/version` or `/apis/security.openshift.io`, instead of 404.
+  void discovers(String path, int code, String body) {
+    discovery.put(path, new Refusal(code, body));
+  }
+
+  private void discover(HttpExchange exchange) throws IOException {
+    try (exchange) {
+      Refusal response =
+          discovery.getOrDefault(exchange.getRequestURI().getPath(), new Refusal(404, NOT_FOUND));
+      send(exchange, response.code(), response.message());
+    }
   }
 
   public StoredClusters clusters() {

@@ -5,6 +5,7 @@ import io.coxswain.operator.metrics.OperatorMetrics;
 import io.coxswain.operator.model.ModelWorld;
 import io.coxswain.operator.storeclient.GrpcStoreAdmin;
 import io.coxswain.operator.storeclient.MemberDeadlines;
+import io.coxswain.operator.view.Platform;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.Operator;
 import java.io.IOException;
@@ -20,7 +21,8 @@ public final class RunningOperator implements AutoCloseable {
   private final GrpcStoreAdmin store =
       new GrpcStoreAdmin(MemberDeadlines.all(Duration.ofSeconds(1)));
   private final StoreClusterController controller =
-      new StoreClusterController(client, store, ModelWorld.SETTINGS, Clock.systemUTC(), metrics);
+      new StoreClusterController(
+          client, Platform.UPSTREAM, store, ModelWorld.SETTINGS, Clock.systemUTC(), metrics);
   private final Operator operator =
       new Operator(overrider -> overrider.withKubernetesClient(client));
 

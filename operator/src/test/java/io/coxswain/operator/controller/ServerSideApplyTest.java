@@ -12,7 +12,9 @@ import io.coxswain.crd.v1alpha1.StoreClusterSpec;
 import io.coxswain.crd.v1alpha1.StoreClusterStatus;
 import io.coxswain.crd.v1alpha1.VersionStatus;
 import io.coxswain.operator.assess.MemoryUpdate;
+import io.coxswain.operator.assess.PlanSettings;
 import io.coxswain.operator.decision.Decision;
+import io.coxswain.operator.decision.RefusedObjects;
 import io.coxswain.operator.model.ModelWorld;
 import io.coxswain.operator.observe.MemberPoll;
 import io.coxswain.operator.observe.NodeWatch;
@@ -156,13 +158,13 @@ class ServerSideApplyTest {
   @Test
   void aSecondApplyChangesNothing() {
     ClusterView first = view(ClusterMemory.EMPTY);
-    assertThat(DesiredObjects.of(first, ModelWorld.SETTINGS).apply()).hasSize(7);
+    assertThat(DesiredObjects.of(first, ModelWorld.SETTINGS).apply()).hasSize(8);
     apply(first);
     Map<ObjectView.Key, String> before = versions();
 
     // As after a restart of the operator: it remembers nothing, so it applies everything again.
     ClusterView forgetful = view(ClusterMemory.EMPTY);
-    assertThat(DesiredObjects.of(forgetful, ModelWorld.SETTINGS).apply()).hasSize(6);
+    assertThat(DesiredObjects.of(forgetful, ModelWorld.SETTINGS).apply()).hasSize(7);
     ClusterMemory memory = apply(forgetful);
     assertThat(versions()).isEqualTo(before);
 
@@ -309,6 +311,30 @@ class ServerSideApplyTest {
   }
 
   @Test
+  void aPullSecretThatThePlatformAddsIsNotRemoved() {
+    PlanSettings settings =
+        new PlanSettings(
+            "store", "1.0.0", List.of("registry"), Duration.ZERO, Duration.ZERO, Optional.empty());
+    Runnable reconcile =
+        () -> {
+          ClusterView view = view(ClusterMemory.EMPTY);
+          assertThat(
+                  new KubernetesWriter(client)
+                      .apply(view, DesiredObjects.of(view, settings))
+                      .refused())
+              .isEqualTo(new RefusedObjects(Map.of()));
+        };
+    var account =
+        client.serviceAccounts().inNamespace(NAMES.namespace()).withName(NAMES.serviceAccount());
+    reconcile.run();
+    account.edit(present -> present.edit().addNewImagePullSecret("dockercfg").build());
+    reconcile.run();
+    assertThat(account.get().getImagePullSecrets())
+        .extracting("name")
+        .containsExactly("registry", "dockercfg");
+  }
+
+  @Test
   void theStatefulSetIsMadeOnceAndResizedUnderALock() {
     KubernetesWriter writer = new KubernetesWriter(client);
     ClusterView view = view(ClusterMemory.EMPTY);
@@ -391,6 +417,7 @@ class ServerSideApplyTest {
         seen.hindrances(),
         seen.volumes(),
         seen.nodes(),
+        seen.platform(),
         seen.objects(),
         seen.secrets(),
         seen.sources(),

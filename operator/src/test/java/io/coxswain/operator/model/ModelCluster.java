@@ -153,7 +153,7 @@ public final class ModelCluster {
   final Set<String> onLostNodes = new HashSet<>();
 
   /// The UIDs of pods that were to go, and did not.
-  final Set<String> stuck = new HashSet<>();
+  public final Set<String> stuck = new HashSet<>();
 
   /// The mark of the template for the next pod.
   public TemplateMark setTemplate = TemplateMark.NONE;

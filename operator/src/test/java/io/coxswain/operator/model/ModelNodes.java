@@ -4,6 +4,7 @@ import io.coxswain.crd.v1alpha1.PodSpec;
 import io.coxswain.operator.assess.NodeRules;
 import io.coxswain.operator.observe.ModelSidecar;
 import io.coxswain.operator.view.NodeView;
+import io.coxswain.operator.view.Platform;
 import io.coxswain.operator.view.VolumePlace;
 import io.coxswain.operator.view.VolumeView;
 import io.fabric8.kubernetes.api.model.NodeSelectorBuilder;
@@ -18,6 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Nodes with disks of their own, and a scheduler.
 public final class ModelNodes {
+  public Platform platform = Platform.UPSTREAM;
+
   /// What runs beside the store in every member pod.
   public ModelSidecar sidecar = ModelSidecar.NONE;
 

@@ -66,6 +66,7 @@ public final class ModelViews {
         cluster.hindrances,
         cluster.volumes,
         cluster.nodes.all(),
+        cluster.nodes.platform,
         Stream.concat(cluster.strangers.stream(), cluster.objects.values().stream())
             .filter(object -> !object.key().equals(failed.key()))
             .toList(),

@@ -2,7 +2,9 @@ package io.coxswain.operator.resource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coxswain.crd.v1alpha1.BackupSpec;
 import io.coxswain.crd.v1alpha1.ClientServiceSpec;
+import io.coxswain.crd.v1alpha1.ImportSpec;
 import io.coxswain.crd.v1alpha1.NetworkPolicySpec;
 import io.coxswain.operator.chart.Chart;
 import io.coxswain.operator.model.ModelCluster;
@@ -10,6 +12,7 @@ import io.coxswain.operator.model.ModelViews;
 import io.coxswain.operator.model.ModelWorld;
 import io.coxswain.operator.view.ObjectView;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyIngressRule;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyPeer;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -27,11 +30,15 @@ class NetworkPoliciesTest {
   private final ModelCluster cluster = ModelCluster.atRest(3);
 
   private List<String> allowed(int port) {
-    return NetworkPolicies.guarding(ModelViews.of(cluster), ModelWorld.SETTINGS)
-        .orElseThrow()
-        .getSpec()
-        .getIngress()
-        .stream()
+    return allowed(policies().getFirst(), port);
+  }
+
+  private List<NetworkPolicy> policies() {
+    return NetworkPolicies.guarding(ModelViews.of(cluster), ModelWorld.SETTINGS);
+  }
+
+  private static List<String> allowed(NetworkPolicy policy, int port) {
+    return policy.getSpec().getIngress().stream()
         .filter(rule -> rule.getPorts().getFirst().getPort().getIntVal() == port)
         .map(NetworkPolicyIngressRule::getFrom)
         .flatMap(List::stream)
@@ -56,6 +63,32 @@ class NetworkPoliciesTest {
     assertThat(allowed(2379)).containsExactly(MEMBERS, OPERATOR);
   }
 
+  @Test
+  void helpersAdmitOnlyTheClientsAndTheOperator() {
+    cluster.networkPolicy = new NetworkPolicySpec(true, List.of());
+    NetworkPolicy helpers = policies().getLast();
+    assertThat(helpers.getSpec().getPodSelector().getMatchLabels())
+        .isEqualTo(Map.of("coxswain.dev/helper-of", "config"));
+    assertThat(helpers.getSpec().getIngress()).hasSize(1);
+    assertThat(allowed(helpers, 2382)).containsExactly(MEMBERS, OPERATOR);
+    cluster.helpers.backup = Serialization.unmarshal("storage: {claimName: b}", BackupSpec.class);
+    assertThat(allowed(policies().getLast(), 2382)).anyMatch(peer -> peer.contains("helper-of"));
+  }
+
+  @Test
+  void theImportersPeerPortIsOpenToAllOnlyWithTls() {
+    cluster.networkPolicy = new NetworkPolicySpec(true, null);
+    cluster.helpers.importFrom =
+        Serialization.unmarshal("endpoints: ['http://etcd']\nlearner: {}", ImportSpec.class);
+    assertThat(allowed(policies().getLast(), 2380)).contains("{\"podSelector\":{}}");
+    cluster.helpers.importFrom =
+        Serialization.unmarshal(
+            "endpoints: ['https://etcd']\nlearner: {secretName: peer}", ImportSpec.class);
+    assertThat(policies().getLast().getSpec().getIngress().getLast())
+        .matches(rule -> rule.getPorts().getFirst().getPort().getIntVal() == 2380)
+        .matches(rule -> rule.getFrom().isEmpty());
+  }
+
   /// Else the operator would lock itself out.
   @Test
   void theChartsPodsAreKnownAsTheOperators() {
@@ -72,14 +105,15 @@ class NetworkPoliciesTest {
   @Test
   void itComesAndGoesWithTheField() {
     ObjectView.Key policy = new ObjectView.Key("NetworkPolicy", "config");
+    ObjectView.Key helpers = new ObjectView.Key("NetworkPolicy", "config.helpers");
     ModelWorld world = new ModelWorld(cluster);
-    assertThat(cluster.objects).doesNotContainKey(policy);
+    assertThat(cluster.objects).doesNotContainKeys(policy, helpers);
     cluster.networkPolicy = new NetworkPolicySpec(true, null);
     world.pass();
-    assertThat(cluster.objects).containsKey(policy);
+    assertThat(cluster.objects).containsKeys(policy, helpers);
     cluster.networkPolicy = new NetworkPolicySpec(false, null);
     world.pass();
-    assertThat(cluster.objects).doesNotContainKey(policy);
+    assertThat(cluster.objects).doesNotContainKeys(policy, helpers);
   }
 
   /// What is wrong there may be the very field that closes the doors.

@@ -1,0 +1,35 @@
+package io.coxswain.e2e;
+
+import io.coxswain.crd.v1alpha1.Messages;
+import io.coxswain.e2e.BadResourcesAreRefusedTest.Row;
+import java.util.stream.Stream;
+
+/// Rows of [BadResourcesAreRefusedTest] for the store's flags, ephemeral storage and the security context.
+final class SettingRows {
+  private static final String SCHEMA = "Invalid value";
+  private static final String IMPORT = "\nimport: {endpoints: ['http://etcd']}";
+  private static final String SCRATCH = "backup: {storage: {claimName: b}, scratch: {size: %s}}";
+
+  private SettingRows() {}
+
+  static Stream<Row> all() {
+    return Stream.of(
+        row("store: {corruptionCheckInterval: '0', maxTxnOps: 1024}", ""),
+        row("store: {corruptionCheckInterval: 1h30m, watchProgressNotifyInterval: 500ms}", ""),
+        row("store: {corruptionCheckInterval: ''}", SCHEMA),
+        row("store: {watchProgressNotifyInterval: 5ms}", SCHEMA),
+        row("store: {maxTxnOps: 0}", SCHEMA),
+        row("store: {maxRequestBytes: 10485760}" + IMPORT, ""),
+        row("store: {maxRequestBytes: 10485761}", SCHEMA),
+        row("store: {maxRequestBytes: 65536}" + IMPORT, Messages.IMPORT_REQUEST_BYTES),
+        row("pod: {securityContext: {runAsUser: 1000680000, seLinuxOptions: {level: s0}}}", ""),
+        row("pod: {resources: {requests: {ephemeral-storage: 4Gi}}}", ""),
+        row("pod: {resources: {limits: {ephemeral-storage: 4 GB}}}", Messages.EPHEMERAL_STORAGE),
+        row(SCRATCH.formatted("8Gi"), ""),
+        row(SCRATCH.formatted("0"), Messages.SCRATCH_SIZE));
+  }
+
+  private static Row row(String fields, String refusal) {
+    return new Row(fields, "storage: {size: 1Gi}\n" + fields, refusal);
+  }
+}
