@@ -38,7 +38,7 @@ spec:
       name: "Available"
       priority: 0
       type: "string"
-    - jsonPath: ".status.conditions[?(@.type==\"Progressing\")].reason"
+    - jsonPath: ".status.conditions[?(@.type==\"Ready\")].reason"
       name: "Status"
       priority: 0
       type: "string"

@@ -181,8 +181,7 @@ final class KubernetesWriter {
 
   /// Changes nothing but the number of pods, and only if nobody changed anything since it was read.
   void resize(ClusterNames names, StatefulSetView present, int replicas) {
-    var _ =
-        patchSet(names, present.uid(), present.resourceVersion(), "/spec/replicas", "" + replicas);
+    var _ = patchSet(names, present.uid(), unchanged(present), "/spec/replicas", "" + replicas);
   }
 
   /// Changes what its next pods are made from, under the same condition.
@@ -191,20 +190,25 @@ final class KubernetesWriter {
         patchSet(
             names,
             present.uid(),
-            present.resourceVersion(),
+            unchanged(present),
             "/spec/template",
             client.getKubernetesSerialization().asJson(template)));
   }
 
+  private static String unchanged(StatefulSetView set) {
+    return "{\"op\":\"test\",\"path\":\"/metadata/resourceVersion\",\"value\":\"%s\"}"
+        .formatted(set.resourceVersion());
+  }
+
   private StatefulSet patchSet(
-      ClusterNames names, String uid, String resourceVersion, String path, String json) {
+      ClusterNames names, String uid, String precondition, String path, String json) {
     String patch =
         """
         [{"op":"test","path":"/metadata/uid","value":"%s"},
-         {"op":"test","path":"/metadata/resourceVersion","value":"%s"},
+         %s,
          {"op":"replace","path":"%s","value":%s}]
         """
-            .formatted(uid, resourceVersion, path, json);
+            .formatted(uid, precondition, path, json);
     return client
         .apps()
         .statefulSets()
@@ -225,7 +229,10 @@ final class KubernetesWriter {
       patchSet(
           new ClusterNames(metadata.getNamespace(), metadata.getName()),
           metadata.getUid(),
-          metadata.getResourceVersion(),
+          // The StatefulSet controller writes the status at once, which changes the
+          // resourceVersion.
+          "{\"op\":\"test\",\"path\":\"/metadata/generation\",\"value\":%d}"
+              .formatted(metadata.getGeneration()),
           "/spec/template/metadata/annotations/"
               + ClusterNames.CONTAINER_ANNOTATION.replace("/", "~1"),
           '"' + present.get() + '"');

@@ -22,8 +22,8 @@ public enum Reason {
       Where.AVAILABLE,
       "Too few members respond to form a quorum. Writes and linearizable reads fail.",
       "Bring the named members back. Do not delete PVCs: they hold the only copies of the data. If"
-          + " members are permanently lost, follow [the quorum recovery"
-          + " runbook](runbooks/quorum-lost.md)."),
+          + " members are permanently lost, run kubectl coxswain recover NAME (see"
+          + " [the runbook](runbooks/quorum-lost.md))."),
   NO_LEADER(
       Where.AVAILABLE_AND_DEGRADED,
       "A quorum of members responds, but there is no confirmed leader.",
@@ -150,6 +150,14 @@ public enum Reason {
       Where.DEGRADED,
       "Some members are not ready or are lagging. The cluster still has a quorum.",
       "Check the named pods and their logs."),
+  MEMBERS_STARTING(
+      Where.AVAILABLE_AND_DEGRADED,
+      "Pods are being recreated without errors, as in a rolling restart, a drain or a resume.",
+      "Wait. After three minutes, or at the first error, this is reported as a fault."),
+  MEMBER_CRASH_LOOPING(
+      Where.DEGRADED,
+      "A member's container keeps exiting. The message has its termination message.",
+      "Fix the cause in the message. See [troubleshooting](troubleshooting.md)."),
   PODS_HINDERED(
       Where.DEGRADED,
       "A pod cannot be created, scheduled or started, for example because its image cannot be"

@@ -7,6 +7,10 @@ import java.util.stream.Stream;
 
 /// What the API server answered instead of doing what it was asked, for people.
 public final class ApiErrors {
+  /// All that the API server says when a `test` of a JSON patch fails. The operator uses those as preconditions.
+  private static final String PATCH_TEST_FAILED =
+      "the server rejected our request due to an error in our request";
+
   private ApiErrors() {}
 
   /// Whether what was to be changed is gone, or is no longer what was read.
@@ -18,7 +22,10 @@ public final class ApiErrors {
   /// Its own words, or ours where it said nothing.
   public static String describe(KubernetesClientException failure) {
     if (failure.getStatus() != null && failure.getStatus().getMessage() != null) {
-      return failure.getStatus().getMessage();
+      String message = failure.getStatus().getMessage();
+      return message.startsWith(PATCH_TEST_FAILED)
+          ? "the object changed after the operator had read it"
+          : message;
     }
     if (failure.getCode() > 0) {
       return "HTTP status %d with no message".formatted(failure.getCode());

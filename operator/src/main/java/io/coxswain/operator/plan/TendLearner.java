@@ -14,6 +14,7 @@ import io.coxswain.operator.operation.Removals;
 import io.coxswain.operator.storeclient.MemberReport;
 import io.coxswain.operator.view.ClusterMemory.CaughtUp;
 import io.coxswain.operator.view.ClusterView;
+import io.coxswain.operator.view.PodView;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -25,6 +26,8 @@ final class TendLearner implements Rule {
   static final long CAUGHT_UP_FOR_MILLIS = 1000;
 
   private static final Duration RECHECK = Duration.ofSeconds(1);
+
+  private static final Duration USUAL_START = Duration.ofSeconds(45);
 
   @Override
   public Optional<Decision> consider(Situation situation) {
@@ -46,10 +49,20 @@ final class TendLearner implements Rule {
                   member.started()
                       ? "the learner %s is catching up and will then be promoted to voter"
                           .formatted(pod)
-                      : "%s has not started yet: %s"
-                          .formatted(pod, Joins.trouble(situation.view(), pod));
+                      : starting(situation.view(), pod);
               return new Decision.Wait(Reason.SCALING_OUT, missing, RECHECK);
             }));
+  }
+
+  /// A pod needs a moment for its volume and its container, which is no trouble yet.
+  private static String starting(ClusterView view, String pod) {
+    boolean clean =
+        !view.hindrances().containsKey(pod)
+            && Optional.ofNullable(view.pods().get(pod)).flatMap(PodView::lastError).isEmpty()
+            && Joins.of(view, pod).filter(join -> Joins.late(view, join, USUAL_START)).isEmpty();
+    return clean
+        ? "%s is starting as a learner".formatted(pod)
+        : "%s has not started yet: %s".formatted(pod, Joins.trouble(view, pod));
   }
 
   /// A learner that the leader hears of is busy, however long it takes: another one would have to begin

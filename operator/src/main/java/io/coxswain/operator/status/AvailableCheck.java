@@ -7,12 +7,13 @@ import io.coxswain.operator.backup.Restores;
 import io.coxswain.operator.event.Reason;
 import io.coxswain.operator.view.ClusterView;
 import io.coxswain.operator.view.LeaderView;
-import io.coxswain.operator.view.PodView;
 import java.util.List;
 import java.util.Optional;
 
 /// `Available`: can clients read and write right now?
 final class AvailableCheck implements ConditionCheck {
+  private static final int MEMBERS_CHARACTERS_MAX = 700;
+
   @Override
   public String type() {
     return "Available";
@@ -52,6 +53,11 @@ final class AvailableCheck implements ConditionCheck {
           "%s is the leader; %d of %d voters are healthy"
               .formatted(leader.get().pod(), health.healthyCount(), health.voterCount()));
     }
+    if (CleanStarts.explainOutage(view)) {
+      return Finding.no(
+          Reason.MEMBERS_STARTING,
+          "the members are starting after a planned stop and have no leader yet");
+    }
     // One unanswered look may be a lost packet, or a leader that moves.
     return view.memory().leaderMissed()
         ? withoutLeader(view)
@@ -73,11 +79,25 @@ final class AvailableCheck implements ConditionCheck {
         : Finding.hindered(view.hindrances());
   }
 
+  /// Leaves room for the remedy within the length limit of a message.
+  private static String shortened(String members) {
+    return members.length() <= MEMBERS_CHARACTERS_MAX
+        ? members
+        : members.substring(0, MEMBERS_CHARACTERS_MAX) + "...";
+  }
+
+  private static String lastResort(ClusterView view, long answering) {
+    return answering == 0
+        ? "if all volumes are permanently lost, see docs/runbooks/everything-lost.md"
+        : "if they are permanently lost, run: kubectl coxswain recover %s -n %s"
+            .formatted(view.names().name(), view.names().namespace());
+  }
+
   private static Finding withoutLeader(ClusterView view) {
     int voters = Optional.ofNullable(view.status().votingMembers()).orElse(view.pods().size());
     long answering =
         view.answers().values().stream().filter(answer -> answer.answer().isPresent()).count();
-    long ready = view.pods().values().stream().filter(PodView::ready).count();
+    long ready = view.pods().keySet().stream().filter(view::isReady).count();
     if (answering == 0 && ready >= QuorumMath.quorum(voters)) {
       return Finding.unknown(
           Reason.UNREACHABLE,
@@ -87,12 +107,13 @@ final class AvailableCheck implements ConditionCheck {
     if (answering < QuorumMath.quorum(voters)) {
       return Finding.no(
           Reason.QUORUM_LOST,
-          "%d of %d voters respond, but a quorum needs %d; do not delete any PVC, and bring back %s"
+          "%d of %d voters respond, but a quorum needs %d; do not delete any PVC, and bring back %s; %s"
               .formatted(
                   answering,
                   voters,
                   QuorumMath.quorum(voters),
-                  SilentMembers.of(view).orElse("the other members")));
+                  SilentMembers.of(view).map(AvailableCheck::shortened).orElse("the other members"),
+                  lastResort(view, answering)));
     }
     return Finding.no(
         Reason.NO_LEADER,

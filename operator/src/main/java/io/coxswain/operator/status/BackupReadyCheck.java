@@ -15,6 +15,8 @@ public final class BackupReadyCheck implements ConditionCheck {
   /// Three times what is usual, so that the restart of a member raises no alarm.
   private static final Duration BEHIND_MAX = Duration.ofSeconds(15);
 
+  private static final Duration AGENT_START_MAX = Duration.ofMinutes(2);
+
   BackupReadyCheck() {}
 
   @Override
@@ -43,11 +45,16 @@ public final class BackupReadyCheck implements ConditionCheck {
     return Backups.rest(view)
         .map(why -> Finding.no(Reason.BACKUP_PENDING, why))
         .or(() -> Backups.report(view).map(report -> withEviction(view, of(spec, report))))
-        .orElseGet(() ->
-            Finding.no(
-                Reason.BACKUP_AGENT_DOWN,
-                "the backup agent is unavailable: "
-                    + view.helpers().silence(AuxiliaryPod.BACKUP, view.names())));
+        .orElseGet(() -> withoutAgent(view));
+  }
+
+  private static Finding withoutAgent(ClusterView view) {
+    Earlier earlier = Earlier.of(view, "BackupReady");
+    String silence = view.helpers().silence(AuxiliaryPod.BACKUP, view.names());
+    return earlier.is(Reason.NO_BACKUP)
+            || (earlier.is(Reason.BACKUP_PENDING) && !earlier.hasLasted(AGENT_START_MAX))
+        ? Finding.no(Reason.BACKUP_PENDING, "the backup agent is starting: " + silence)
+        : Finding.no(Reason.BACKUP_AGENT_DOWN, "the backup agent is unavailable: " + silence);
   }
 
   /// An agent that is evicted at every snapshot responds in between, and reports no problem of its own.

@@ -1,18 +1,35 @@
 package io.coxswain.operator.status;
 
 import io.coxswain.crd.v1alpha1.Condition;
+import io.coxswain.operator.decision.Decision;
+import io.coxswain.operator.event.Reason;
 import io.coxswain.operator.operation.Operations;
 import io.coxswain.operator.view.ClusterView;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /// All conditions, in the order in which status shows them.
 final class Conditions {
   private static final int MESSAGE_CHARACTERS_MAX = 1024;
+
+  /// Chosen or planned states. A fault that follows one of them must not inherit its age.
+  private static final Set<Reason> TIMED_APART =
+      Set.of(
+          Reason.NO_BACKUP,
+          Reason.NO_TLS,
+          Reason.NO_AUTH,
+          Reason.BACKUP_PAUSED,
+          Reason.BACKUP_PENDING,
+          Reason.HIBERNATING,
+          Reason.RESTORING,
+          Reason.IMPORTING,
+          Reason.MEMBERS_STARTING);
 
   private static final List<ConditionCheck> CHECKS =
       List.of(
@@ -36,17 +53,22 @@ final class Conditions {
     SequencedMap<String, Finding> findings = new LinkedHashMap<>();
     CHECKS.forEach(check -> findings.put(check.type(), check.check(input)));
     findings.putAll(Summary.of(input, findings));
+    Finding ready = Objects.requireNonNull(findings.get("Ready"));
+    if (input.decision() instanceof Decision.Rest && !ready.status().equals("True")) {
+      // The operator has nothing to do, but "Reconciled" would be wrong.
+      findings.put("Progressing", Finding.no(ready.reason(), ready.message()));
+    }
     return findings.entrySet().stream()
         .map(finding -> condition(input.view(), finding.getKey(), finding.getValue()))
         .toList();
   }
 
-  /// The conditions that stand there, one of them anew.
-  static List<Condition> replaced(ClusterView view, String type, Finding finding) {
+  /// The previous conditions, with some of them replaced.
+  static List<Condition> replaced(ClusterView view, SequencedMap<String, Finding> findings) {
     return Stream.concat(
             Optional.ofNullable(view.status().conditions()).orElse(List.of()).stream()
-                .filter(condition -> !condition.type().equals(type)),
-            Stream.of(condition(view, type, finding)))
+                .filter(condition -> !findings.containsKey(condition.type())),
+            findings.entrySet().stream().map(one -> condition(view, one.getKey(), one.getValue())))
         .toList();
   }
 
@@ -59,7 +81,7 @@ final class Conditions {
         view.now());
   }
 
-  /// One condition, whose time moves only if its status differs from the one before.
+  /// One condition, whose time moves only if its status changes, or a state of [#TIMED_APART] begins or ends.
   static Condition condition(
       List<Condition> present, String type, Finding finding, long generation, Instant now) {
     Optional<Condition> before =
@@ -72,8 +94,16 @@ final class Conditions {
         generation,
         before
             .filter(condition -> condition.status().equals(finding.status()))
+            .filter(condition -> isSameState(condition.reason(), finding.reason().pascalCase()))
             .map(Condition::lastTransitionTime)
             .orElseGet(() -> Operations.timestamp(now)));
+  }
+
+  private static boolean isSameState(String before, String now) {
+    return before.equals(now)
+        || TIMED_APART.stream()
+            .map(Reason::pascalCase)
+            .noneMatch(reason -> reason.equals(before) || reason.equals(now));
   }
 
   static String cut(String message) {

@@ -20,17 +20,20 @@ final class DegradedCheck implements ConditionCheck {
   public Finding check(StatusInput input) {
     ClusterView view = input.view();
     if (!input.bootstrapped()) {
-      return hindered(view)
+      return CrashLoops.finding(view)
+          .or(() -> hindered(view))
           .orElseGet(() -> Finding.no(Reason.BOOTSTRAPPING, "the initial members are starting"));
     }
     if (view.spec().hibernates()) {
       return Finding.hibernating();
     }
-    Optional<Health> known = input.health();
-    if (known.isEmpty()) {
-      return hindered(view).orElseGet(() -> withoutLeader(view));
-    }
-    Health health = known.get();
+    return CrashLoops.finding(view)
+        .or(() -> input.health().map(health -> withLeader(view, health)))
+        .or(() -> hindered(view))
+        .orElseGet(() -> withoutLeader(view));
+  }
+
+  private static Finding withLeader(ClusterView view, Health health) {
     TreeSet<String> troubled = new TreeSet<>(health.unhealthyPods(view));
     troubled.addAll(notReadyVoters(view, health));
     if (troubled.isEmpty() && !view.membersElsewhere().isEmpty()) {
@@ -44,6 +47,12 @@ final class DegradedCheck implements ConditionCheck {
     }
     if (troubled.isEmpty()) {
       return withHealthyMembers(view, health);
+    }
+    if (CleanStarts.areAll(view, troubled) && SpaceUse.exceeded(view).isEmpty()) {
+      return Finding.no(
+          Reason.MEMBERS_STARTING,
+          "waiting for %s to start; %d of %d voters are healthy"
+              .formatted(String.join(", ", troubled), health.healthyCount(), health.voterCount()));
     }
     String names =
         troubled.stream()
@@ -64,6 +73,9 @@ final class DegradedCheck implements ConditionCheck {
   }
 
   private static Finding withoutLeader(ClusterView view) {
+    if (CleanStarts.explainOutage(view)) {
+      return Finding.no(Reason.MEMBERS_STARTING, "the members are starting");
+    }
     return Finding.unknown(
         Reason.NO_LEADER,
         "member health is unknown because there is no confirmed leader"
@@ -92,7 +104,7 @@ final class DegradedCheck implements ConditionCheck {
     return view.membersByPod().entrySet().stream()
         .filter(entry -> health.voters().contains(entry.getValue().memberId()))
         .map(java.util.Map.Entry::getKey)
-        .filter(pod -> Optional.ofNullable(view.pods().get(pod)).filter(p -> p.ready()).isEmpty())
+        .filter(pod -> !view.isReady(pod))
         .toList();
   }
 }

@@ -1,6 +1,7 @@
 package io.coxswain.operator.status;
 
 import io.coxswain.operator.assess.LastKnownList;
+import io.coxswain.operator.assess.LostData;
 import io.coxswain.operator.assess.PodTrouble;
 import io.coxswain.operator.storeclient.Answer;
 import io.coxswain.operator.view.ClusterView;
@@ -31,7 +32,9 @@ final class SilentMembers {
   }
 
   private static String why(ClusterView view, String pod) {
-    return PodTrouble.of(view, pod)
+    return LostData.of(view, pod)
+        .map(loss -> "it " + loss.words())
+        .or(() -> PodTrouble.of(view, pod))
         .orElseGet(() -> answer(view, pod).map(Answer::silence).orElse("it was not queried"));
   }
 

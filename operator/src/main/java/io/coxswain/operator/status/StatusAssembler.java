@@ -18,6 +18,7 @@ import io.coxswain.operator.view.LeaderView;
 import io.coxswain.operator.view.PodView;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -68,10 +69,10 @@ public final class StatusAssembler {
 
   /// The status before, with word of a pass that failed.
   public static StoreClusterStatus afterFailure(ClusterView view, String why) {
-    return view.status()
-        .withConditions(
-            Conditions.replaced(
-                view, new ProgressingCheck().type(), Finding.unknown(Reason.PASS_FAILED, why)));
+    Finding failed = Finding.unknown(Reason.PASS_FAILED, why);
+    SequencedMap<String, Finding> findings = Summary.of(failed, false);
+    findings.putFirst(new ProgressingCheck().type(), failed);
+    return view.status().withConditions(Conditions.replaced(view, findings));
   }
 
   private static String selector(ClusterView view) {

@@ -7,35 +7,84 @@ import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.event.Reason;
 import io.coxswain.operator.storeclient.MemberReport;
 import io.coxswain.operator.view.ClusterView;
+import io.coxswain.operator.view.PodView;
+import java.time.Duration;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 
-/// `Ready`, `Reconciling` and `Stalled`: what the other conditions come to, in the words that `kubectl wait`, Flux and Argo CD know
-/// (kstatus). At any time one of the three is true.
+/// `Ready`, `Reconciling` and `Stalled`, following the kstatus convention that Flux reads. Exactly one of them is true, and all three carry
+/// the reason of the worst thing that is true. `kubectl get stc` shows that reason as `STATUS`.
 final class Summary {
+  /// Reasons of `Degraded` that mean that a member does not serve.
+  static final Set<Reason> MEMBER_FAULTS =
+      Set.of(
+          Reason.MEMBER_CRASH_LOOPING,
+          Reason.BELOW_QUORUM_MARGIN,
+          Reason.MEMBERS_UNHEALTHY,
+          Reason.PODS_HINDERED);
+
+  private static final Set<Reason> OUTAGES =
+      Set.of(Reason.QUORUM_LOST, Reason.NO_LEADER, Reason.UNREACHABLE, Reason.SPACE_EXCEEDED);
+
+  /// The operator is repairing a fault, which says more than the fault itself.
+  private static final Set<Reason> REPAIRS = Set.of(Reason.RECOVERING_QUORUM, Reason.REPLACING);
+
+  /// The operator does nothing because the spec says so.
+  private static final Set<Reason> STOPPED = Set.of(Reason.HIBERNATING, Reason.CHANGES_PAUSED);
+
+  /// A ready cluster shows the first of these that applies.
+  private static final List<Reason> WARNINGS =
+      List.of(
+          Reason.SPACE_RUNNING_OUT,
+          Reason.CERTIFICATE_EXPIRING,
+          Reason.BACKUP_STORAGE_FAILING,
+          Reason.BACKUP_FAILING,
+          Reason.BACKUP_AGENT_DOWN,
+          Reason.QUORUM_RECOVERED,
+          Reason.RESTORED);
+
+  /// Kubernetes gives a silent node this long too. Flux fails a rollout as soon as it sees `Stalled`.
+  private static final Duration SELF_HEALING_MAX = Duration.ofMinutes(5);
+
   /// What must hold, in the order in which a person would ask.
   private static final List<String> NEEDED =
       List.of("SpecAccepted", "VolumesReady", "Available", "MembersUpToDate");
 
   /// The members don't go by the whole spec yet.
   private static final Set<Reason> UNFINISHED =
-      EnumSet.of(Reason.BOOTSTRAPPING, Reason.CONFIGURING, Reason.CHANGING_USERS);
+      EnumSet.of(
+          Reason.BOOTSTRAPPING, Reason.CONFIGURING, Reason.CHANGING_USERS, Reason.OBJECTS_REFUSED);
 
   private static final Set<Reason> NO_CERTIFICATE =
       EnumSet.of(Reason.CERTIFICATE_NOT_ISSUED, Reason.CERTIFICATE_UNUSABLE);
 
-  private Summary() {}
+  private final ClusterView view;
+  private final Decision decision;
+  private final Map<String, Finding> findings;
+
+  /// @param stalled whether a person has to intervene
+  private record Verdict(Finding ready, boolean stalled) {}
+
+  private Summary(StatusInput input, Map<String, Finding> findings) {
+    this.view = input.view();
+    this.decision = input.decision();
+    this.findings = findings;
+  }
 
   /// @param findings of the other conditions, by type
   static SequencedMap<String, Finding> of(StatusInput input, Map<String, Finding> findings) {
-    Finding ready = ready(input, findings);
+    Verdict verdict = new Summary(input, findings).verdict();
+    return of(verdict.ready(), verdict.stalled());
+  }
+
+  static SequencedMap<String, Finding> of(Finding ready, boolean stalled) {
     boolean done = ready.status().equals("True");
-    boolean stalled = !done && input.decision() instanceof Decision.Blocked;
     Finding no = Finding.no(ready.reason(), ready.message());
     Finding yes = Finding.yes(ready.reason(), ready.message());
     SequencedMap<String, Finding> summary = new LinkedHashMap<>();
@@ -45,31 +94,134 @@ final class Summary {
     return summary;
   }
 
-  private static Finding ready(StatusInput input, Map<String, Finding> findings) {
-    Decision decision = input.decision();
-    if (Restores.running(input.view()).isPresent()
-        || (input.view().statefulSet().isEmpty() && NO_CERTIFICATE.contains(decision.why()))) {
+  private Verdict verdict() {
+    if (Restores.running(view).isPresent()
+        || (view.statefulSet().isEmpty() && NO_CERTIFICATE.contains(decision.why()))) {
       // That there are no volumes and no members only follows from it.
-      return Finding.no(decision.why(), decision.text());
+      return notReady(ofDecision());
+    }
+    return outage()
+        .or(this::memberFault)
+        .or(() -> unmet().map(this::notReady))
+        .orElseGet(() -> new Verdict(ready(), false));
+  }
+
+  private Optional<Verdict> outage() {
+    Finding available = finding("Available");
+    if (!OUTAGES.contains(available.reason())) {
+      return Optional.empty();
+    }
+    Earlier earlier = Earlier.of(view, "Available");
+    boolean permanent =
+        available.reason() == Reason.SPACE_EXCEEDED
+            || (available.reason() == Reason.QUORUM_LOST && CrashLoops.preventQuorum(view))
+            || (earlier.isAnyOf(OUTAGES) && earlier.hasLasted(SELF_HEALING_MAX));
+    return Optional.of(fault(available, permanent));
+  }
+
+  private Optional<Verdict> memberFault() {
+    Finding degraded = finding("Degraded");
+    if (!MEMBER_FAULTS.contains(degraded.reason())) {
+      return Optional.empty();
+    }
+    Earlier earlier = Earlier.of(view, "Degraded");
+    boolean permanent =
+        degraded.reason() == Reason.MEMBER_CRASH_LOOPING
+            || (earlier.isAnyOf(MEMBER_FAULTS) && earlier.hasLasted(SELF_HEALING_MAX));
+    return Optional.of(fault(degraded, permanent));
+  }
+
+  /// @param permanent whether it is unlikely to end by itself
+  private Verdict fault(Finding fault, boolean permanent) {
+    if (REPAIRS.contains(decision.why())) {
+      return notReady(ofDecision());
+    }
+    return isBlocked()
+        ? notReady(Finding.no(fault.reason(), decision.text() + "; also, " + fault.message()))
+        : new Verdict(
+            Finding.no(fault.reason(), fault.message()),
+            permanent && !(decision instanceof Decision.Act));
+  }
+
+  /// The first part of the spec that is not met yet.
+  private Optional<Finding> unmet() {
+    if (isBlocked() && !STOPPED.contains(decision.why())) {
+      return Optional.of(ofDecision());
     }
     return NEEDED.stream()
-        .map(type -> Objects.requireNonNull(findings.get(type)))
+        .map(this::finding)
         .filter(
             finding -> !finding.status().equals("True") && finding.reason() != Reason.HIBERNATING)
         .findFirst()
+        .map(this::withItsCause)
+        .or(() -> isUnfinished() ? Optional.of(ofDecision()) : Optional.empty())
+        .or(this::missingMembers);
+  }
+
+  /// A new member's PVC is unbound at first, which is part of the work in progress.
+  private Finding withItsCause(Finding unmet) {
+    return unmet.reason() == Reason.VOLUMES_PENDING && !(decision instanceof Decision.Rest)
+        ? Finding.no(decision.why(), decision.text() + "; " + unmet.message())
+        : unmet;
+  }
+
+  private Optional<Finding> missingMembers() {
+    List<String> starting =
+        view.names().pods(view.spec().wantedReplicas()).stream()
+            .filter(pod -> !view.isReady(pod))
+            .toList();
+    long serving = view.pods().values().stream().filter(PodView::ready).count();
+    if (hasItsMembers(view) && starting.isEmpty() && serving == view.spec().wantedReplicas()) {
+      return Optional.empty();
+    }
+    if (!(decision instanceof Decision.Rest)) {
+      return Optional.of(ofDecision());
+    }
+    return Optional.of(
+        Finding.no(
+            Reason.MEMBERS_STARTING,
+            starting.isEmpty()
+                ? "waiting for the members and their pods to match the spec"
+                : "waiting for %s to become ready".formatted(String.join(", ", starting))));
+  }
+
+  private Finding ready() {
+    return WARNINGS.stream()
+        .flatMap(reason -> findings.values().stream().filter(one -> one.reason() == reason))
+        .findFirst()
+        .map(warning -> Finding.yes(warning.reason(), warning.message()))
         .orElseGet(() ->
-            hasItsMembers(input.view()) && !isUnfinished(input)
+            decision instanceof Decision.Rest
                 ? Finding.yes(Reason.RECONCILED, "the cluster matches its spec")
-                : Finding.no(input.decision().why(), input.decision().text()));
+                : Finding.yes(decision.why(), decision.text()));
+  }
+
+  private Verdict notReady(Finding why) {
+    return new Verdict(why, isBlocked());
+  }
+
+  /// Hibernation needs nobody, even while the last pods stop.
+  private boolean isBlocked() {
+    return decision instanceof Decision.Blocked && decision.why() != Reason.HIBERNATING;
+  }
+
+  private Finding ofDecision() {
+    return Finding.no(decision.why(), decision.text());
+  }
+
+  private Finding finding(String type) {
+    return Objects.requireNonNull(findings.get(type));
   }
 
   /// Timeouts that follow the network are never finished; those of the spec are once they are in force.
-  private static boolean isUnfinished(StatusInput input) {
-    Reason doing = input.decision().why();
-    boolean fixed = input.view().spec().wantedTiming().wantedMode() == TimingSpec.Mode.FIXED;
+  private boolean isUnfinished() {
+    Reason doing = decision.why();
+    boolean fixed = view.spec().wantedTiming().wantedMode() == TimingSpec.Mode.FIXED;
     return UNFINISHED.contains(doing)
         || NO_CERTIFICATE.contains(doing)
-        || (fixed && doing == Reason.TUNING);
+        || (fixed && doing == Reason.TUNING)
+        // A rejected step leaves unfinished what it was to finish.
+        || (doing == Reason.WAITING_FOR_STORE && Earlier.of(view, "Ready").hasStatus("False"));
   }
 
   private static boolean hasItsMembers(ClusterView view) {

@@ -63,7 +63,7 @@ class ReasonTest {
       | Condition | Question | Healthy value |
       |---|---|---|
       | `Available` | Can clients read and write? | True |
-      | `Progressing` | Is the operator changing anything? The reason is the Status column of `kubectl get stc`. | False, `Reconciled` |
+      | `Progressing` | Is the operator changing anything? | False, `Reconciled` |
       | `Degraded` | Does something need attention, even if the cluster still works? | False |
       | `HeartbeatHealthy` | Do heartbeats arrive in time? If not, the reason names the cause. | True |
       | `TopologyHealthy` | Does the quorum survive the loss of any one node or zone? | True |
@@ -75,14 +75,18 @@ class ReasonTest {
       | `DataLossPossible` | Does a quorum recovery or an in-place restore await acknowledgement? | False |
       | `SpecAccepted` | Is the spec valid? | True |
       | `Paused` | Is `spec.paused` set? | False |
-      | `Ready` | Is the cluster available, and does it match its spec? | True |
+      | `Ready` | Is the cluster available, are all members ready, and does it match its spec? The reason is the `STATUS` column of `kubectl get stc`. | True |
       | `Reconciling` | If not ready: is the operator working on it, or waiting for something temporary? | False |
       | `Stalled` | If not ready: does someone have to intervene? | False |
       | `Finished` | On a StoreTask: has it ended, with any result? | True |
       | `Succeeded` | On a StoreTask: did it succeed? | True |
 
-      - `Ready`, `Reconciling` and `Stalled` summarize the other conditions, following the kstatus convention that Flux reads. Argo CD needs a
-        custom Lua health check for a custom resource, and Coxswain does not ship one.
+      - `Ready`, `Reconciling` and `Stalled` summarize the other conditions for [Flux and Argo CD](install.md#gitops). Exactly one of them is True.
+        They share the reason of the worst thing that is true: an outage, then a failed member, then a blocked or unfinished change. A ready cluster
+        shows a warning, such as `SpaceRunningOut` or `BackupFailing`, before `Reconciled`.
+      - `Stalled` is True at once for a blocked change, a crash loop or `SpaceExceeded`. Any other outage or failed member gets five minutes to
+        recover. While the operator replaces a member or recovers the quorum, `Reconciling` is True instead.
+      - `lastTransitionTime` also restarts when a chosen or planned state, such as `NoBackup` or `MembersStarting`, begins or ends.
       - `kubectl wait --for=condition=Available stc/NAME` waits until clients can use the cluster. `--for=condition=Ready` also waits until a spec
         change is rolled out. Every condition has an `observedGeneration`.
       - `TopologyHealthy` checks zones only if the nodes span at least three zones and the operator may read nodes. It can therefore be True for a

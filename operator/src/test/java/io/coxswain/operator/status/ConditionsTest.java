@@ -84,8 +84,8 @@ class ConditionsTest {
             "config-4"),
         story("nothing", _ -> {}, "Reconciling", "False", "Reconciled", "matches its spec"),
         story("nothing", _ -> {}, "Stalled", "False", "Reconciled", "matches its spec"),
-        story("paused at rest", c -> c.paused = true, "Ready", "True", "Reconciled", ""),
-        story("all asleep", asleep, "Ready", "True", "Reconciled", ""),
+        story("paused at rest", c -> c.paused = true, "Ready", "True", "ChangesPaused", ""),
+        story("all asleep", asleep, "Ready", "True", "Hibernating", ""),
         story("another quota", ConditionsTest::quota, "Ready", "False", "Configuring", "quota of"),
         story("another version", c -> c.version = "0.2.0", "Ready", "False", "RollingOut", "0.2.0"),
         story(

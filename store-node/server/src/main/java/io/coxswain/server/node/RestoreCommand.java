@@ -85,7 +85,8 @@ public final class RestoreCommand {
         new RocksStateStores(dataDir, MemoryBudget.of(memory.rocksBytes()))) {
       Restore restore =
           new Restore(disk, stores, memory, MemberCore.configuredTiming(config.member().timing()));
-      return describe(restore.run(source, config), dataDir);
+      Restore.Restored restored = restore.run(source, config);
+      return config.stage().isEmpty() ? describe(restored, dataDir) : describeStaged(restored);
     }
   }
 
@@ -107,6 +108,23 @@ public final class RestoreCommand {
         + restored.locked().stream()
             .map("Locked user, with its previous roles: %s\n"::formatted)
             .collect(Collectors.joining());
+  }
+
+  /// The operator shows this text in a StoreTask, whose reader has no use for paths inside the pod.
+  private static String describeStaged(Restore.Restored restored) {
+    SnapshotImport.Summary content = restored.content();
+    return "Restored revision %d, keys %d, leases %d, users %d, authentication %s. The new cluster ID is %x.\n"
+            .formatted(
+                content.revision(),
+                content.keys(),
+                content.leases(),
+                content.users(),
+                content.authEnabled() ? "on" : "off",
+                restored.identity().clusterId())
+        + (restored.locked().isEmpty()
+            ? ""
+            : "The operator gives the users of spec.auth.users their roles back. Other users stay locked until you grant them roles. Previous roles: %s.\n"
+                .formatted(String.join(", ", restored.locked())));
   }
 
   private static StoreFault refused(RestoreConfig config, String because, String remedy) {

@@ -1,0 +1,88 @@
+package io.coxswain.operator.status;
+
+import io.coxswain.crd.v1alpha1.MemberStatus;
+import io.coxswain.operator.event.Reason;
+import io.coxswain.operator.view.ClusterView;
+import io.coxswain.operator.view.PodView;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+
+/// Tells a member whose pod is being recreated, as in a rolling update or a drain, from a member that has failed.
+///
+/// A start counts as planned until the pod shows an error or [#START_MAX] has passed. After a fault, no start does until the fault has ended.
+final class CleanStarts {
+  private static final Duration START_MAX = Duration.ofMinutes(3);
+
+  /// A pod can be ready shortly before the leader sees that its member has caught up.
+  private static final Duration CATCH_UP_MAX = Duration.ofSeconds(30);
+
+  /// A member with the data from before a restore exits with this code until its volume is replaced.
+  private static final String GIVEN_UP = "[CLUSTER_GIVEN_UP]";
+
+  private CleanStarts() {}
+
+  /// Whether these unhealthy voters of a cluster with a quorum are all starting as planned.
+  static boolean areAll(ClusterView view, Collection<String> pods) {
+    Earlier degraded = Earlier.of(view, "Degraded");
+    return !degraded.isAnyOf(Summary.MEMBER_FAULTS)
+        && !isOverdue(degraded)
+        && pods.stream()
+            .allMatch(pod ->
+                view.names().ordinal(pod).isPresent()
+                    && !showsError(view, pod)
+                    && isNew(view, pod));
+  }
+
+  /// Whether the cluster has no leader only because its members start after a planned stop: hibernation, a restore, or the restart of the
+  /// only voter.
+  static boolean explainOutage(ClusterView view) {
+    Earlier available = Earlier.of(view, "Available");
+    boolean onlyVoterRestarts =
+        Integer.valueOf(1).equals(view.status().votingMembers())
+            && available.is(Reason.QUORUM_HEALTHY)
+            && view.pods().keySet().stream().allMatch(pod -> isNew(view, pod));
+    boolean planned =
+        onlyVoterRestarts
+            || available.is(Reason.HIBERNATING)
+            || available.is(Reason.RESTORING)
+            || (available.is(Reason.MEMBERS_STARTING) && !isOverdue(available));
+    return planned
+        && view.hindrances().isEmpty()
+        && view.pods().keySet().stream().noneMatch(pod -> showsError(view, pod));
+  }
+
+  private static boolean isOverdue(Earlier condition) {
+    return condition.is(Reason.MEMBERS_STARTING) && condition.hasLasted(START_MAX);
+  }
+
+  /// The errors of a pod that is being deleted are history.
+  private static boolean showsError(ClusterView view, String pod) {
+    return view.hindrances().containsKey(pod)
+        || Optional.ofNullable(view.pods().get(pod))
+            .filter(found -> !found.deleting())
+            .flatMap(PodView::lastError)
+            .filter(error -> !error.contains(GIVEN_UP))
+            .isPresent();
+  }
+
+  /// Whether the pod is on its way out, is missing, or has not served yet.
+  private static boolean isNew(ClusterView view, String name) {
+    PodView pod = view.pods().get(name);
+    if (pod == null || pod.deleting()) {
+      return true;
+    }
+    boolean starting = Earlier.of(view, "Degraded").is(Reason.MEMBERS_STARTING);
+    return Optional.ofNullable(view.status().members()).orElse(List.of()).stream()
+        .filter(member -> pod.uid().equals(member.podUid()))
+        .filter(member -> member.phase() == MemberStatus.Phase.RUNNING)
+        .filter(member -> member.role() != MemberStatus.Role.LEARNER)
+        .allMatch(member -> starting && pod.ready() && isRecent(view, member.since()));
+  }
+
+  private static boolean isRecent(ClusterView view, String since) {
+    return Instant.parse(since).plus(CATCH_UP_MAX).isAfter(view.now());
+  }
+}

@@ -1,0 +1,70 @@
+package io.coxswain.operator.status;
+
+import io.coxswain.operator.assess.LastKnownList;
+import io.coxswain.operator.assess.QuorumMath;
+import io.coxswain.operator.event.Reason;
+import io.coxswain.operator.view.ClusterView;
+import io.coxswain.operator.view.PodView;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/// Finds members whose container keeps exiting.
+final class CrashLoops {
+  private static final int RESTARTS_MIN = 2;
+
+  /// The restart count covers a pod's whole life, so by itself it does not tell a loop from one more crash.
+  private static final Duration SILENT_MIN = Duration.ofSeconds(20);
+
+  private CrashLoops() {}
+
+  /// The value of `Degraded` if a member is in a crash loop.
+  static Optional<Finding> finding(ClusterView view) {
+    String loops =
+        of(view).stream()
+            .map(pod ->
+                "%s is in a crash loop (see kubectl logs %s -n %s --previous); its container terminated with %s"
+                    .formatted(
+                        pod.name(),
+                        pod.name(),
+                        view.names().namespace(),
+                        pod.lastError().orElseThrow()))
+            .collect(Collectors.joining("; "));
+    return loops.isEmpty()
+        ? Optional.empty()
+        : Optional.of(Finding.yes(Reason.MEMBER_CRASH_LOOPING, loops));
+  }
+
+  /// Whether the other voters are too few for a quorum, so that waiting does not help.
+  static boolean preventQuorum(ClusterView view) {
+    int voters = Optional.ofNullable(view.status().votingMembers()).orElse(view.pods().size());
+    return voters - of(view).size() < QuorumMath.quorum(voters);
+  }
+
+  private static List<PodView> of(ClusterView view) {
+    Collection<String> members = members(view);
+    // The container runs for a moment at each attempt, which does not end a known loop.
+    boolean known = Earlier.of(view, "Degraded").is(Reason.MEMBER_CRASH_LOOPING);
+    return view.pods().values().stream()
+        .filter(pod -> members.contains(pod.name()) && !pod.ready() && !pod.deleting())
+        .filter(pod -> pod.restarts() >= RESTARTS_MIN && pod.lastError().isPresent())
+        .filter(pod -> known || (!pod.running() && view.silentFor(pod, SILENT_MIN)))
+        .toList();
+  }
+
+  /// The pod of a removed member is expected to exit, and a learner has its join deadline.
+  private static Collection<String> members(ClusterView view) {
+    if (!view.hasFormed()) {
+      return view.pods().keySet();
+    }
+    return view.membership().isEmpty()
+        ? LastKnownList.names(view)
+        : view.membersByPod().entrySet().stream()
+            .filter(member -> !member.getValue().learner())
+            .map(Map.Entry::getKey)
+            .toList();
+  }
+}
