@@ -22,12 +22,18 @@ class QuorumLostForGoodTest {
       assertThat(store.etcdctl("put", "k", "v0").ok()).contains("OK");
       TestBed.type("kubectl delete pvc data-config-0 data-config-1 --wait=false");
       TestBed.type("kubectl delete pod config-0 config-1");
-      store.await("a lost quorum", status -> is(status, "Available", "False"));
+      store.await("a quorum that cannot return", status -> is(status, "Stalled", "True"));
+      assertThat(TestBed.type("kubectl get stc config")).contains("QuorumLost");
+      assertThat(TestBed.type("kubectl coxswain status -A"))
+          .containsPattern("config .* QuorumLost");
+      assertThat(TestBed.type("kubectl coxswain status config"))
+          .containsIgnoringWhitespaces("kubectl coxswain recover config");
 
       for (String command : Runbook.commands(PAGE, "## On Kubernetes")) {
         String told = TestBed.type(command);
-        if (command.contains("get stt")) {
-          assertThat(told).contains("Succeeded", "the cluster was recovered from config-2");
+        if (command.contains("coxswain recover")) {
+          assertThat(told)
+              .contains("the cluster was recovered from config-2", "has 3 healthy members");
           assertThat(store.awaitSettled(3)).matches(now -> is(now, "DataLossPossible", "True"));
         }
       }

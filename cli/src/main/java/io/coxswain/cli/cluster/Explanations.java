@@ -65,6 +65,8 @@ public final class Explanations {
       return "the server requires a client certificate from a CA that it trusts: add --cert FILE"
           + " and --key FILE";
     }
-    return words;
+    return words.contains("Network closed for unknown reason")
+        ? "the connection was closed without a response"
+        : words;
   }
 }

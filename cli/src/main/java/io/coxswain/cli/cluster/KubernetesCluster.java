@@ -2,6 +2,7 @@ package io.coxswain.cli.cluster;
 
 import io.coxswain.cli.cluster.Members.Address;
 import io.coxswain.client.ClientCredentials;
+import io.coxswain.crd.v1alpha1.Condition;
 import io.coxswain.crd.v1alpha1.StoreCluster;
 import io.coxswain.crd.v1alpha1.StoreClusterStatus;
 import io.coxswain.crd.v1alpha1.StoreTask;
@@ -82,6 +83,13 @@ public final class KubernetesCluster implements Cluster {
 
   public static StoreClusterStatus status(StoreCluster resource) {
     return Objects.requireNonNullElse(resource.getStatus(), StoreClusterStatus.UNWRITTEN);
+  }
+
+  public static Optional<Condition> condition(StoreCluster resource, String type) {
+    return Stream.ofNullable(status(resource).conditions())
+        .flatMap(List::stream)
+        .filter(condition -> condition.type().equals(type))
+        .findFirst();
   }
 
   /// All of its StoreTasks, the oldest first.

@@ -1,5 +1,6 @@
 package io.coxswain.cli.cluster;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.coxswain.operator.schema.UntypedStoreCluster;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.Config;
@@ -11,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -58,9 +60,23 @@ public record Namespace(KubernetesClient client, String name) implements AutoClo
     return all.getFirst().getMetadata().getName();
   }
 
+  /// The StoreClusters of all namespaces.
+  public List<JsonNode> allClusters() {
+    return listed(
+            () -> client.resources(UntypedStoreCluster.class).inAnyNamespace().list().getItems())
+        .stream()
+        .map(one -> client.getKubernetesSerialization().convertValue(one, JsonNode.class))
+        .toList();
+  }
+
   private List<UntypedStoreCluster> clusters() {
+    return listed(
+        () -> client.resources(UntypedStoreCluster.class).inNamespace(name).list().getItems());
+  }
+
+  private List<UntypedStoreCluster> listed(Supplier<List<UntypedStoreCluster>> list) {
     try {
-      return client.resources(UntypedStoreCluster.class).inNamespace(name).list().getItems();
+      return list.get();
     } catch (KubernetesClientException refused) {
       if (refused.getCode() == HttpURLConnection.HTTP_NOT_FOUND) {
         throw new UserError(

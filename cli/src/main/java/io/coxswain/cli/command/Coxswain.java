@@ -31,6 +31,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
       MoveLeaderCommand.class,
       RestartCommand.class,
       ReplaceCommand.class,
+      RecoverCommand.class,
       BackupCommand.class,
       RestoreCommand.class,
       CompleteCommand.class

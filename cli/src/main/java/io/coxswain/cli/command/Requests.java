@@ -67,6 +67,19 @@ final class Requests {
     ask(cluster, terminal, verb, task, Requests::progress);
   }
 
+  /// Follows a task that was submitted earlier.
+  void resume(KubernetesCluster cluster, Terminal terminal, StoreTask task)
+      throws InterruptedException {
+    terminal.say("The StoreTask %s is in progress.".formatted(task.getMetadata().getName()));
+    if (!noWait) {
+      follow(cluster.client().resource(task), Requests::progress, terminal);
+    }
+  }
+
+  static boolean isFinished(StoreTask task) {
+    return progress(task).flatMap(Progress::succeeded).isPresent();
+  }
+
   private static Optional<Progress> progress(StoreTask task) {
     return Optional.ofNullable(task.getStatus())
         .map(status ->
@@ -107,7 +120,8 @@ final class Requests {
       throws InterruptedException {
     String told = "";
     for (int polls = 1; ; polls++) {
-      Optional<Progress> now = progress.apply(read(request));
+      Optional<Progress> now =
+          progress.apply(read(request, "the request was deleted before it finished."));
       if (now.isEmpty() && polls == UNANSWERED_POLLS) {
         terminal.say(
             "Still waiting for the operator to respond. Check that it is running and watches this"
@@ -131,11 +145,10 @@ final class Requests {
   }
 
   /// An API server that is away for a moment does not end the wait: the act goes on.
-  private static <T> T read(Resource<T> request) throws InterruptedException {
+  static <T> T read(Resource<T> request, String ifGone) throws InterruptedException {
     for (int failed = 0; ; failed++) {
       try {
-        return Optional.ofNullable(request.get())
-            .orElseThrow(() -> new UserError("the request was deleted before it finished."));
+        return Optional.ofNullable(request.get()).orElseThrow(() -> new UserError("%s", ifGone));
       } catch (KubernetesClientException unanswered) {
         if (failed == FAILED_POLLS_MAX || unanswered.getCode() / 100 == 4) {
           throw unanswered;

@@ -1,13 +1,19 @@
 package io.coxswain.cli.command;
 
 import io.coxswain.cli.cluster.Cluster;
+import io.coxswain.cli.cluster.Namespace;
+import io.coxswain.cli.cluster.UserError;
 import io.coxswain.cli.report.ClusterReport;
 import io.coxswain.cli.report.ClusterReports;
 import io.coxswain.cli.report.Facts;
+import io.coxswain.cli.report.Overview;
+import io.coxswain.cli.screen.OverviewScreen;
 import io.coxswain.cli.screen.StatusScreen;
+import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(
@@ -18,15 +24,41 @@ final class StatusCommand extends Subcommand {
   @Parameters(arity = "0..1", paramLabel = "NAME", description = OPTIONAL_NAME)
   @Nullable String name;
 
+  @Option(
+      names = {"-A", "--all-namespaces"},
+      description = "List the StoreClusters of all namespaces, the worst first.")
+  boolean all;
+
   @Mixin WatchOptions watch = new WatchOptions();
   @Mixin OutputOptions output = new OutputOptions();
 
   @Override
   public Integer call() throws InterruptedException {
+    if (all) {
+      showAll();
+      return 0;
+    }
     try (Cluster cluster = target().open(name)) {
       watch.show(terminal(), output.format, () -> frame(cluster));
     }
     return 0;
+  }
+
+  private void showAll() throws InterruptedException {
+    if (name != null) {
+      throw new UserError("specify a StoreCluster (%s) or --all-namespaces, not both.", name);
+    }
+    try (Namespace connection = target().anyNamespace()) {
+      watch.show(
+          terminal(),
+          output.format,
+          () -> frame(Overview.of(connection.allClusters(), Instant.now())));
+    }
+  }
+
+  private WatchOptions.Frame frame(Overview overview) {
+    return new WatchOptions.Frame(
+        overview, OverviewScreen.of(overview, terminal().style()), overview.at());
   }
 
   private WatchOptions.Frame frame(Cluster cluster) {

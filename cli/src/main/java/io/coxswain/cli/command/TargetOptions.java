@@ -112,6 +112,15 @@ final class TargetOptions {
         opened, name == null ? opened.onlyCluster() : withoutKind(name), credentials(Map.of()));
   }
 
+  /// The connection for a command about all namespaces.
+  Namespace anyNamespace() {
+    if (endpoints != null) {
+      throw new UserError(
+          "--all-namespaces lists StoreClusters and cannot be used with --endpoints.");
+    }
+    return Namespace.open(kubeconfig, context, namespace);
+  }
+
   /// kubectl's `stc/config` is taken, too.
   private static String withoutKind(String name) {
     String bare = name.replaceFirst("^(stc|storeclusters?(\\.coxswain\\.dev)?)/", "");

@@ -73,9 +73,6 @@ public record Facts(
   }
 
   Optional<Condition> condition(String type) {
-    return Optional.ofNullable(status().conditions()).stream()
-        .flatMap(List::stream)
-        .filter(condition -> condition.type().equals(type))
-        .findFirst();
+    return resource.flatMap(found -> KubernetesCluster.condition(found, type));
   }
 }

@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Everything that is amiss: silent members, the findings of the diagnosis, and conditions that are not good. Causes come before their consequences.
+/// Everything that is amiss: silent members, the findings of the diagnosis, and conditions that are not good. A lost quorum comes first, and otherwise causes come before their consequences.
 final class Problems {
   /// @param good its status when nothing is amiss
   private record Watched(String type, String good, boolean harmful) {}
@@ -48,6 +48,12 @@ final class Problems {
   /// These pass by themselves, or were asked for.
   private static final Set<Reason> MILD =
       Set.of(
+          Reason.BOOTSTRAPPING,
+          Reason.MEMBERS_STARTING,
+          Reason.HIBERNATING,
+          Reason.RESTORING,
+          Reason.IMPORTING,
+          Reason.CERTIFICATES_PENDING,
           Reason.RESIZING,
           Reason.MIGRATING_VOLUMES,
           Reason.BACKUP_PENDING,
@@ -57,15 +63,22 @@ final class Problems {
           Reason.CHANGES_PAUSED);
 
   private final Facts facts;
+  private final boolean withoutQuorum;
   private final List<Problem> found = new ArrayList<>();
 
-  private Problems(Facts facts) {
+  private Problems(Facts facts, @Nullable Boolean available) {
     this.facts = facts;
+    this.withoutQuorum =
+        Boolean.FALSE.equals(available)
+            || facts
+                .condition("Available")
+                .filter(one -> one.reason().equals(Reason.QUORUM_LOST.pascalCase()))
+                .isPresent();
   }
 
   /// @param available null: unknown
   static List<Problem> of(Facts facts, List<Member> members, @Nullable Boolean available) {
-    Problems problems = new Problems(facts);
+    Problems problems = new Problems(facts, available);
     problems.silent(members);
     problems.findings();
     problems.corruption();
@@ -76,7 +89,10 @@ final class Problems {
     facts.resource().ifPresent(problems::unseen);
     facts.resource().flatMap(Exposure::problem).ifPresent(problems.found::add);
     return problems.found.stream()
-        .sorted(Comparator.comparing(problem -> !problem.harmful()))
+        .sorted(
+            Comparator.comparing((Problem problem) -> !problem.harmful())
+                .thenComparing(
+                    problem -> !problem.reason().equals(Reason.QUORUM_LOST.pascalCase())))
         .toList();
   }
 
@@ -100,6 +116,9 @@ final class Problems {
       return;
     }
     for (Member member : silent) {
+      if (PlannedWork.explainsSilence(facts, member.name())) {
+        continue;
+      }
       String termination =
           facts.memberStatuses().stream()
               .filter(status -> status.name().equals(member.name()))
@@ -134,10 +153,7 @@ final class Problems {
       return "It ran out of memory: check spec.pod.resources.limits.memory, and Java options in"
           + " spec.pod.env. docs/troubleshooting.md lists the causes.";
     }
-    return facts
-            .condition("Available")
-            .filter(one -> one.reason().equals(Reason.QUORUM_LOST.pascalCase()))
-            .isPresent()
+    return withoutQuorum
         ? "Keep its PVC: the cluster has no quorum."
         : "If its node or disk is permanently lost, run: kubectl coxswain replace %s %s -n %s"
             .formatted(cluster.getName(), member, cluster.getNamespace());
@@ -227,17 +243,23 @@ final class Problems {
     }
     Condition condition = bad.get();
     Reason reason = Reason.ofFinding(condition.reason());
-    if (!CHOSEN.contains(reason)) {
+    if (!CHOSEN.contains(reason) && !followsFromLostQuorum(reason)) {
       found.add(
           new Problem(
               condition.reason(),
               "",
-              watched.harmful() && !MILD.contains(reason),
+              watched.harmful() && !MILD.contains(reason) && !PlannedWork.explains(facts, reason),
               condition.lastTransitionTime(),
               condition.message(),
               "",
               remedy(reason)));
     }
+  }
+
+  /// These would repeat the silent members, or advise waiting for an election that cannot succeed.
+  private boolean followsFromLostQuorum(Reason reason) {
+    return (reason == Reason.NO_LEADER || reason == Reason.MEMBER_CRASH_LOOPING)
+        && found.stream().anyMatch(one -> one.reason().equals(Reason.QUORUM_LOST.pascalCase()));
   }
 
   private void unseen(StoreCluster resource) {
@@ -261,7 +283,10 @@ final class Problems {
     String text = reason.nextAction().replaceAll("\\[[^]]+]\\(([^)]+)\\)", "docs/$1");
     return facts
         .resource()
-        .map(cluster -> text.replaceAll("(?<!delete )NAME", cluster.getMetadata().getName()))
-        .orElse(text);
+        .map(StoreCluster::getMetadata)
+        .map(cluster ->
+            text.replace("recover NAME", "recover NAME -n " + cluster.getNamespace())
+                .replaceAll("(?<!delete )NAME", cluster.getName()))
+        .orElseGet(() -> text.replace("run kubectl coxswain recover NAME", "recover the quorum"));
   }
 }

@@ -47,7 +47,7 @@ final class MemberPicture {
                       .map(one -> one.harmful() ? one.reason() : "(%s)".formatted(one.reason()))
                       .collect(Collectors.joining(", ", "◀ ", ""))));
     }
-    return table.text(style);
+    return table.fitted(style, List.of("ZONE", "NODE", "DATA", "PAUSE", "SYNC"));
   }
 
   private static Tone tone(List<Problem> problems) {

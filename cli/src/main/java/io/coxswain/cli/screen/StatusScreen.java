@@ -70,6 +70,9 @@ public final class StatusScreen {
             .filter(Problem::harmful)
             .map(StatusScreen::name)
             .collect(Collectors.joining(", "));
+    if (causes.isEmpty() && Boolean.FALSE.equals(report.available())) {
+      causes = report.problems().stream().findFirst().map(StatusScreen::name).orElse("");
+    }
     String state =
         report.available() == null
             ? "is in an unknown state"
@@ -77,11 +80,20 @@ public final class StatusScreen {
     Tone tone = Boolean.TRUE.equals(report.available()) ? Tone.WARNING : Tone.BAD;
     text.append(
         report.healthy()
-            ? style.wrapped("", Tone.GOOD, report.cluster() + " is healthy")
+            ? style.wrapped("", Tone.GOOD, report.cluster() + " is healthy" + work())
             : style.wrapped(
                 "",
                 tone,
                 report.cluster() + " " + state + (causes.isEmpty() ? "" : ": " + causes)));
+  }
+
+  /// Planned work belongs in the verdict, because it explains a missing member.
+  private String work() {
+    return Optional.ofNullable(report.operator())
+        .map(Operator::reason)
+        .filter(reason -> !reason.equals("Reconciled"))
+        .map(" (%s)"::formatted)
+        .orElse("");
   }
 
   private static String name(Problem problem) {

@@ -8,6 +8,7 @@ import java.util.stream.IntStream;
 /// Columns as kubectl prints them. A column whose cells are all empty is left out.
 final class Table {
   private final List<Row> rows = new ArrayList<>();
+  private final List<String> hidden = new ArrayList<>();
 
   private record Row(Tone tone, List<String> cells) {}
 
@@ -18,6 +19,28 @@ final class Table {
   /// As many cells as there are headings.
   void add(Tone tone, List<String> cells) {
     rows.add(new Row(tone, cells));
+  }
+
+  /// The text, without as many of these columns as it takes to fit the terminal.
+  ///
+  /// @param expendable headings, the least important first
+  String fitted(Style style, List<String> expendable) {
+    for (String heading : expendable) {
+      if (IntStream.range(0, headings().size())
+                  .map(this::width)
+                  .filter(width -> width > 0)
+                  .map(width -> width + 2)
+                  .sum()
+              - 2
+          > style.columns()) {
+        hidden.add(heading);
+      }
+    }
+    return text(style);
+  }
+
+  private List<String> headings() {
+    return rows.getFirst().cells();
   }
 
   String text(Style style) {
@@ -37,7 +60,8 @@ final class Table {
   }
 
   private int width(int column) {
-    return rows.stream().skip(1).allMatch(row -> row.cells().get(column).isEmpty())
+    return hidden.contains(headings().get(column))
+            || rows.stream().skip(1).allMatch(row -> row.cells().get(column).isEmpty())
         ? 0
         : rows.stream().mapToInt(row -> row.cells().get(column).length()).max().orElse(0);
   }

@@ -90,9 +90,19 @@ public record Terminal(
       throw new UserError(
           "cancelled: there is no terminal for the confirmation prompt. Add --yes to proceed.");
     }
-    err.printf("Type %s to confirm: ", word);
-    if (!word.equals(Objects.requireNonNullElse(keyboard.readLine(), "").strip())) {
+    if (!types(keyboard, word)) {
       throw new UserError("cancelled: nothing was changed.");
     }
+  }
+
+  /// Whether the person types the word. Without a terminal the answer is no.
+  public boolean asks(String loss, String word) throws IOException {
+    say(loss);
+    return keyboard != null && types(keyboard, word);
+  }
+
+  private boolean types(BufferedReader input, String word) throws IOException {
+    err.printf("Type %s to confirm: ", word);
+    return word.equals(Objects.requireNonNullElse(input.readLine(), "").strip());
   }
 }

@@ -80,6 +80,53 @@ class KubernetesCommandsIT {
   }
 
   @Test
+  void statusOfAllNamespacesListsTheWorstFirst() throws IOException {
+    cluster.update(
+        """
+        status:
+          ready: 3/3
+          leader: {name: config-1}
+          conditions: [{type: Ready, status: "True", reason: Reconciled, message: fine}]
+        """);
+    cluster.api.apply(
+        """
+        kind: StoreCluster
+        metadata: {name: locks, namespace: web, generation: 2}
+        status:
+          observedGeneration: 2
+          ready: 0/3
+          conditions:
+          - {type: Available, status: "False", reason: QuorumLost}
+          - {type: Ready, status: "False", reason: QuorumLost, message: 1 of 3 voters respond}
+        """);
+    cluster.api.apply(
+        "kind: StoreCluster\n"
+            + "metadata: {name: odd, namespace: web, generation: 1}\n"
+            + "spec: {replicas: many}");
+
+    assertThat(cli.run("status", "-A").ok())
+        .isEqualTo(
+            """
+            NAMESPACE  NAME    READY  LEADER    STATE        STATUS
+            web        locks   0/3    -         unavailable  QuorumLost
+            web        odd     -      -         reconciling  OperatorSilent
+            shop       config  3/3    config-1  ready        Reconciled
+
+            web/locks
+              1 of 3 voters respond
+
+            web/odd
+              the operator has not reconciled the current spec
+            """);
+    assertThat(cli.run("status", "--all-namespaces", "-o", "json").json().findValuesAsText("name"))
+        .containsExactly("locks", "odd", "config");
+    assertThat(cli.run("status", "config", "-A").error()).contains("not both");
+    assertThat(cli.run("status", "-A", "--endpoints=127.0.0.1:1").error()).contains("--endpoints");
+    cluster.api.fail("storeclusters", 403);
+    assertThat(cli.run("status", "-A").error()).contains("RBAC permissions");
+  }
+
+  @Test
   void aMissingClusterIsExplained() {
     assertThat(cli.run("status", "other").error())
         .contains("no StoreCluster other in namespace shop", "in this namespace: config");

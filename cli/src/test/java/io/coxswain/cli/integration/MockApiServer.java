@@ -42,13 +42,14 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// A Kubernetes API server on loopback with what the command line uses: get, list, create, dry-run patch, pod logs and port forwarding.
+/// A Kubernetes API server on loopback with what the command line uses: get, list, create, delete, dry-run patch, pod logs and port forwarding.
 /// It has no validation, defaults or controllers.
 final class MockApiServer implements AutoCloseable {
   private static final Pattern PATH =
@@ -63,6 +64,7 @@ final class MockApiServer implements AutoCloseable {
   private final Queue<JsonNode> statuses = new ArrayDeque<>();
   private final List<Write> writes = new ArrayList<>();
   private final Channel server;
+  private Consumer<Write> reaction = _ -> {};
 
   private record Key(String resource, @Nullable String namespace, String name) {}
 
@@ -137,6 +139,11 @@ final class MockApiServer implements AutoCloseable {
   /// Plays the operator: each read of a created object returns the next of these statuses, and then stays at the last.
   synchronized void reportStatuses(String... manifests) {
     Stream.of(manifests).map(MockApiServer::yaml).forEach(statuses::add);
+  }
+
+  /// Plays a controller that reacts to each write at once.
+  synchronized void onWrite(Consumer<Write> controller) {
+    reaction = controller;
   }
 
   synchronized List<Write> writes() {
@@ -238,6 +245,10 @@ final class MockApiServer implements AutoCloseable {
       return new Response(201, object.toString());
     }
     writes.add(write);
+    reaction.accept(write);
+    if (write.method().equals("DELETE")) {
+      return new Response(200, String.valueOf(objects.remove(key(path, path.group("name")))));
+    }
     if (write.method().equals("PATCH")) {
       JsonNode present = requireNonNull(objects.get(key(path, path.group("name"))));
       return new Response(200, merged(present, object).toString());

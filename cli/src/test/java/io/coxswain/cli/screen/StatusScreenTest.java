@@ -42,12 +42,16 @@ class StatusScreenTest {
   private final PlayedMembers members = new PlayedMembers();
 
   private static ClusterReport report(List<Reply<DescribeResponse>> replies) {
+    return report(replies, RESOURCE);
+  }
+
+  private static ClusterReport report(List<Reply<DescribeResponse>> replies, String resource) {
     return ClusterReports.of(
         new Facts(
             "shop/config",
             NOW,
             replies,
-            Optional.of(new KubernetesSerialization().unmarshal(RESOURCE, StoreCluster.class)),
+            Optional.of(new KubernetesSerialization().unmarshal(resource, StoreCluster.class)),
             List.of(),
             Map.of("Secret config-server-tls", NOW.plus(Duration.ofDays(61)))));
   }
@@ -111,6 +115,65 @@ class StatusScreenTest {
     assertThat(StatusScreen.diagnosis(report, Style.PLAIN))
         .startsWith("shop/config IS UNAVAILABLE")
         .contains("1 of 3 voters respond", "no space left", "docs/runbooks/quorum-lost.md");
+  }
+
+  @Test
+  void aLostQuorumComesFirstWithItsOnlyRemedy() {
+    members.silent.addAll(List.of(0, 2));
+    String lost =
+        RESOURCE.replace("\"True\", reason: QuorumHealthy", "\"False\", reason: QuorumLost")
+            + "  - {type: Degraded, status: Unknown, reason: NoLeader, message: unknown}\n";
+
+    assertThat(StatusScreen.status(report(members.replies(), lost), Style.PLAIN))
+        .startsWith("shop/config IS UNAVAILABLE: QuorumLost")
+        .containsIgnoringWhitespaces("kubectl coxswain recover config -n shop")
+        .doesNotContain("replace", "election.");
+  }
+
+  @Test
+  void aPlannedRestartIsNoProblemButAnotherSilentMemberIs() {
+    String restarting =
+        RESOURCE
+                .replace("Voter, zone: a", "Voter, phase: Pending, zone: a")
+                .replace("Voter, zone: c", "Voter, phase: Running, zone: c")
+                .replace("\"False\", reason: Reconciled", "\"True\", reason: RollingOut")
+            + "  - {type: Degraded, status: \"False\", reason: MembersStarting, message: wait}\n";
+    members.silent.add(0);
+    assertThat(StatusScreen.status(report(members.replies(), restarting), Style.PLAIN))
+        .startsWith("shop/config is healthy (RollingOut)\n")
+        .doesNotContain("MemberSilent");
+
+    members.silent.set(0, 2);
+    assertThat(StatusScreen.status(report(members.replies(), restarting), Style.PLAIN))
+        .startsWith("shop/config is available but has problems: MemberSilent (config-2)\n");
+  }
+
+  @Test
+  void aJoiningMemberAndItsUnboundVolumeAreNoProblem() {
+    String joining =
+        RESOURCE.replace(
+                "  members:\n",
+                "  operation: {type: AddMember, member: config-3, step: Start, startedAt:"
+                    + " '2026-12-25T11:59:50Z'}\n"
+                    + "  members:\n"
+                    + "  - {name: config-3, role: Learner, phase: Pending}\n")
+            + "  - {type: VolumesReady, status: \"False\", reason: VolumesPending, message:"
+            + " wait}\n";
+
+    assertThat(report(members.replies(), joining).healthy()).isTrue();
+    assertThat(report(members.replies(), joining.replace("11:59:50", "11:50:00")).problems())
+        .filteredOn(ClusterReport.Problem::harmful)
+        .extracting(ClusterReport.Problem::reason)
+        .containsExactly("MemberSilent", "VolumesPending");
+  }
+
+  @Test
+  void aNarrowTerminalGetsFewerColumns() {
+    members.findings.add(slowDisk("syncs take 840 ms"));
+    String screen = StatusScreen.status(report(members.replies()), new Style(false, true, 60));
+
+    assertThat(screen.lines()).allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(60));
+    assertThat(screen).contains("SYNC", "◀ SlowDisk").doesNotContain("ZONE");
   }
 
   @Test

@@ -1,0 +1,122 @@
+package io.coxswain.cli.command;
+
+import io.coxswain.cli.cluster.KubernetesCluster;
+import io.coxswain.cli.cluster.UserError;
+import io.coxswain.crd.v1alpha1.Condition;
+import io.coxswain.crd.v1alpha1.StoreCluster;
+import io.coxswain.crd.v1alpha1.StoreTask;
+import io.coxswain.crd.v1alpha1.StoreTaskSpec;
+import io.coxswain.operator.event.Reason;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+    name = "recover",
+    description =
+        "Recover a permanently lost quorum from one surviving member, and wait until all members"
+            + " are back. Run it again to continue after an interruption.")
+final class RecoverCommand extends Subcommand {
+  @Parameters(index = "0", paramLabel = "NAME", description = NAME)
+  String name = "";
+
+  @Option(
+      names = "--survivor",
+      paramLabel = "MEMBER",
+      description = "The member to recover from. Default: the one with the most recent Raft log.")
+  @Nullable String survivor;
+
+  @Option(
+      names = "--delete-old-volumes",
+      description =
+          "Do not ask before deleting the PVCs of lost members that still hold data. --yes does"
+              + " not cover them.")
+  boolean deleteOldVolumes;
+
+  @Option(
+      names = "--wait-minutes",
+      paramLabel = "N",
+      description = "How long to wait for new members after the quorum is back. Default: 30.")
+  int waitMinutes = 30;
+
+  @Mixin Consent consent = new Consent();
+  @Mixin Requests requests = new Requests();
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    if (waitMinutes < 0) {
+      throw new UserError("--wait-minutes must not be negative.");
+    }
+    try (KubernetesCluster cluster =
+        target().kubernetes(name, "Follow docs/runbooks/quorum-lost.md.")) {
+      recoverQuorum(cluster);
+      if (!requests.noWait) {
+        new Rejoin(cluster, terminal(), deleteOldVolumes).await(Duration.ofMinutes(waitMinutes));
+      }
+    }
+    return 0;
+  }
+
+  /// Starts the recovery, or takes up one that an earlier run has started.
+  private void recoverQuorum(KubernetesCluster cluster) throws IOException, InterruptedException {
+    StoreCluster resource = cluster.resource();
+    Requests.requireMembers(cluster, survivor == null ? List.of() : List.of(survivor));
+    Optional<StoreTask> open = openTask(cluster);
+    if (open.isPresent()) {
+      requests.resume(cluster, terminal(), open.get());
+    } else if (hasNoLeader(resource)) {
+      consent.require(
+          terminal(),
+          "This makes %s the only member of %s. Writes that only the other members had are permanently lost. If those members can start again with their data, start them instead."
+              .formatted(
+                  survivor == null ? "the surviving member with the most recent data" : survivor,
+                  cluster.title()),
+          cluster.names().name());
+      StoreTaskSpec.RecoverQuorum recover = new StoreTaskSpec.RecoverQuorum(survivor);
+      requests.task(
+          cluster,
+          terminal(),
+          "recover",
+          new StoreTaskSpec(cluster.names().name(), null, null, null, recover, null, null, null));
+    } else if (Rejoin.condition(resource, "DataLossPossible", Reason.QUORUM_RECOVERED).isEmpty()) {
+      throw new UserError(
+          "%s has not lost its quorum: %s. Run kubectl coxswain diagnose %s -n %s.",
+          cluster.title(),
+          KubernetesCluster.condition(resource, "Available")
+              .map(Condition::message)
+              .orElse("the operator has not reported on it yet"),
+          cluster.names().name(),
+          cluster.names().namespace());
+    }
+  }
+
+  private Optional<StoreTask> openTask(KubernetesCluster cluster) {
+    for (StoreTask task : cluster.tasks()) {
+      StoreTaskSpec.RecoverQuorum asked = task.getSpec().recoverQuorum();
+      if (asked == null || Requests.isFinished(task)) {
+        continue;
+      }
+      if (survivor != null && !survivor.equals(asked.survivor())) {
+        throw new UserError(
+            "a recovery without --survivor %s is in progress. To cancel it: kubectl delete"
+                + " storetask %s -n %s",
+            survivor, task.getMetadata().getName(), cluster.names().namespace());
+      }
+      return Optional.of(task);
+    }
+    return Optional.empty();
+  }
+
+  /// The operator makes the exact checks.
+  private static boolean hasNoLeader(StoreCluster resource) {
+    return Stream.of(Reason.QUORUM_LOST, Reason.NO_LEADER, Reason.UNREACHABLE)
+        .anyMatch(reason -> Rejoin.condition(resource, "Available", reason).isPresent());
+  }
+}

@@ -1,0 +1,151 @@
+package io.coxswain.cli.command;
+
+import io.coxswain.cli.cluster.KubernetesCluster;
+import io.coxswain.cli.cluster.UserError;
+import io.coxswain.cli.screen.Terminal;
+import io.coxswain.crd.v1alpha1.Condition;
+import io.coxswain.crd.v1alpha1.StoreCluster;
+import io.coxswain.crd.v1alpha1.StoreClusterStatus;
+import io.coxswain.operator.event.Reason;
+import io.coxswain.operator.view.ClusterNames;
+import io.fabric8.kubernetes.api.model.DeleteOptionsBuilder;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/// Follows a cluster from a recovered quorum back to its full size.
+///
+/// The operator reuses empty PVCs by itself. It stops with `VolumeKept` at a PVC that holds a lost member's data, which is deleted here with
+/// the user's consent.
+///
+/// @param deleteOldVolumes the user has given that consent in advance
+record Rejoin(KubernetesCluster cluster, Terminal terminal, boolean deleteOldVolumes) {
+  private static final Duration POLL = Duration.ofMillis(500);
+
+  /// The condition, if it has this reason.
+  static Optional<Condition> condition(StoreCluster resource, String type, Reason reason) {
+    return KubernetesCluster.condition(resource, type)
+        .filter(found -> found.reason().equals(reason.pascalCase()));
+  }
+
+  /// @param patience does not include the time at a prompt
+  void await(Duration patience) throws IOException, InterruptedException {
+    String told = "";
+    for (long polls = patience.dividedBy(POLL); ; polls--) {
+      StoreCluster resource =
+          Requests.read(
+              cluster.objects(StoreCluster.class).withName(cluster.names().name()),
+              "the StoreCluster was deleted.");
+      if (isComplete(resource)) {
+        conclude(resource);
+        return;
+      }
+      Optional<Condition> kept = condition(resource, "Progressing", Reason.VOLUME_KEPT);
+      String message =
+          KubernetesCluster.condition(resource, "Progressing").map(Condition::message).orElse("");
+      if (kept.isPresent()) {
+        makeRoom(resource, message);
+      } else if (!message.equals(told)) {
+        terminal.say(message);
+        told = message;
+      }
+      if (polls <= 0) {
+        throw new UserError(
+            "not all members are back yet: %s. The operator continues. To keep waiting, run this"
+                + " command again.",
+            message);
+      }
+      Thread.sleep(POLL);
+    }
+  }
+
+  private static boolean isComplete(StoreCluster resource) {
+    StoreClusterStatus status = KubernetesCluster.status(resource);
+    Integer wanted = resource.getSpec().wantedReplicas();
+    return status.leader() != null
+        && wanted.equals(status.votingMembers())
+        && wanted.equals(status.readyReplicas());
+  }
+
+  private void conclude(StoreCluster resource) {
+    StoreClusterStatus status = KubernetesCluster.status(resource);
+    terminal
+        .out()
+        .printf("Done: %s has %d healthy members.%n", cluster.title(), status.votingMembers());
+    if (condition(resource, "DataLossPossible", Reason.QUORUM_RECOVERED).isPresent()) {
+      terminal
+          .out()
+          .printf(
+              "Restart clients that cache data. Then acknowledge the possible data loss:%n  %s%n",
+              cluster.names().acceptCommand(Objects.requireNonNull(status.clusterId())));
+    }
+  }
+
+  /// @param message of `VolumeKept`, which names the PVC
+  private void makeRoom(StoreCluster resource, String message) throws IOException {
+    List<String> words = List.of(message.split("[\\s,;]+", -1));
+    for (String pod : cluster.names().pods(resource.getSpec().wantedReplicas())) {
+      String name = cluster.names().volume(pod);
+      if (!words.contains(name)) {
+        continue;
+      }
+      PersistentVolumeClaim claim =
+          cluster.objects(PersistentVolumeClaim.class).withName(name).get();
+      if (claim != null && holdsOldData(resource, claim)) {
+        confirm(name, pod);
+        Pod user = cluster.objects(Pod.class).withName(pod).get();
+        delete(claim);
+        // A PVC stays until the pod that uses it is gone.
+        Optional.ofNullable(user).ifPresent(this::delete);
+        terminal.say("Deleted the PVC " + name);
+      }
+    }
+  }
+
+  /// The condition can be older than the PVC, so the PVC itself must name a member that is not in the cluster.
+  private static boolean holdsOldData(StoreCluster resource, PersistentVolumeClaim claim) {
+    String member = claim.getMetadata().getAnnotations().get(ClusterNames.MEMBER_ID_ANNOTATION);
+    return member != null
+        && !claim.isMarkedForDeletion()
+        && Optional.ofNullable(KubernetesCluster.status(resource).members()).stream()
+            .flatMap(List::stream)
+            .noneMatch(present -> member.equals(present.memberId()));
+  }
+
+  private void confirm(String claim, String pod) throws IOException {
+    String loss =
+        "The PVC %s holds the data of a lost member, possibly with writes that the survivor lacks. It must be deleted before %s can join."
+            .formatted(claim, pod);
+    if (deleteOldVolumes) {
+      terminal.say(loss);
+    } else if (!terminal.asks(loss, claim)) {
+      throw new UserError(
+          "the quorum is recovered, but %s cannot join because the PVC %s was kept. Save the data"
+              + " that you need, then run: kubectl coxswain recover %s -n %s --delete-old-volumes",
+          pod, claim, cluster.names().name(), cluster.names().namespace());
+    }
+  }
+
+  /// Deletes this very object, and no newer one of the same name.
+  private void delete(HasMetadata object) {
+    cluster
+        .client()
+        .raw(
+            "/api/v1/namespaces/%s/%s/%s"
+                .formatted(
+                    cluster.names().namespace(),
+                    object.getPlural(),
+                    object.getMetadata().getName()),
+            "DELETE",
+            new DeleteOptionsBuilder()
+                .withNewPreconditions()
+                .withUid(object.getMetadata().getUid())
+                .endPreconditions()
+                .build());
+  }
+}

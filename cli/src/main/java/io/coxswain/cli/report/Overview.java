@@ -1,0 +1,93 @@
+package io.coxswain.cli.report;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.List;
+
+/// One row for each StoreCluster, from the status that the operator wrote. No member is queried.
+///
+/// @param clusters the worst first
+public record Overview(String at, List<Row> clusters) {
+  /// From the worst to the best.
+  public enum State {
+    UNAVAILABLE,
+    STALLED,
+    DEGRADED,
+    RECONCILING,
+    READY
+  }
+
+  /// @param ready ready and wanted members, such as `2/3`
+  /// @param reason of the condition `Ready`, as is the message
+  public record Row(
+      String namespace,
+      String name,
+      String ready,
+      String leader,
+      State state,
+      String reason,
+      String message) {}
+
+  /// @param resources as JSON, so that one malformed StoreCluster does not hide the others
+  public static Overview of(List<JsonNode> resources, Instant now) {
+    return new Overview(
+        now.truncatedTo(ChronoUnit.SECONDS).toString(),
+        resources.stream()
+            .map(Overview::row)
+            .sorted(
+                Comparator.comparing(Row::state)
+                    .thenComparing(Row::namespace)
+                    .thenComparing(Row::name))
+            .toList());
+  }
+
+  private static Row row(JsonNode resource) {
+    JsonNode ready = condition(resource, "Ready");
+    boolean current =
+        !ready.isMissingNode()
+            && resource.at("/metadata/generation").asLong()
+                == resource.at("/status/observedGeneration").asLong();
+    State state = state(resource, current);
+    boolean unseen = !current && state == State.RECONCILING;
+    return new Row(
+        resource.at("/metadata/namespace").asText(),
+        resource.at("/metadata/name").asText(),
+        resource.at("/status/ready").asText("-"),
+        resource.at("/status/leader/name").asText("-"),
+        state,
+        unseen ? "OperatorSilent" : ready.path("reason").asText(),
+        unseen
+            ? "the operator has not reconciled the current spec"
+            : ready.path("message").asText());
+  }
+
+  private static State state(JsonNode resource, boolean current) {
+    if (List.of("QuorumLost", "NoLeader", "SpaceExceeded")
+        .contains(condition(resource, "Available").path("reason").asText())) {
+      return State.UNAVAILABLE;
+    }
+    if (holds(resource, "Stalled")) {
+      return State.STALLED;
+    }
+    if (holds(resource, "Degraded")) {
+      return State.DEGRADED;
+    }
+    return current && holds(resource, "Ready") ? State.READY : State.RECONCILING;
+  }
+
+  private static boolean holds(JsonNode resource, String type) {
+    return condition(resource, type).path("status").asText().equals("True");
+  }
+
+  private static JsonNode condition(JsonNode resource, String type) {
+    return resource
+        .at("/status/conditions")
+        .valueStream()
+        .filter(condition -> condition.path("type").asText().equals(type))
+        .findFirst()
+        .orElse(MissingNode.getInstance());
+  }
+}

@@ -1,0 +1,51 @@
+package io.coxswain.cli.report;
+
+import io.coxswain.crd.v1alpha1.MemberStatus;
+import io.coxswain.crd.v1alpha1.OperationStatus;
+import io.coxswain.operator.event.Reason;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Tells the side effects of the operator's own work from problems.
+final class PlannedWork {
+  /// A member that is added or removed and stays silent for longer is a problem.
+  private static final Duration OPERATION_MAX = Duration.ofMinutes(3);
+
+  private PlannedWork() {}
+
+  /// Whether a member does not respond because it is starting or stopping as planned.
+  static boolean explainsSilence(Facts facts, String member) {
+    boolean planned =
+        operation(facts).filter(one -> one.member().equals(member)).isPresent()
+            || has(facts, "Available", Reason.RESTORING)
+            || Stream.of(Reason.MEMBERS_STARTING, Reason.BOOTSTRAPPING, Reason.HIBERNATING)
+                .anyMatch(reason -> has(facts, "Degraded", reason));
+    return planned
+        && facts.memberStatuses().stream()
+            .filter(status -> status.name().equals(member))
+            .map(MemberStatus::phase)
+            .noneMatch(phase ->
+                phase == MemberStatus.Phase.RUNNING || phase == MemberStatus.Phase.FAILING);
+  }
+
+  /// Whether a condition has this reason only because a new member is starting.
+  static boolean explains(Facts facts, Reason reason) {
+    return reason == Reason.VOLUMES_PENDING
+        && (operation(facts).isPresent() || has(facts, "Degraded", Reason.BOOTSTRAPPING));
+  }
+
+  private static Optional<OperationStatus> operation(Facts facts) {
+    return Optional.ofNullable(facts.status().operation())
+        .filter(one -> one.failedJoins() == null)
+        .filter(one -> Instant.parse(one.startedAt()).plus(OPERATION_MAX).isAfter(facts.now()));
+  }
+
+  private static boolean has(Facts facts, String type, Reason reason) {
+    return facts
+        .condition(type)
+        .filter(one -> one.reason().equals(reason.pascalCase()))
+        .isPresent();
+  }
+}

@@ -1,0 +1,41 @@
+package io.coxswain.cli.screen;
+
+import io.coxswain.cli.report.Overview;
+import io.coxswain.cli.report.Overview.Row;
+import io.coxswain.cli.screen.Style.Tone;
+import java.util.List;
+import java.util.Locale;
+
+/// The screen of `status --all-namespaces`: a table, then the message of each cluster that is not simply reconciled.
+public final class OverviewScreen {
+  private OverviewScreen() {}
+
+  public static String of(Overview overview, Style style) {
+    if (overview.clusters().isEmpty()) {
+      return "No StoreClusters found.\n";
+    }
+    Table table = new Table(List.of("NAMESPACE", "NAME", "READY", "LEADER", "STATE", "STATUS"));
+    StringBuilder messages = new StringBuilder();
+    for (Row row : overview.clusters()) {
+      String state = row.state().name().toLowerCase(Locale.ROOT);
+      table.add(
+          tone(row),
+          List.of(row.namespace(), row.name(), row.ready(), row.leader(), state, row.reason()));
+      if (!row.reason().equals("Reconciled")) {
+        messages
+            .append('\n')
+            .append(style.wrapped("", tone(row), row.namespace() + "/" + row.name()))
+            .append(style.wrapped("  ", row.message()));
+      }
+    }
+    return table.fitted(style, List.of("LEADER")) + messages;
+  }
+
+  private static Tone tone(Row row) {
+    return switch (row.state()) {
+      case UNAVAILABLE, STALLED -> Tone.BAD;
+      case DEGRADED -> Tone.WARNING;
+      case RECONCILING, READY -> Tone.PLAIN;
+    };
+  }
+}
