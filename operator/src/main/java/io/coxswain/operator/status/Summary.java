@@ -59,7 +59,11 @@ final class Summary {
   /// The members don't go by the whole spec yet.
   private static final Set<Reason> UNFINISHED =
       EnumSet.of(
-          Reason.BOOTSTRAPPING, Reason.CONFIGURING, Reason.CHANGING_USERS, Reason.OBJECTS_REFUSED);
+          Reason.BOOTSTRAPPING,
+          Reason.CONFIGURING,
+          Reason.CHANGING_USERS,
+          Reason.RESTORING,
+          Reason.OBJECTS_REFUSED);
 
   private static final Set<Reason> NO_CERTIFICATE =
       EnumSet.of(Reason.CERTIFICATE_NOT_ISSUED, Reason.CERTIFICATE_UNUSABLE);
