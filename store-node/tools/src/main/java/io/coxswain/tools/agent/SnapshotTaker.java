@@ -106,7 +106,7 @@ final class SnapshotTaker {
           throw unverified;
         }
         unverified = null;
-        upload = take();
+        upload = take(now);
         Instant saved = parts.clock().instant();
         restsUntil = saved.plus(Duration.between(now, saved).multipliedBy(REST_FACTOR));
       }
@@ -154,20 +154,25 @@ final class SnapshotTaker {
     if (policy.paused() || (policy.ships() && shipper.start().isEmpty())) {
       return false;
     }
-    return (hasGap() && !now.isBefore(restsUntil))
-        || newest()
-            .filter(last -> now.isBefore(policy.schedule().after(Times.instant(last.getBeganAt()))))
-            .isEmpty();
+    return (hasGap() && !now.isBefore(restsUntil)) || isScheduled(now);
   }
 
-  private Upload take() throws IOException {
+  private boolean isScheduled(Instant now) {
+    return newest()
+        .filter(last -> now.isBefore(policy.schedule().after(Times.instant(last.getBeganAt()))))
+        .isEmpty();
+  }
+
+  private Upload take(Instant now) throws IOException {
     progress = "saving a snapshot";
     Scratch work = parts.scratch().child();
     try {
+      String request = requests.isEmpty() ? "" : requests.getFirst();
       Manifest.Builder manifest =
           Manifest.newBuilder()
               .setClusterName(policy.clusterName())
-              .setRequest(requests.isEmpty() ? "" : requests.getFirst());
+              .setRequest(request)
+              .setClosesGap(request.isEmpty() && !isScheduled(now));
       return Upload.take(parts.source(), archive, work, manifest, parts.clock());
     } catch (IOException | RuntimeException failed) {
       work.close();
@@ -207,16 +212,19 @@ final class SnapshotTaker {
     taken.work().close();
   }
 
+  private boolean isPruned(Instant now) {
+    return known().getFirst().getId().equals(cleanedBefore)
+        && policy.retention().kept(known(), now).size() == known().size();
+  }
+
   private void removeOld(Instant now) throws IOException {
-    if (policy.paused()
-        || known().isEmpty()
-        || policy.retention().kept(known(), now).getFirst().getId().equals(cleanedBefore)) {
+    if (policy.paused() || known().isEmpty() || isPruned(now)) {
       return;
     }
     list(); // the one that is to stay may be gone
     List<Manifest> kept = policy.retention().kept(known(), now);
     if (!kept.isEmpty()) {
-      archive.removeBefore(kept);
+      archive.prune(kept, known().stream().filter(backup -> !kept.contains(backup)).toList());
       backups = kept;
       cleanedBefore = kept.getFirst().getId();
     }

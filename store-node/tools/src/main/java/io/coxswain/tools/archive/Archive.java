@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -232,15 +233,16 @@ public final class Archive {
     return chainAfter(backup.getIndex()).end();
   }
 
-  /// Removes the backups before these, and the log that only they need. May be cut off anywhere.
+  /// Removes the expired backups, all snapshot files older than the kept ones, and the log before those. May be cut off anywhere.
   ///
   /// @param kept at least one, in the order of [#backups()]
-  public void removeBefore(List<Manifest> kept) throws IOException {
+  public void prune(List<Manifest> kept, List<Manifest> expired) throws IOException {
+    Set<String> expiredIds = expired.stream().map(Manifest::getId).collect(Collectors.toSet());
     String oldest = kept.stream().map(Manifest::getId).min(Comparator.naturalOrder()).orElseThrow();
     // Backwards, a manifest comes before its snapshot.
     for (String name : store.list(snapshots).reversed()) {
       Matcher id = OF_A_BACKUP.matcher(name);
-      if (id.matches() && id.group(1).compareTo(oldest) < 0) {
+      if (id.matches() && (id.group(1).compareTo(oldest) < 0 || expiredIds.contains(id.group(1)))) {
         store.delete(snapshots + name);
       }
     }

@@ -3,22 +3,36 @@ package io.coxswain.tools.archive;
 import io.coxswain.api.backup.Manifest;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// A backup goes once it is beyond the count or the age; the newest never does.
+/// Decides which backups to keep: those within both the count and the age, and always the newest.
 ///
-/// @param count at least 1
+/// Snapshots that close a gap in the log can follow each other within seconds, so they count apart and never displace the others.
+///
+/// @param count at least 1: the limit for scheduled and requested snapshots, and the limit for gap snapshots after the oldest of those
 /// @param age how far back every moment stays restorable, so the last backup before it stays too; empty: without a limit
 public record Retention(int count, Optional<Duration> age) {
   /// @param backups the oldest first, as is the answer
   public List<Manifest> kept(List<Manifest> backups, Instant now) {
     Instant horizon = age.map(now::minus).orElse(Instant.MIN);
-    int first = Math.max(0, backups.size() - Math.max(1, count));
-    while (first + 1 < backups.size()
-        && Times.instant(backups.get(first + 1).getTakenAt()).isBefore(horizon)) {
-      first++;
+    int limit = Math.max(1, count);
+    List<Manifest> kept = new ArrayList<>();
+    int regular = 0;
+    int gaps = 0;
+    for (Manifest backup : backups.reversed()) {
+      if (!backup.getClosesGap()) {
+        regular++;
+        kept.add(backup);
+      } else if (gaps < limit) {
+        gaps++;
+        kept.add(backup);
+      }
+      if (regular == limit || Times.instant(kept.getLast().getTakenAt()).isBefore(horizon)) {
+        break;
+      }
     }
-    return backups.subList(first, backups.size());
+    return List.copyOf(kept.reversed());
   }
 }

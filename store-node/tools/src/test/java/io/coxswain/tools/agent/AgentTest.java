@@ -103,6 +103,77 @@ class AgentTest {
         .containsExactly(archive().backups().getLast());
   }
 
+  /// Each gap takes ten seconds and is closed by a snapshot.
+  private void gaps(int count) {
+    for (int i = 0; i < count; i++) {
+      cluster.index += 10;
+      cluster.released = cluster.index;
+      now = now.plusSeconds(10);
+      agent.steps().forEach(Supplier::get);
+    }
+  }
+
+  @Test
+  void gapSnapshotsCountApartAndDisplaceNoOtherBackup() throws IOException {
+    rounds(7);
+    agent.request("before-upgrade");
+    rounds(2);
+    List<Manifest> before = archive().backups();
+    Instant beforeGaps = now;
+    long revision = cluster.index;
+    rounds(1);
+
+    gaps(10);
+    agent = start(false);
+    gaps(10);
+
+    assertThat(cluster.snapshots).isEqualTo(3 + 20);
+    List<Manifest> after = archive().backups();
+    assertThat(after).hasSize(6).startsWith(before.toArray(Manifest[]::new));
+    assertThat(after.subList(3, 6))
+        .allMatch(Manifest::getClosesGap)
+        .extracting(Manifest::getIndex)
+        .containsExactly(cluster.index - 20, cluster.index - 10, cluster.index);
+    assertThat(names("c0/snapshots/")).hasSize(2 * 6);
+    assertThat(agent.report().getBackupsList()).isEqualTo(after);
+    assertThat(recover(beforeGaps).revision()).isEqualTo(revision);
+    assertThat(recover(null).revision()).isEqualTo(cluster.index);
+  }
+
+  @Test
+  void gapSnapshotsExpireWithTheScheduledOneBeforeThem() throws IOException {
+    rounds(2);
+    gaps(2);
+    rounds(10);
+    assertThat(archive().backups())
+        .extracting(Manifest::getClosesGap)
+        .containsExactly(false, true, true, false, false);
+    rounds(6);
+    assertThat(archive().backups()).hasSize(3).noneMatch(Manifest::getClosesGap);
+  }
+
+  /// Otherwise a cluster that always has gaps would have no backup that expires the old ones.
+  @Test
+  void aSnapshotThatIsDueAnywayIsNoGapSnapshot() throws IOException {
+    rounds(2);
+    now = now.plus(Duration.ofHours(1));
+    gaps(1);
+    agent.request("one");
+    gaps(1);
+    assertThat(archive().backups()).hasSize(3).noneMatch(Manifest::getClosesGap);
+  }
+
+  /// Earlier releases write no `closesGap`, and read manifests as this one does: without the fields that they do not know.
+  @Test
+  void manifestsOfOtherReleasesAreRead() throws IOException {
+    rounds(2);
+    Manifest written = archive().backups().getFirst();
+    Path file = storage.resolve("c0/snapshots/" + written.getId() + ".json");
+    assertThat(file).content().doesNotContain("closesGap");
+    Files.writeString(file, Files.readString(file).replaceFirst("\\{", "{\"later\": true,"));
+    assertThat(archive().backups()).containsExactly(written);
+  }
+
   @Test
   void aStoreThatTakesNothingCostsTheMembersOneSnapshotAndNoChange() throws IOException {
     rounds(2);
