@@ -1,5 +1,6 @@
 package io.coxswain.server.peer;
 
+import com.google.common.net.InetAddresses;
 import io.coxswain.server.platform.Sockets;
 import io.coxswain.server.tls.TlsContexts;
 import io.coxswain.server.world.Endpoint;
@@ -12,10 +13,12 @@ import io.netty.channel.EventLoopGroup;
 import io.netty.channel.ReflectiveChannelFactory;
 import io.netty.channel.unix.DomainSocketAddress;
 import java.net.ConnectException;
+import java.net.InetAddress;
 import java.net.URI;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Makes channels to members. A channel is used for one connection and thrown away with it: so every dial
@@ -37,14 +40,16 @@ final class Dialer {
     this.tls = tls;
   }
 
+  /// @param pinned asked before each lookup; an IP address that it gives replaces the lookup
   /// @param group where the channel's connection and calls run
-  ManagedChannel channel(URI address, EventLoopGroup group) {
-    return channel(address, group, _ -> {});
+  ManagedChannel channel(URI address, Supplier<Optional<InetAddress>> pinned, EventLoopGroup group) {
+    return channel(address, pinned, group, _ -> {});
   }
 
   /// @param sockets told of the socket, if it is one of TCP
-  ManagedChannel channel(URI address, EventLoopGroup group, Consumer<Channel> sockets) {
+  ManagedChannel channel(URI address, Supplier<Optional<InetAddress>> pinned, EventLoopGroup group, Consumer<Channel> sockets) {
     return secured(builder(address, sockets), address)
+        .setNameResolverArg(PeerNames.PINNED, pinned)
         .eventLoopGroup(group)
         .directExecutor()
         .withOption(
@@ -82,6 +87,12 @@ final class Dialer {
       return builder.usePlaintext();
     }
     return tls.map(contexts -> builder.sslContext(contexts.calling())).orElse(builder);
+  }
+
+  /// Whether the URL has a host name, as opposed to an IP address or a unix socket.
+  static boolean needsLookup(URI address) {
+    return Endpoint.socketFile(address).isEmpty()
+        && Endpoint.of(address).filter(given -> !InetAddresses.isInetAddress(given.host())).isPresent();
   }
 
   private static Endpoint endpoint(URI address) {

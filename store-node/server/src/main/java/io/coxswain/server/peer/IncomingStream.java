@@ -24,7 +24,7 @@ final class IncomingStream implements StreamObserver<Envelope> {
   private final LinkObserver witness;
   private final ServerCallStreamObserver<Envelope> replies;
   private final RateLimitedLog log;
-  private final int callerPort = CallerPort.current();
+  private final CallerSocket.Origin origin = CallerSocket.current();
   private long peer = MemberId.NONE;
   private boolean ended;
 
@@ -47,7 +47,7 @@ final class IncomingStream implements StreamObserver<Envelope> {
     this.witness = world.witness();
     this.replies = replies;
     this.log = log;
-    replies.setOnCancelHandler(() -> ended = true);
+    replies.setOnCancelHandler(this::end);
   }
 
   @Override
@@ -113,13 +113,21 @@ final class IncomingStream implements StreamObserver<Envelope> {
     replies.onNext(
         Checksums.sealed(
             Envelope.newBuilder()
-                .setRoute(self.routeTo(peer).toBuilder().setCallerPort(callerPort))));
+                .setRoute(self.routeTo(peer).toBuilder().setCallerPort(origin.port()))));
+    if (purpose == Purpose.CONTROL) {
+      origin.address().ifPresent(address -> service.callers().opened(peer, this, address));
+    }
     service.greeted(first.getRoute());
     return true;
   }
 
-  private void turnAway(Status why) {
+  private void end() {
     ended = true;
+    service.callers().ended(peer, this);
+  }
+
+  private void turnAway(Status why) {
+    end();
     replies.onError(why.asException());
   }
 
@@ -141,13 +149,13 @@ final class IncomingStream implements StreamObserver<Envelope> {
 
   @Override
   public void onError(Throwable failure) {
-    ended = true;
+    end();
   }
 
   @Override
   public void onCompleted() {
     if (!ended) {
-      ended = true;
+      end();
       replies.onCompleted();
     }
   }

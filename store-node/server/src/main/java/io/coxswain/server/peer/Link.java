@@ -7,10 +7,12 @@ import io.coxswain.raft.Message;
 import io.coxswain.server.world.Network.Purpose;
 import io.grpc.Status;
 import io.netty.channel.EventLoop;
+import java.net.InetAddress;
 import java.net.URI;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -25,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// After a break it dials at once: if the port then refuses, or another incarnation answers, the process is
 /// known to be gone after one round trip instead of a timeout. After that the pauses grow.
+/// While it is down, [DialBack] also tries the address from which the other member has connected.
 final class Link {
 
   private final long peer;
@@ -36,7 +39,9 @@ final class Link {
   private final RedialDelay backoff;
   private final LinkMeter meter;
   private final AtomicBoolean drainAsked = new AtomicBoolean();
+  private final DialBack dialBack;
   private volatile boolean up;
+  private volatile Optional<InetAddress> pinnedTo = Optional.empty();
 
   // Event loop only from here on.
   private List<URI> addresses = List.of();
@@ -76,6 +81,46 @@ final class Link {
     this.backoff =
         new RedialDelay(
             context.settings().redialMin(), context.settings().redialMax(), context.randomness());
+    this.dialBack = new DialBack(loop, this::callerAddress, this::dialCaller);
+  }
+
+  /// The IP address at which the link is up, if [DialBack] found it. It stands for the host of the member's first URL.
+  Optional<InetAddress> pinnedTo() {
+    return pinnedTo;
+  }
+
+  /// The other member has connected to this one, so it runs.
+  void called() {
+    loop.execute(() -> {
+      if (!up && !closed && !addresses.isEmpty()) {
+        dialBack.start();
+      }
+    });
+  }
+
+  private Optional<InetAddress> callerAddress() {
+    return context.callers().of(peer).filter(_ -> Dialer.needsLookup(addresses.getFirst()));
+  }
+
+  private LinkConnection dialCaller(InetAddress caller) {
+    LinkConnection next = new LinkConnection(this, context, purpose, addresses.getFirst(), Optional.of(caller));
+    next.open(context.addresses().introduce(peer));
+    return next;
+  }
+
+  /// The dial back has answered before the dial by name.
+  private void adopt(LinkConnection next, Route route) {
+    if (!isPeer(route)) {
+      dialBack.abandon();
+      return;
+    }
+    dialBack.release();
+    LinkConnection byName = connection;
+    connection = next;
+    if (byName != null) {
+      byName.close();
+    }
+    greet(next, route, context.clock().nanoTime());
   }
 
   /// Dials these addresses in turn from now on; a standing connection to one of them stays.
@@ -91,6 +136,7 @@ final class Link {
       } else if (!keep && up) {
         dialSuccessor();
       } else if (!keep) {
+        dialBack.abandon();
         broken(connection, Status.CANCELLED.withDescription("its addresses have changed"));
       }
     });
@@ -113,6 +159,7 @@ final class Link {
   void close() {
     loop.execute(() -> {
       closed = true;
+      dialBack.stop();
       if (ticks != null) {
         ticks.cancel(false);
       }
@@ -134,8 +181,9 @@ final class Link {
       return;
     }
     URI address = addresses.get(turn++ % addresses.size());
-    LinkConnection next = new LinkConnection(this, context, purpose, address);
+    LinkConnection next = new LinkConnection(this, context, purpose, address, Optional.empty());
     connection = next;
+    dialBack.start();
     next.open(context.addresses().introduce(peer));
   }
 
@@ -150,7 +198,7 @@ final class Link {
       return;
     }
     LinkConnection next =
-        new LinkConnection(this, context, purpose, addresses.get(turn++ % addresses.size()));
+        new LinkConnection(this, context, purpose, addresses.get(turn++ % addresses.size()), Optional.empty());
     successor = next;
     next.open(context.addresses().introduce(peer));
   }
@@ -167,6 +215,7 @@ final class Link {
     successor = null;
     connection = next;
     next.greeted(route, now);
+    pinnedTo = Optional.empty();
     retire(before);
     drain();
   }
@@ -208,11 +257,12 @@ final class Link {
 
   /// Measures an idle link and gives up one that is silent.
   private void tick() {
+    long now = context.clock().nanoTime();
+    dialBack.expire(now, context.settings().deadlines().silence());
     LinkConnection current = connection;
     if (closed || current == null) {
       return;
     }
-    long now = context.clock().nanoTime();
     if (up && purpose == Purpose.CONTROL) {
       current.inspect(meter, now);
     }
@@ -237,6 +287,8 @@ final class Link {
     onLoop(() -> {
       if (from == successor && envelope.hasRoute()) {
         takeOver(from, envelope.getRoute());
+      } else if (dialBack.owns(from)) {
+        adopt(from, envelope.getRoute());
       } else if (from == connection) {
         take(from, envelope);
       }
@@ -269,14 +321,20 @@ final class Link {
       if (from == successor) {
         report(from.address(), status);
         var _ = loop.schedule(this::dialSuccessor, backoff.failed(), TimeUnit.NANOSECONDS);
+      } else if (dialBack.owns(from)) {
+        dialBack.abandon();
       } else {
         broken(from, status);
       }
     });
   }
 
+  private boolean isPeer(Route route) {
+    return route.getFromId() == peer && route.getClusterId() == context.self().clusterId();
+  }
+
   private void greet(LinkConnection from, Route route, long now) {
-    if (route.getFromId() != peer || route.getClusterId() != context.self().clusterId()) {
+    if (!isPeer(route)) {
       broken(
           from,
           Refusal.of(
@@ -290,6 +348,8 @@ final class Link {
     }
     bootId = route.getBootId();
     from.greeted(route, now);
+    dialBack.stop();
+    pinnedTo = from.pinnedTo();
     backoff.succeeded();
     waiting.clear();
     wasUp = true;
@@ -297,7 +357,9 @@ final class Link {
     if (purpose == Purpose.CONTROL) {
       meter.up(now, bootId);
     }
-    context.log().info("connected to a member", peer, Map.of("stream", purpose));
+    Map<String, Object> facts = new HashMap<>(Map.of("stream", purpose));
+    from.pinnedTo().ifPresent(caller -> facts.put("address", caller.getHostAddress()));
+    context.log().info("connected to a member", peer, facts);
     listener.onUp();
   }
 
@@ -329,6 +391,7 @@ final class Link {
   private void goDown() {
     if (up) {
       up = false;
+      pinnedTo = Optional.empty();
       int lost = waiting.clear();
       if (lost > 0) {
         meter.sendFailed(lost);

@@ -12,10 +12,12 @@ import io.grpc.Status;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
 import io.netty.channel.Channel;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// One TCP connection with one stream on it, from dial to end. Used on its link's event loop; what gRPC
@@ -29,6 +31,7 @@ final class LinkConnection implements ClientResponseObserver<Envelope, Envelope>
   private final LinkContext context;
   private final Purpose purpose;
   private final URI address;
+  private final Optional<InetAddress> pinnedTo;
   private final ManagedChannel channel;
   private final long dialledAtNanos;
 
@@ -52,12 +55,14 @@ final class LinkConnection implements ClientResponseObserver<Envelope, Envelope>
 
   private final LossCounter losses;
 
-  LinkConnection(Link link, LinkContext context, Purpose purpose, URI address) {
+  /// @param pinnedTo the IP address to connect to; empty: the host of the URL is resolved
+  LinkConnection(Link link, LinkContext context, Purpose purpose, URI address, Optional<InetAddress> pinnedTo) {
     this.link = link;
     this.context = context;
     this.purpose = purpose;
     this.address = address;
-    this.channel = context.dialer().channel(address, context.group(purpose), made -> socket = made);
+    this.pinnedTo = pinnedTo;
+    this.channel = context.dialer().channel(address, () -> pinnedTo, context.group(purpose), made -> socket = made);
     this.dialledAtNanos = context.clock().nanoTime();
     this.losses = new LossCounter(dialledAtNanos);
     this.lastHeardNanos = dialledAtNanos;
@@ -67,6 +72,10 @@ final class LinkConnection implements ClientResponseObserver<Envelope, Envelope>
 
   URI address() {
     return address;
+  }
+
+  Optional<InetAddress> pinnedTo() {
+    return pinnedTo;
   }
 
   void open(Route route) {

@@ -9,6 +9,7 @@ import io.netty.channel.EventLoopGroup;
 record LinkContext(
     PeerIdentity self,
     AddressBook addresses,
+    CallerAddresses callers,
     PeerSettings settings,
     PeerLoops loops,
     Dialer dialer,

@@ -1,6 +1,7 @@
 package io.coxswain.server.peer;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
 
 import io.coxswain.server.world.Endpoint;
 import io.grpc.EquivalentAddressGroup;
@@ -15,13 +16,19 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.UnknownHostException;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /// Looks up members for gRPC, whose own resolver refuses names that `java.net.URI` does not know as hosts
 /// (`milvus_etcd`). A name is looked up once for each channel, as [Dialer] needs it.
 final class PeerNames extends NameResolverProvider {
   private static final String SCHEME = "coxswain-peer";
+
+  /// An IP address that replaces the lookup. The name stays the channel's authority, so TLS still verifies it.
+  static final NameResolver.Args.Key<Supplier<Optional<InetAddress>>> PINNED =
+      NameResolver.Args.Key.create("pinned address");
 
   static {
     NameResolverRegistry.getDefaultRegistry().register(new PeerNames());
@@ -41,7 +48,7 @@ final class PeerNames extends NameResolverProvider {
   public NameResolver newNameResolver(URI target, NameResolver.Args args) {
     String authority = target.getPath().substring(1);
     return new Lookup(
-        authority, requireNonNull(args.getOffloadExecutor(), "a channel always has one"));
+        authority, requireNonNullElse(args.getArg(PINNED), Optional::empty), requireNonNull(args.getOffloadExecutor(), "a channel always has one"));
   }
 
   @Override
@@ -62,9 +69,11 @@ final class PeerNames extends NameResolverProvider {
 
   private static final class Lookup extends NameResolver {
     private final String authority;
+    private final Supplier<Optional<InetAddress>> pinned;
     private final Executor blocking;
 
-    Lookup(String authority, Executor blocking) {
+    Lookup(String authority, Supplier<Optional<InetAddress>> pinned, Executor blocking) {
+      this.pinned = pinned;
       this.authority = authority;
       this.blocking = blocking;
     }
@@ -85,8 +94,9 @@ final class PeerNames extends NameResolverProvider {
       String host = authority.substring(0, colon);
       int port = Integer.parseInt(authority.substring(colon + 1));
       try {
+        Optional<InetAddress> known = pinned.get();
         return StatusOr.fromValue(
-            Stream.of(InetAddress.getAllByName(host))
+            (known.isPresent() ? known.stream() : Stream.of(InetAddress.getAllByName(host)))
                 .map(address -> new EquivalentAddressGroup(new InetSocketAddress(address, port)))
                 .toList());
       } catch (UnknownHostException unknown) {

@@ -27,6 +27,7 @@ final class PeerService extends PeerGrpc.PeerImplBase {
   private final PeerHandler handler;
   private final SnapshotReceiver snapshots;
   private final PeerTransport.World world;
+  private final CallerAddresses callers;
   private final Consumer<Route> onCaller;
   private final LongFunction<Optional<LinkMeter>> meters;
   private final RateLimitedLog log;
@@ -37,6 +38,7 @@ final class PeerService extends PeerGrpc.PeerImplBase {
       PeerHandler handler,
       SnapshotReceiver snapshots,
       PeerTransport.World world,
+      CallerAddresses callers,
       Consumer<Route> onCaller,
       LongFunction<Optional<LinkMeter>> meters,
       RateLimitedLog log) {
@@ -45,6 +47,7 @@ final class PeerService extends PeerGrpc.PeerImplBase {
     this.handler = handler;
     this.snapshots = snapshots;
     this.world = world;
+    this.callers = callers;
     this.onCaller = onCaller;
     this.log = log;
   }
@@ -114,6 +117,10 @@ final class PeerService extends PeerGrpc.PeerImplBase {
   /// Empty: this member has no link to that one.
   Optional<LinkMeter> meter(long peer) {
     return meters.apply(peer);
+  }
+
+  CallerAddresses callers() {
+    return callers;
   }
 
   void greeted(Route caller) {

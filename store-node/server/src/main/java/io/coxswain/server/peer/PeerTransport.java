@@ -26,6 +26,7 @@ import io.grpc.netty.NettyServerBuilder;
 import io.netty.channel.ChannelOption;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.net.SocketAddress;
 import java.net.URI;
 import java.time.Duration;
@@ -86,8 +87,8 @@ public final class PeerTransport implements MemberNetwork {
     Dialer dialer = new Dialer(settings, world.tls);
     this.context =
         new LinkContext(
-            self, addresses, settings, loops, dialer, world.clock, world.randomness, log);
-    this.questions = new UnaryCalls(self, dialer, loops);
+            self, addresses, new CallerAddresses(), settings, loops, dialer, world.clock, world.randomness, log);
+    this.questions = new UnaryCalls(self, dialer, loops, this::pinnedTo);
     this.snapshotSender =
         world.lanes.open(
             "snapshot-out", SNAPSHOT_BOUNDS, own -> new SnapshotSender(own, world, self, settings));
@@ -97,6 +98,7 @@ public final class PeerTransport implements MemberNetwork {
             handler,
             openReceiver(),
             world,
+            context.callers(),
             this::called,
             id -> Optional.ofNullable(peers.get(id)).map(Peer::meter),
             log);
@@ -133,7 +135,7 @@ public final class PeerTransport implements MemberNetwork {
             .addTransportFilter(readBarrier)
             .addService(
                 MalformedMessages.refusedBy(
-                    ServerInterceptors.intercept(service.bindService(), new CallerPort())))
+                    ServerInterceptors.intercept(service.bindService(), new CallerSocket())))
             .build()
             .start();
     servers.add(server);
@@ -156,6 +158,15 @@ public final class PeerTransport implements MemberNetwork {
               Map.of("peer-urls", route.getPeerUrlsList()));
       dialAll();
     }
+    Peer peer = peers.get(route.getFromId());
+    if (peer != null) {
+      peer.control.called();
+      peer.append.called();
+    }
+  }
+
+  private Optional<InetAddress> pinnedTo(long id) {
+    return Optional.ofNullable(peers.get(id)).flatMap(peer -> peer.control.pinnedTo());
   }
 
   /// Keeps links to everybody in the address book, and to nobody else.
@@ -193,7 +204,9 @@ public final class PeerTransport implements MemberNetwork {
             meter,
             new Link.LinkListener() {
               @Override
-              public void onUp() {}
+              public void onUp() {
+ questions.redial(id);
+}
 
               @Override
               public void onDown() {
@@ -266,7 +279,7 @@ public final class PeerTransport implements MemberNetwork {
               .asException());
       return done;
     }
-    var channel = context.dialer().channel(peer.addresses.getFirst(), loops.bulk());
+    var channel = context.dialer().channel(peer.addresses.getFirst(), peer.control::pinnedTo, loops.bulk());
     var job = new SnapshotSender.Job(channel, message, directory, done);
     if (!snapshotSender.offer(new SnapshotSender.Event.Send(job))) {
       channel.shutdownNow();

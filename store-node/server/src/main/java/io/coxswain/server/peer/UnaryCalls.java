@@ -8,14 +8,17 @@ import io.coxswain.api.peer.RecallRequest;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
+import java.net.InetAddress;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.function.LongFunction;
 
 /// Calls with one answer, on connections of their own. Thread-safe. Futures complete on an event loop; they
 /// fail with gRPC's `StatusRuntimeException` or `StatusException`.
@@ -23,11 +26,14 @@ final class UnaryCalls implements AutoCloseable {
   private final PeerIdentity self;
   private final Dialer dialer;
   private final PeerLoops loops;
+  private final LongFunction<Optional<InetAddress>> pinned;
   private final Map<Long, Line> lines = new ConcurrentHashMap<>();
 
   private record Line(List<URI> addresses, ManagedChannel channel) {}
 
-  UnaryCalls(PeerIdentity self, Dialer dialer, PeerLoops loops) {
+  /// @param pinned see [Link#pinnedTo()]
+  UnaryCalls(PeerIdentity self, Dialer dialer, PeerLoops loops, LongFunction<Optional<InetAddress>> pinned) {
+    this.pinned = pinned;
     this.self = self;
     this.dialer = dialer;
     this.loops = loops;
@@ -45,11 +51,11 @@ final class UnaryCalls implements AutoCloseable {
           return gone;
         });
     members.forEach(
-        (id, addresses) -> lines.computeIfAbsent(id, _ -> new Line(addresses, dial(addresses))));
+        (id, addresses) -> lines.computeIfAbsent(id, _ -> new Line(addresses, dial(id, addresses))));
   }
 
-  private ManagedChannel dial(List<URI> addresses) {
-    return dialer.channel(addresses.getFirst(), loops.bulk());
+  private ManagedChannel dial(long id, List<URI> addresses) {
+    return dialer.channel(addresses.getFirst(), () -> pinned.apply(id), loops.bulk());
   }
 
   CompletableFuture<ForwardReply> forward(long to, ForwardRequest request, Duration patience) {
@@ -74,7 +80,7 @@ final class UnaryCalls implements AutoCloseable {
     return reply;
   }
 
-  /// The next question takes a new connection: the old one may lead to a host that has gone without a word.
+  /// The next question takes a new connection: the old one may lead to a host that has gone without a word, or come from a stale lookup.
   void redial(long to) {
     Line line = lines.get(to);
     if (line != null) {
@@ -83,7 +89,7 @@ final class UnaryCalls implements AutoCloseable {
   }
 
   CompletableFuture<RecallReply> recall(URI address, RecallRequest request, Duration patience) {
-    ManagedChannel channel = dialer.channel(address, loops.bulk());
+    ManagedChannel channel = dialer.channel(address, Optional::empty, loops.bulk());
     CompletableFuture<RecallReply> reply =
         ask(channel, patience, (stub, answer) -> stub.recall(request, answer));
     return reply.whenComplete((_, _) -> channel.shutdown());

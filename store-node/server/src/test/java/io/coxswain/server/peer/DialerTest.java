@@ -17,6 +17,7 @@ import io.grpc.Server;
 import io.grpc.Status;
 import io.grpc.netty.NettyServerBuilder;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
@@ -83,8 +84,18 @@ class DialerTest {
   @ParameterizedTest
   @CsvSource({"127.0.0.1, UNIMPLEMENTED", "127.0.0.2, UNAVAILABLE"})
   void aCertificateIsGoodForTheHostOfTheUrlOnly(String host, Status.Code answer) {
+    requireAnswer(host, Optional.empty(), answer);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"127.0.0.1, 127.0.0.2, UNIMPLEMENTED", "other.invalid, 127.0.0.1, UNAVAILABLE"})
+  void aPinnedAddressDoesNotChangeWhichHostIsVerified(String host, String pinned, Status.Code answer) {
+    requireAnswer(host, Optional.of(InetAddress.ofLiteral(pinned)), answer);
+  }
+
+  private void requireAnswer(String host, Optional<InetAddress> pinned, Status.Code answer) {
     URI address = URI.create("https://%s:%d".formatted(host, server.getPort()));
-    ManagedChannel channel = dialer.channel(address, loops.bulk());
+    ManagedChannel channel = dialer.channel(address, () -> pinned, loops.bulk());
     try {
       assertThatThrownBy(() ->
               PeerGrpc.newBlockingStub(channel)

@@ -104,9 +104,13 @@ final class PeerUnderTest implements PeerHandler, AutoCloseable {
   }
 
   PeerUnderTest listen(int wanted) throws IOException {
+    return listen(InetAddress.getLoopbackAddress(), wanted);
+  }
+
+  PeerUnderTest listen(InetAddress host, int wanted) throws IOException {
     SocketAddress bound =
         transport.listen(
-            new InetSocketAddress(InetAddress.getLoopbackAddress(), wanted), PortSecurity.NONE);
+            new InetSocketAddress(host, wanted), PortSecurity.NONE);
     port = ((InetSocketAddress) bound).getPort();
     return this;
   }

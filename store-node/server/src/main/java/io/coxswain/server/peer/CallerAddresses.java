@@ -1,0 +1,26 @@
+package io.coxswain.server.peer;
+
+import java.net.InetAddress;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/// The IP address from which each member's newest control stream came, for as long as that stream is open. Thread-safe.
+final class CallerAddresses {
+  private final Map<Long, Call> calls = new ConcurrentHashMap<>();
+
+  private record Call(IncomingStream stream, InetAddress address) {}
+
+  void opened(long member, IncomingStream stream, InetAddress address) {
+    calls.put(member, new Call(stream, address));
+  }
+
+  /// The stream of a member's previous process can end after that of the next has opened.
+  void ended(long member, IncomingStream stream) {
+    calls.computeIfPresent(member, (_, call) -> call.stream.equals(stream) ? null : call);
+  }
+
+  Optional<InetAddress> of(long member) {
+    return Optional.ofNullable(calls.get(member)).map(Call::address);
+  }
+}

@@ -1,0 +1,53 @@
+package io.coxswain.server.peer;
+
+import io.grpc.Context;
+import io.grpc.Grpc;
+import io.grpc.Metadata;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerInterceptor;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.Optional;
+
+/// Tells a stream that is being opened where it comes from.
+final class CallerSocket implements ServerInterceptor {
+  private static final Context.Key<Origin> ORIGIN =
+      Context.keyWithDefault("caller", new Origin(0, Optional.empty()));
+
+  /// The other end of an accepted connection.
+  ///
+  /// @param port 0 without TCP. The caller compares it with its own port to detect a proxy.
+  /// @param address empty if dialing it could not reach the caller
+  record Origin(int port, Optional<InetAddress> address) {
+    /// A sidecar proxy connects from loopback or from the pod's own address. Dialing either would reach this member itself.
+    static Origin of(InetSocketAddress remote, InetSocketAddress local) {
+      InetAddress caller = remote.getAddress();
+      boolean thisHost =
+          caller.equals(local.getAddress())
+              || (caller.isLoopbackAddress() && !local.getAddress().isLoopbackAddress());
+      return new Origin(remote.getPort(), thisHost ? Optional.empty() : Optional.of(caller));
+    }
+  }
+
+  /// Valid while a stream is being opened.
+  static Origin current() {
+    return ORIGIN.get();
+  }
+
+  @Override
+  public <Q, R> ServerCall.Listener<Q> interceptCall(
+      ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
+    if (!(call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR) instanceof InetSocketAddress remote)
+        || !(call.getAttributes().get(Grpc.TRANSPORT_ATTR_LOCAL_ADDR) instanceof InetSocketAddress local)) {
+      return next.startCall(call, headers);
+    }
+    Context known = Context.current().withValue(ORIGIN, Origin.of(remote, local));
+    Context before = known.attach();
+    try {
+      return next.startCall(call, headers);
+    } finally {
+      known.detach(before);
+    }
+  }
+}
