@@ -34,7 +34,7 @@ public final class Restarts {
         });
   }
 
-  /// The next restart of a healthy member, once there is no obstacle.
+  /// The next restart of a healthy member, once there is no obstacle. It waits until the other voters reach each other.
   ///
   /// @param why goes on after `restarting config-1`
   public static Decision next(Situation situation, List<PodView> members, String why) {
@@ -43,6 +43,11 @@ public final class Restarts {
         Comparator.comparing(pod -> situation.view().names().ordinal(pod.name()).orElse(0));
     Optional<PodView> follower =
         members.stream().filter(pod -> !pod.name().equals(leader)).max(byOrdinal);
+    Optional<String> brokenLink =
+        StabilityGate.linksWithout(situation, follower.orElseGet(members::getFirst).name());
+    if (brokenLink.isPresent()) {
+      return hold(brokenLink.get());
+    }
     if (follower.isPresent()) {
       return act(
           new Step.EvictPod(follower.get()),

@@ -1,12 +1,16 @@
 package io.coxswain.operator.operation;
 
+import io.coxswain.operator.assess.BrokenLink;
 import io.coxswain.operator.assess.Health;
 import io.coxswain.operator.assess.MaintenanceWindow;
 import io.coxswain.operator.decision.Situation;
+import io.coxswain.operator.storeclient.MemberId;
 import io.coxswain.operator.view.ClusterView;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /// Why a healthy member is not touched now: another one may not be back yet.
 public final class StabilityGate {
@@ -48,5 +52,19 @@ public final class StabilityGate {
         ? Optional.empty()
         : Optional.of(
             "%s when all voters have been healthy for %d s".formatted(what, stable.toSeconds()));
+  }
+
+  /// Empty: the voters that stay reach each other, so any of them can lead. The member's own links do not count, for a restart may fix them.
+  ///
+  /// @param pod the member that is to stop
+  public static Optional<String> linksWithout(Situation situation, String pod) {
+    Set<MemberId> staying =
+        situation.health().orElseThrow().voters().stream()
+            .filter(voter -> !situation.podOf(voter).equals(pod))
+            .collect(Collectors.toSet());
+    return BrokenLink.among(situation.view(), staying)
+        .map(link ->
+            "%s restarts when %s can connect to %s; if this lasts, check DNS and port 2380 between them, or restart one of the two"
+                .formatted(pod, situation.podOf(link.from()), situation.podOf(link.to())));
   }
 }

@@ -201,6 +201,16 @@ public final class ModelActs {
     if (fresh && several && outcome instanceof Outcome.Done) {
       demand(!quorum || cluster.hasQuorum(), "took the quorum with %s", pod.name());
       demand(!led, "restarted the leader %s without a word", pod.name());
+      List<ModelMember> staying =
+          cluster.voters().stream()
+              .filter(voter -> pod.ready() && voter.up && !voter.pod.equals(pod.name()))
+              .toList();
+      demand(
+          staying.stream()
+              .noneMatch(from ->
+                  staying.stream().anyMatch(to -> to != from && from.cannotDial.contains(to.pod))),
+          "restarted %s although the other voters do not all reach each other",
+          pod.name());
     }
     return outcome;
   }

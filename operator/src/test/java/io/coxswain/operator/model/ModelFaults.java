@@ -70,6 +70,7 @@ final class ModelFaults {
         this::fillNodes,
         this::crashForEver,
         this::burst,
+        this::breakLink,
         this::ask,
         this::keepFromRestarting);
   }
@@ -99,6 +100,7 @@ final class ModelFaults {
   void end() {
     cluster.replicas = cluster.replicas == 0 ? 3 : cluster.replicas;
     cluster.paused = false;
+    cluster.members.forEach(member -> member.cannotDial.clear());
     cluster.leaderConfirmed = true;
     cluster.refuses = _ -> false;
     cluster.refusedKinds.clear();
@@ -156,6 +158,15 @@ final class ModelFaults {
     Optional<ModelMember> back = anyMember();
     back.ifPresent(member -> member.up = true);
     return back.map(member -> member.pod + " comes back").orElse("");
+  }
+
+  /// A DNS cache has the old address of a pod, until the next such fault.
+  private String breakLink() {
+    cluster.members.forEach(member -> member.cannotDial.clear());
+    Optional<ModelMember> from = anyMember().filter(_ -> random.nextBoolean());
+    from.ifPresent(member -> member.cannotDial.add(anyMember().orElseThrow().pod));
+    return from.map(member -> member.pod + " cannot dial " + member.cannotDial)
+        .orElse("all links work");
   }
 
   /// More is written than followers can take at once.

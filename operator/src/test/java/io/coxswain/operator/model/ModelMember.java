@@ -3,8 +3,10 @@ package io.coxswain.operator.model;
 import io.coxswain.operator.storeclient.MemberId;
 import io.coxswain.operator.storeclient.SpaceSettings;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /// A member of the store's list.
 public final class ModelMember {
@@ -35,6 +37,9 @@ public final class ModelMember {
 
   /// Whether its process runs and its peers reach it.
   public boolean up;
+
+  /// The pods that it cannot connect to, although they may be up.
+  public final Set<String> cannotDial = new HashSet<>();
 
   /// The diagnosis finds that it should not lead.
   public boolean unfit;

@@ -53,8 +53,9 @@ public final class ModelTuning {
         measured && members.stream().allMatch(member -> member.up));
   }
 
-  MemberReport.Link link(ModelMember peer) {
+  MemberReport.Link link(ModelMember self, ModelMember peer) {
     long nanos = Math.round(roundTripMillis * 1e6);
-    return new MemberReport.Link(peer.id, true, roundTrips, nanos, nanos * 11 / 10);
+    return new MemberReport.Link(
+        peer.id, !self.cannotDial.contains(peer.pod), roundTrips, nanos, nanos * 11 / 10);
   }
 }

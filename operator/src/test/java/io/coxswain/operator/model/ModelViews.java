@@ -190,7 +190,7 @@ public final class ModelViews {
   private static List<MemberReport.Link> links(ModelCluster cluster, ModelMember self) {
     return cluster.members.stream()
         .filter(member -> member != self && member.up)
-        .map(cluster.tuning::link)
+        .map(peer -> cluster.tuning.link(self, peer))
         .toList();
   }
 

@@ -38,8 +38,10 @@ final class CallerSocket implements ServerInterceptor {
   @Override
   public <Q, R> ServerCall.Listener<Q> interceptCall(
       ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
-    if (!(call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR) instanceof InetSocketAddress remote)
-        || !(call.getAttributes().get(Grpc.TRANSPORT_ATTR_LOCAL_ADDR) instanceof InetSocketAddress local)) {
+    if (!(call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR)
+            instanceof InetSocketAddress remote)
+        || !(call.getAttributes().get(Grpc.TRANSPORT_ATTR_LOCAL_ADDR)
+            instanceof InetSocketAddress local)) {
       return next.startCall(call, headers);
     }
     Context known = Context.current().withValue(ORIGIN, Origin.of(remote, local));

@@ -42,12 +42,17 @@ final class Dialer {
 
   /// @param pinned asked before each lookup; an IP address that it gives replaces the lookup
   /// @param group where the channel's connection and calls run
-  ManagedChannel channel(URI address, Supplier<Optional<InetAddress>> pinned, EventLoopGroup group) {
+  ManagedChannel channel(
+      URI address, Supplier<Optional<InetAddress>> pinned, EventLoopGroup group) {
     return channel(address, pinned, group, _ -> {});
   }
 
   /// @param sockets told of the socket, if it is one of TCP
-  ManagedChannel channel(URI address, Supplier<Optional<InetAddress>> pinned, EventLoopGroup group, Consumer<Channel> sockets) {
+  ManagedChannel channel(
+      URI address,
+      Supplier<Optional<InetAddress>> pinned,
+      EventLoopGroup group,
+      Consumer<Channel> sockets) {
     return secured(builder(address, sockets), address)
         .setNameResolverArg(PeerNames.PINNED, pinned)
         .eventLoopGroup(group)
@@ -92,7 +97,9 @@ final class Dialer {
   /// Whether the URL has a host name, as opposed to an IP address or a unix socket.
   static boolean needsLookup(URI address) {
     return Endpoint.socketFile(address).isEmpty()
-        && Endpoint.of(address).filter(given -> !InetAddresses.isInetAddress(given.host())).isPresent();
+        && Endpoint.of(address)
+            .filter(given -> !InetAddresses.isInetAddress(given.host()))
+            .isPresent();
   }
 
   private static Endpoint endpoint(URI address) {

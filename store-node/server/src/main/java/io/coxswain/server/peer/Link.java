@@ -103,7 +103,8 @@ final class Link {
   }
 
   private LinkConnection dialCaller(InetAddress caller) {
-    LinkConnection next = new LinkConnection(this, context, purpose, addresses.getFirst(), Optional.of(caller));
+    LinkConnection next =
+        new LinkConnection(this, context, purpose, addresses.getFirst(), Optional.of(caller));
     next.open(context.addresses().introduce(peer));
     return next;
   }
@@ -198,7 +199,8 @@ final class Link {
       return;
     }
     LinkConnection next =
-        new LinkConnection(this, context, purpose, addresses.get(turn++ % addresses.size()), Optional.empty());
+        new LinkConnection(
+            this, context, purpose, addresses.get(turn++ % addresses.size()), Optional.empty());
     successor = next;
     next.open(context.addresses().introduce(peer));
   }

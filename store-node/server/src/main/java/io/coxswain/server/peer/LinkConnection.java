@@ -56,13 +56,21 @@ final class LinkConnection implements ClientResponseObserver<Envelope, Envelope>
   private final LossCounter losses;
 
   /// @param pinnedTo the IP address to connect to; empty: the host of the URL is resolved
-  LinkConnection(Link link, LinkContext context, Purpose purpose, URI address, Optional<InetAddress> pinnedTo) {
+  LinkConnection(
+      Link link,
+      LinkContext context,
+      Purpose purpose,
+      URI address,
+      Optional<InetAddress> pinnedTo) {
     this.link = link;
     this.context = context;
     this.purpose = purpose;
     this.address = address;
     this.pinnedTo = pinnedTo;
-    this.channel = context.dialer().channel(address, () -> pinnedTo, context.group(purpose), made -> socket = made);
+    this.channel =
+        context
+            .dialer()
+            .channel(address, () -> pinnedTo, context.group(purpose), made -> socket = made);
     this.dialledAtNanos = context.clock().nanoTime();
     this.losses = new LossCounter(dialledAtNanos);
     this.lastHeardNanos = dialledAtNanos;

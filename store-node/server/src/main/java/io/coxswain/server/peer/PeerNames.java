@@ -48,7 +48,9 @@ final class PeerNames extends NameResolverProvider {
   public NameResolver newNameResolver(URI target, NameResolver.Args args) {
     String authority = target.getPath().substring(1);
     return new Lookup(
-        authority, requireNonNullElse(args.getArg(PINNED), Optional::empty), requireNonNull(args.getOffloadExecutor(), "a channel always has one"));
+        authority,
+        requireNonNullElse(args.getArg(PINNED), Optional::empty),
+        requireNonNull(args.getOffloadExecutor(), "a channel always has one"));
   }
 
   @Override

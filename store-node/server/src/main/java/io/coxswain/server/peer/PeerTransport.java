@@ -87,7 +87,15 @@ public final class PeerTransport implements MemberNetwork {
     Dialer dialer = new Dialer(settings, world.tls);
     this.context =
         new LinkContext(
-            self, addresses, new CallerAddresses(), settings, loops, dialer, world.clock, world.randomness, log);
+            self,
+            addresses,
+            new CallerAddresses(),
+            settings,
+            loops,
+            dialer,
+            world.clock,
+            world.randomness,
+            log);
     this.questions = new UnaryCalls(self, dialer, loops, this::pinnedTo);
     this.snapshotSender =
         world.lanes.open(
@@ -205,8 +213,8 @@ public final class PeerTransport implements MemberNetwork {
             new Link.LinkListener() {
               @Override
               public void onUp() {
- questions.redial(id);
-}
+                questions.redial(id);
+              }
 
               @Override
               public void onDown() {
@@ -279,7 +287,8 @@ public final class PeerTransport implements MemberNetwork {
               .asException());
       return done;
     }
-    var channel = context.dialer().channel(peer.addresses.getFirst(), peer.control::pinnedTo, loops.bulk());
+    var channel =
+        context.dialer().channel(peer.addresses.getFirst(), peer.control::pinnedTo, loops.bulk());
     var job = new SnapshotSender.Job(channel, message, directory, done);
     if (!snapshotSender.offer(new SnapshotSender.Event.Send(job))) {
       channel.shutdownNow();

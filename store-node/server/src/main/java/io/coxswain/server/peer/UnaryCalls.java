@@ -32,7 +32,11 @@ final class UnaryCalls implements AutoCloseable {
   private record Line(List<URI> addresses, ManagedChannel channel) {}
 
   /// @param pinned see [Link#pinnedTo()]
-  UnaryCalls(PeerIdentity self, Dialer dialer, PeerLoops loops, LongFunction<Optional<InetAddress>> pinned) {
+  UnaryCalls(
+      PeerIdentity self,
+      Dialer dialer,
+      PeerLoops loops,
+      LongFunction<Optional<InetAddress>> pinned) {
     this.pinned = pinned;
     this.self = self;
     this.dialer = dialer;
@@ -50,8 +54,8 @@ final class UnaryCalls implements AutoCloseable {
           }
           return gone;
         });
-    members.forEach(
-        (id, addresses) -> lines.computeIfAbsent(id, _ -> new Line(addresses, dial(id, addresses))));
+    members.forEach((id, addresses) ->
+        lines.computeIfAbsent(id, _ -> new Line(addresses, dial(id, addresses))));
   }
 
   private ManagedChannel dial(long id, List<URI> addresses) {

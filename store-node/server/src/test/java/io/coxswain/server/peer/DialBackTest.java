@@ -8,8 +8,8 @@ import io.coxswain.api.peer.ForwardRequest;
 import io.coxswain.api.peer.PeerGrpc;
 import io.coxswain.raft.Message;
 import io.coxswain.server.peer.PeerUnderTest.Happening;
-import io.grpc.EquivalentAddressGroup;
 import io.grpc.Attributes;
+import io.grpc.EquivalentAddressGroup;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.BlockingClientCall;
@@ -72,12 +72,14 @@ class DialBackTest {
   /// Opens member 2's control stream. A transport cannot choose its source address, and on loopback it is always 127.0.0.1.
   private void callFrom(InetAddress source) throws Exception {
     ManagedChannel channel =
-        NettyChannelBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), one.port()))
+        NettyChannelBuilder.forAddress(
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), one.port()))
             .usePlaintext()
             .localSocketPicker(
                 new NettyChannelBuilder.LocalSocketPicker() {
                   @Override
-                  public SocketAddress createSocketAddress(SocketAddress to, @EquivalentAddressGroup.Attr Attributes attributes) {
+                  public SocketAddress createSocketAddress(
+                      SocketAddress to, @EquivalentAddressGroup.Attr Attributes attributes) {
                     return new InetSocketAddress(source, 0);
                   }
                 })

@@ -89,7 +89,8 @@ class DialerTest {
 
   @ParameterizedTest
   @CsvSource({"127.0.0.1, 127.0.0.2, UNIMPLEMENTED", "other.invalid, 127.0.0.1, UNAVAILABLE"})
-  void aPinnedAddressDoesNotChangeWhichHostIsVerified(String host, String pinned, Status.Code answer) {
+  void aPinnedAddressDoesNotChangeWhichHostIsVerified(
+      String host, String pinned, Status.Code answer) {
     requireAnswer(host, Optional.of(InetAddress.ofLiteral(pinned)), answer);
   }
 

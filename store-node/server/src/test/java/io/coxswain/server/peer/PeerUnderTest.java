@@ -108,9 +108,7 @@ final class PeerUnderTest implements PeerHandler, AutoCloseable {
   }
 
   PeerUnderTest listen(InetAddress host, int wanted) throws IOException {
-    SocketAddress bound =
-        transport.listen(
-            new InetSocketAddress(host, wanted), PortSecurity.NONE);
+    SocketAddress bound = transport.listen(new InetSocketAddress(host, wanted), PortSecurity.NONE);
     port = ((InetSocketAddress) bound).getPort();
     return this;
   }

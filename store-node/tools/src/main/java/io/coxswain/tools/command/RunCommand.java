@@ -54,7 +54,11 @@ final class RunCommand implements Callable<Integer> {
 
   @Option(
       names = "--keep-count",
-      description = "Number of snapshots to keep. Those taken after a gap in the Raft log count apart. Default: " + KEPT + ", unless --keep-for is set.")
+      description =
+          "Number of snapshots to keep. Those taken after a gap in the Raft log count apart."
+              + " Default: "
+              + KEPT
+              + ", unless --keep-for is set.")
   @Nullable Integer count;
 
   @Option(
