@@ -109,7 +109,9 @@ class AgentTest {
       cluster.index += 10;
       cluster.released = cluster.index;
       now = now.plusSeconds(10);
-      agent.steps().forEach(Supplier::get);
+      for (Supplier<Duration> step : agent.steps()) {
+        var _ = step.get();
+      }
     }
   }
 
