@@ -34,6 +34,7 @@ nav:
       - Security: docs/security.md
       - Monitoring: docs/monitoring.md
       - Backup and restore: docs/backup.md
+      - S3 storage: docs/s3.md
       - Migrate from etcd: docs/migrate-from-etcd.md
       - Timeout tuning: docs/timing.md
       - Run with systemd: deploy/systemd/README.md

@@ -27,8 +27,11 @@ final class StorageOptions {
   @Option(names = "--s3-endpoint", description = "URL of an S3-compatible server. Default: AWS S3.")
   @Nullable URI endpoint;
 
-  @Option(names = "--s3-region", description = "Region of the bucket. Default: ${DEFAULT-VALUE}.")
-  String region = "us-east-1";
+  @Option(
+      names = "--s3-region",
+      description =
+          "Region of the bucket. Default: AWS_REGION, AWS_DEFAULT_REGION or else us-east-1.")
+  @Nullable String region;
 
   @Option(
       names = "--s3-path-style",
@@ -84,7 +87,8 @@ final class StorageOptions {
               credentials,
               authority,
               sse,
-              kmsKeyId));
+              kmsKeyId,
+              System.getenv()));
     }
     if (storage.contains("://")) {
       throw new IOException("--storage must be s3://BUCKET/PREFIX or a directory, was " + storage);

@@ -5,64 +5,114 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.auth.credentials.AnonymousCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
+import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
 import software.amazon.awssdk.core.exception.SdkClientException;
-import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
+import software.amazon.awssdk.http.SdkHttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.S3ClientBuilder;
+import software.amazon.awssdk.services.sts.StsClient;
+import software.amazon.awssdk.services.sts.auth.StsWebIdentityTokenFileCredentialsProvider;
 
 /// How a bucket is reached.
 ///
 /// @param endpoint null: AWS
+/// @param region null: `AWS_REGION`, `AWS_DEFAULT_REGION` or else us-east-1
 /// @param credentials a directory with files named like AWS's variables, read for every request; null: the SDK's usual sources, a pod's identity among them
 /// @param authority PEM of those who may have signed the endpoint's certificate; null: Java's public ones
 /// @param serverSideEncryption `AES256` or `aws:kms`; null: as the bucket says
+/// @param environment the variables of the process
 public record S3Settings(
     @Nullable URI endpoint,
-    String region,
+    @Nullable String region,
     boolean pathStyle,
     @Nullable Path credentials,
     @Nullable Path authority,
     @Nullable String serverSideEncryption,
-    @Nullable String kmsKeyId) {
-  private static final Duration CONNECT_MAX = Duration.ofSeconds(5);
-  private static final Duration SILENCE_MAX = Duration.ofSeconds(30);
-
+    @Nullable String kmsKeyId,
+    Map<String, String> environment) {
   /// For one part. Nothing else ends a write that the other side does not read.
   private static final Duration ATTEMPT_MAX = Duration.ofMinutes(5);
 
   S3Client connect() throws IOException {
-    UrlConnectionHttpClient.Builder http =
-        UrlConnectionHttpClient.builder().connectionTimeout(CONNECT_MAX).socketTimeout(SILENCE_MAX);
-    if (authority != null) {
-      TrustManager trust =
-          Pem.of(authority.toString(), Files.readAllBytes(authority)).trustManager();
-      http.tlsTrustManagersProvider(() -> new TrustManager[] {trust});
-    }
+    ProxyEnvironment proxies = new ProxyEnvironment(environment);
+    List<X509Certificate> trusted =
+        authority == null
+            ? List.of()
+            : Pem.of(authority.toString(), Files.readAllBytes(authority)).certificates();
     S3ClientBuilder client =
         S3Client.builder()
-            .httpClientBuilder(http)
-            .region(Region.of(region))
+            .httpClient(HttpConnections.client(proxies, trusted))
+            .region(effectiveRegion())
             .endpointOverride(endpoint)
             .forcePathStyle(pathStyle)
             .crossRegionAccessEnabled(endpoint == null)
             // Many servers know neither AWS's newer checksums nor its chunks; all know Content-MD5.
             .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
             .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
-            .serviceConfiguration(s3 -> s3.chunkedEncodingEnabled(false))
+            // The JDK drops the body of a response that rejects `Expect: 100-continue`.
+            .serviceConfiguration(
+                s3 -> s3.chunkedEncodingEnabled(false).expectContinueEnabled(false))
             .overrideConfiguration(calls -> calls.apiCallAttemptTimeout(ATTEMPT_MAX));
-    Optional.ofNullable(credentials)
-        .ifPresent(directory -> client.credentialsProvider(() -> read(directory)));
+    if (credentials != null) {
+      Path directory = credentials;
+      client.credentialsProvider(() -> read(directory));
+    } else if (usesWebIdentity()) {
+      // STS can be AWS's own while the bucket is private.
+      client.credentialsProvider(
+          webIdentity(HttpConnections.client(proxies, HttpConnections.withPublic(trusted))));
+    }
     return client.build();
+  }
+
+  private Region effectiveRegion() {
+    return Region.of(
+        Optional.ofNullable(region)
+            .or(() -> variable("AWS_REGION"))
+            .or(() -> variable("AWS_DEFAULT_REGION"))
+            .orElse("us-east-1"));
+  }
+
+  private Optional<String> variable(String name) {
+    return Optional.ofNullable(environment.get(name))
+        .map(String::strip)
+        .filter(value -> !value.isEmpty());
+  }
+
+  /// Keys in the environment come first, as in the SDK's chain.
+  private boolean usesWebIdentity() {
+    return variable("AWS_WEB_IDENTITY_TOKEN_FILE").isPresent()
+        && variable("AWS_ROLE_ARN").isPresent()
+        && variable("AWS_ACCESS_KEY_ID").isEmpty();
+  }
+
+  /// The SDK's chain would call STS without our proxy and CA, and go on to the node's role if STS rejects the token.
+  private AwsCredentialsProvider webIdentity(SdkHttpClient http) {
+    StsClient sts =
+        StsClient.builder()
+            .httpClient(http)
+            .region(variable("AWS_REGION").map(Region::of).orElseGet(this::effectiveRegion))
+            .credentialsProvider(AnonymousCredentialsProvider.create())
+            .build();
+    return StsWebIdentityTokenFileCredentialsProvider.builder().stsClient(sts).build();
+  }
+
+  /// The environment can hold secrets.
+  @Override
+  public String toString() {
+    return "S3 in region " + effectiveRegion();
   }
 
   private static AwsCredentials read(Path directory) {

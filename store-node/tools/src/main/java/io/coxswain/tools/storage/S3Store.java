@@ -9,7 +9,11 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLHandshakeException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.core.sync.RequestBody;
@@ -19,10 +23,13 @@ import software.amazon.awssdk.services.s3.model.CompletedPart;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
 import software.amazon.awssdk.services.s3.model.S3Object;
+import software.amazon.awssdk.services.sts.model.StsException;
 import software.amazon.awssdk.utils.Md5Utils;
 
 /// Objects below a prefix of an S3 bucket. Holds one part of an upload in memory.
 public final class S3Store implements ObjectStore {
+  private static final Logger LOG = LoggerFactory.getLogger(S3Store.class);
+
   /// S3 takes parts from 5 MiB on, and 10000 of them.
   private static final int PART_BYTES = 8 << 20;
 
@@ -59,22 +66,55 @@ public final class S3Store implements ObjectStore {
                   .ssekmsKeyId(settings.kmsKeyId()),
           RequestBody.fromBytes(whole));
     } catch (SdkException | UncheckedIOException failed) {
-      throw failure("written", failed);
+      throw failure("written", isCutOff(failed) ? reasonFor(prefix + key).orElse(failed) : failed);
+    }
+  }
+
+  /// Whether the server closed the connection while the body was being sent. The JDK has no type for that.
+  private static boolean isCutOff(Exception failure) {
+    return String.valueOf(failure.getMessage()).contains("Error writing");
+  }
+
+  /// A server that rejects a large request without reading it closes the connection, and its response is lost. Starting a multipart
+  /// upload needs the same permissions and has no body.
+  private Optional<RuntimeException> reasonFor(String key) {
+    try {
+      abort(key, beginUpload(key));
+      return Optional.empty();
+    } catch (AwsServiceException refused) {
+      return Optional.of(refused);
+    } catch (SdkException | UncheckedIOException _) {
+      return Optional.empty();
+    }
+  }
+
+  private String beginUpload(String key) {
+    return client
+        .createMultipartUpload(begin ->
+            begin
+                .bucket(bucket)
+                .key(key)
+                .serverSideEncryption(settings.serverSideEncryption())
+                .ssekmsKeyId(settings.kmsKeyId()))
+        .uploadId();
+  }
+
+  /// A failure is left to the bucket's lifecycle rule, because the caller has another one to report.
+  private void abort(String key, String upload) {
+    try {
+      client.abortMultipartUpload(abort -> abort.bucket(bucket).key(key).uploadId(upload));
+    } catch (SdkException failed) {
+      LOG.atWarn()
+          .addKeyValue("path", key)
+          .addKeyValue("reason", failed.rawMessage())
+          .log("could not abort a multipart upload");
     }
   }
 
   private void putInParts(String key, Path content) throws IOException {
     int partBytes =
         Math.toIntExact(Math.max(PART_BYTES, Math.ceilDiv(Files.size(content), PARTS_MAX)));
-    String upload =
-        client
-            .createMultipartUpload(begin ->
-                begin
-                    .bucket(bucket)
-                    .key(key)
-                    .serverSideEncryption(settings.serverSideEncryption())
-                    .ssekmsKeyId(settings.kmsKeyId()))
-            .uploadId();
+    String upload = beginUpload(key);
     try (InputStream in = Files.newInputStream(content)) {
       List<CompletedPart> parts = new ArrayList<>();
       for (byte[] part = in.readNBytes(partBytes);
@@ -85,11 +125,7 @@ public final class S3Store implements ObjectStore {
       client.completeMultipartUpload(end ->
           end.bucket(bucket).key(key).uploadId(upload).multipartUpload(all -> all.parts(parts)));
     } catch (IOException | RuntimeException failed) {
-      try {
-        client.abortMultipartUpload(abort -> abort.bucket(bucket).key(key).uploadId(upload));
-      } catch (SdkException alsoFailed) {
-        failed.addSuppressed(alsoFailed);
-      }
+      abort(key, upload);
       throw failed;
     }
   }
@@ -166,15 +202,27 @@ public final class S3Store implements ObjectStore {
   private StorageFailure failure(String verb, Exception cause) {
     String reason =
         switch (cause) {
+          case AwsServiceException refused when refused.awsErrorDetails().errorCode() == null ->
+              "the server returned %d without an S3 error code; check the endpoint and any proxy before it"
+                  .formatted(refused.statusCode());
           case AwsServiceException refused ->
-              "the server returned %d %s (%s)"
+              "%s returned %d %s (%s)"
                   .formatted(
+                      refused instanceof StsException
+                          ? "for the web identity token, STS"
+                          : "the server",
                       refused.statusCode(),
                       refused.awsErrorDetails().errorCode(),
                       refused.awsErrorDetails().errorMessage());
           case SdkException unknown when unknown.getCause() instanceof UnknownHostException host ->
               "the host %s cannot be resolved; check the endpoint and whether it needs path-style addressing"
                   .formatted(host.getMessage());
+          case SdkException tls when tls.getCause() instanceof SSLHandshakeException handshake ->
+              "the TLS handshake failed: %s; for a private CA, set s3.caSecretName or --s3-cacert"
+                  .formatted(handshake.getMessage());
+          case Exception cut when isCutOff(cut) ->
+              "the connection was closed during an upload; check the bucket's quota, and the"
+                  + " request size limit of any proxy";
           case SdkException other -> other.rawMessage();
           default -> cause.toString();
         };

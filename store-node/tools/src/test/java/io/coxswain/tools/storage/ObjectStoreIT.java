@@ -13,6 +13,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
@@ -98,6 +99,40 @@ class ObjectStoreIT {
     }
   }
 
+  /// A server that does not read the body closes the connection while the client still writes.
+  @ParameterizedTest
+  @CsvSource({"2, true", "7, false", "9, false"})
+  void aLargeUploadIsRefusedWithItsReason(int mebibytes, boolean bodyIsRead) throws IOException {
+    List<Headers> heard = new CopyOnWriteArrayList<>();
+    HttpServer server =
+        HttpServer.create(
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+            0,
+            "/",
+            exchange -> {
+              try (exchange) {
+                heard.add(exchange.getRequestHeaders());
+                if (bodyIsRead) {
+                  exchange.getRequestBody().readAllBytes();
+                }
+                byte[] error =
+                    "<Error><Code>AccessDenied</Code><Message>no</Message></Error>".getBytes(UTF_8);
+                exchange.sendResponseHeaders(403, error.length);
+                exchange.getResponseBody().write(error);
+              }
+            });
+    server.start();
+    try {
+      ObjectStore store = new S3Store("bucket", settings(server.getAddress().getPort(), null));
+      Path file = Files.write(directory.resolve("large"), new byte[mebibytes << 20]);
+      assertThatThrownBy(() -> store.put("a", file))
+          .hasMessage("s3://bucket/ cannot be written: the server returned 403 AccessDenied (no)");
+      assertThat(heard).noneMatch(headers -> headers.containsKey("Expect"));
+    } finally {
+      server.stop(0);
+    }
+  }
+
   private S3Settings settings(int port, @Nullable String encryption) throws IOException {
     Files.writeString(directory.resolve("AWS_ACCESS_KEY_ID"), "id");
     Files.writeString(directory.resolve("AWS_SECRET_ACCESS_KEY"), "secret");
@@ -108,7 +143,8 @@ class ObjectStoreIT {
         directory,
         null,
         encryption,
-        null);
+        null,
+        Map.of());
   }
 
   private void keepsTheContract(ObjectStore store) throws IOException {

@@ -1,0 +1,155 @@
+package io.coxswain.tools.storage;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.coxswain.server.world.Endpoint;
+import java.io.IOException;
+import java.net.Authenticator;
+import java.net.HttpURLConnection;
+import java.net.InetSocketAddress;
+import java.net.PasswordAuthentication;
+import java.net.Proxy;
+import java.net.URI;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocketFactory;
+import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509TrustManager;
+import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.core.exception.SdkClientException;
+import software.amazon.awssdk.http.SdkHttpClient;
+import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
+
+/// Opens the AWS SDK's connections. The SDK's own proxy support ignores `HTTPS_PROXY`, and reads `NO_PROXY` as regular expressions.
+final class HttpConnections {
+  private static final Duration CONNECT_MAX = Duration.ofSeconds(5);
+  private static final Duration SILENCE_MAX = Duration.ofSeconds(30);
+
+  static {
+    // Without this, the JDK sends no password with CONNECT.
+    System.setProperty("jdk.http.auth.tunneling.disabledSchemes", "");
+  }
+
+  private final ProxyEnvironment proxies;
+  private final SSLSocketFactory tls;
+
+  /// The JDK reuses a connection only with the same authenticator.
+  private final Map<String, Authenticator> logins = new ConcurrentHashMap<>();
+
+  private HttpConnections(ProxyEnvironment proxies, SSLSocketFactory tls) {
+    this.proxies = proxies;
+    this.tls = tls;
+  }
+
+  /// @param trusted the only CAs to accept; empty: the public ones
+  static SdkHttpClient client(ProxyEnvironment proxies, List<X509Certificate> trusted)
+      throws IOException {
+    try {
+      SSLContext context = SSLContext.getInstance("TLS");
+      context.init(null, trust(trusted).getTrustManagers(), null);
+      return UrlConnectionHttpClient.create(
+          new HttpConnections(proxies, context.getSocketFactory())::open);
+    } catch (GeneralSecurityException unusable) {
+      throw new IOException("the CA certificates for S3 cannot be used: " + unusable, unusable);
+    }
+  }
+
+  /// These CAs and the public ones.
+  static List<X509Certificate> withPublic(List<X509Certificate> own) throws IOException {
+    try {
+      List<X509Certificate> all = new ArrayList<>(own);
+      all.addAll(
+          List.of(
+              ((X509TrustManager) trust(List.of()).getTrustManagers()[0]).getAcceptedIssuers()));
+      return all;
+    } catch (GeneralSecurityException unusable) {
+      throw new IOException("Java's public CA certificates cannot be read: " + unusable, unusable);
+    }
+  }
+
+  private static TrustManagerFactory trust(List<X509Certificate> trusted)
+      throws GeneralSecurityException, IOException {
+    KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
+    store.load(null, null);
+    for (X509Certificate certificate : trusted) {
+      store.setCertificateEntry("ca-" + store.size(), certificate);
+    }
+    TrustManagerFactory factory =
+        TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+    factory.init(trusted.isEmpty() ? null : store);
+    return factory;
+  }
+
+  private HttpURLConnection open(URI url) {
+    try {
+      // Without the variables, Java's own proxy properties apply.
+      HttpURLConnection connection =
+          proxies.isSet()
+              ? open(url, proxies.proxyFor(url))
+              : (HttpURLConnection) url.toURL().openConnection();
+      connection.setConnectTimeout(Math.toIntExact(CONNECT_MAX.toMillis()));
+      connection.setReadTimeout(Math.toIntExact(SILENCE_MAX.toMillis()));
+      if (connection instanceof HttpsURLConnection secure) {
+        secure.setSSLSocketFactory(tls);
+      }
+      return connection;
+    } catch (IOException | IllegalArgumentException unusable) {
+      throw SdkClientException.create(unusable.getMessage(), unusable);
+    }
+  }
+
+  private HttpURLConnection open(URI url, Optional<URI> proxy) throws IOException {
+    HttpURLConnection connection =
+        (HttpURLConnection)
+            url.toURL()
+                .openConnection(
+                    proxy.flatMap(Endpoint::of).map(HttpConnections::at).orElse(Proxy.NO_PROXY));
+    Optional<String> login =
+        proxy
+            .map(URI::getAuthority)
+            .filter(all -> all.contains("@"))
+            .map(all -> all.substring(0, all.lastIndexOf('@')));
+    if (login.isPresent() && Endpoint.isTls(url)) {
+      // A header would pass through the tunnel to the server.
+      connection.setAuthenticator(logins.computeIfAbsent(login.get(), ProxyLogin::new));
+    } else if (login.isPresent()) {
+      // A streamed request cannot be repeated after a challenge.
+      connection.setRequestProperty(
+          "Proxy-Authorization",
+          "Basic " + Base64.getEncoder().encodeToString(login.get().getBytes(UTF_8)));
+    }
+    return connection;
+  }
+
+  private static Proxy at(Endpoint proxy) {
+    return new Proxy(
+        Proxy.Type.HTTP,
+        InetSocketAddress.createUnresolved(proxy.host(), proxy.port() < 0 ? 80 : proxy.port()));
+  }
+
+  private static final class ProxyLogin extends Authenticator {
+    private final PasswordAuthentication login;
+
+    /// @param userInfo `USER:PASSWORD`
+    ProxyLogin(String userInfo) {
+      String[] parts = userInfo.split(":", 2);
+      login =
+          new PasswordAuthentication(parts[0], (parts.length > 1 ? parts[1] : "").toCharArray());
+    }
+
+    @Override
+    protected @Nullable PasswordAuthentication getPasswordAuthentication() {
+      return getRequestorType() == RequestorType.PROXY ? login : null;
+    }
+  }
+}
