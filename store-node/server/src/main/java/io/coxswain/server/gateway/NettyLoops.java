@@ -16,13 +16,17 @@ public final class NettyLoops implements CallerLoop, AutoCloseable {
   private static final long QUIET_MILLIS = 0;
   private static final long CLOSE_MILLIS_MAX = 1000;
 
+  /// Each loop costs a stack and socket buffers, which the memory plan does not count. A pod without a CPU limit sees all CPUs of its node.
+  private static final int LOOPS_MAX = 8;
+
   private final EventLoopGroup group;
 
+  /// @param processors how many CPUs the process may use; each gets a loop, up to a limit
   /// @param name of the threads
-  public NettyLoops(int threads, String name) {
+  public NettyLoops(int processors, String name) {
     group =
         new MultiThreadIoEventLoopGroup(
-            threads, new DefaultThreadFactory(name), Sockets.ioHandlers());
+            Math.min(processors, LOOPS_MAX), new DefaultThreadFactory(name), Sockets.ioHandlers());
   }
 
   /// The loop of the calling thread; on any other thread, that thread itself.

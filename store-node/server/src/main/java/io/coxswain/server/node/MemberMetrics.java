@@ -30,7 +30,6 @@ import io.coxswain.server.timing.Meters;
 import io.coxswain.server.tuning.TuningMetrics;
 import io.coxswain.server.wal.LogWriter;
 import io.coxswain.server.world.Clock;
-import io.netty.util.internal.PlatformDependent;
 import java.lang.management.BufferPoolMXBean;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
@@ -125,14 +124,12 @@ final class MemberMetrics {
     metrics.compute(MEMORY_PART_MAX, () -> bytesMax, part);
   }
 
-  /// The JVM counts the buffers that it frees itself, Netty those that it frees.
-  private static long directBytes() {
-    long byJvm =
-        ManagementFactory.getPlatformMXBeans(BufferPoolMXBean.class).stream()
-            .filter(pool -> pool.getName().equals("direct"))
-            .mapToLong(BufferPoolMXBean::getMemoryUsed)
-            .sum();
-    return byJvm + Math.max(0, PlatformDependent.usedDirectMemory());
+  /// Netty takes its buffers from the JVM's pool, so its own counter must not be added.
+  static long directBytes() {
+    return ManagementFactory.getPlatformMXBeans(BufferPoolMXBean.class).stream()
+        .filter(pool -> pool.getName().equals("direct"))
+        .mapToLong(BufferPoolMXBean::getMemoryUsed)
+        .sum();
   }
 
   /// Binds what a running member can be asked.

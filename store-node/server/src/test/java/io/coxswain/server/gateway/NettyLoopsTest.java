@@ -1,0 +1,16 @@
+package io.coxswain.server.gateway;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class NettyLoopsTest {
+  @ParameterizedTest
+  @CsvSource({"1, 1", "8, 8", "192, 8"})
+  void aLargeNodeGetsNoMoreLoops(int processors, int loops) {
+    try (NettyLoops started = new NettyLoops(processors, "client")) {
+      assertThat(started.group().iterator()).toIterable().hasSize(loops);
+    }
+  }
+}
