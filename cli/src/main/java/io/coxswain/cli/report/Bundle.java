@@ -74,7 +74,7 @@ public final class Bundle {
     try (ZipOutputStream zip = new ZipOutputStream(file)) {
       for (Map.Entry<String, String> entry : bundle.files.entrySet()) {
         zip.putNextEntry(new ZipEntry(entry.getKey()));
-        zip.write(bundle.withoutUid(entry.getValue()).getBytes(UTF_8));
+        zip.write(Redaction.withoutUrlLogins(bundle.withoutUid(entry.getValue())).getBytes(UTF_8));
       }
     }
     return bundle.missing;
@@ -189,7 +189,6 @@ public final class Bundle {
     add("logs/operator.log", () -> operatorLog(kubernetes));
   }
 
-  /// The lines about this cluster alone: the others may be other teams'.
   private static String operatorLog(KubernetesCluster kubernetes) {
     String namespace = kubernetes.names().namespace();
     String name = kubernetes.names().name();
@@ -205,9 +204,7 @@ public final class Bundle {
                 .tailingLines(10 * LOG_LINES)
                 .getLog()
                 .lines())
-        .filter(line ->
-            line.contains(" " + kubernetes.title() + ":")
-                || (line.contains('"' + namespace + '"') && line.contains('"' + name + '"')))
+        .filter(line -> Redaction.isAbout(line, namespace, name))
         .collect(Collectors.joining("\n"));
   }
 }

@@ -4,12 +4,27 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /// Takes out of Kubernetes objects where people put keys and secrets: variables, annotations, and the permissions of users.
 final class Redaction {
   private static final String MARK = "(redacted)";
 
+  private static final Pattern URL_LOGIN = Pattern.compile("(?<=://)[^\\s/\"]+@");
+
   private Redaction() {}
+
+  /// Removes `USER:PASSWORD@` from every URL in a text.
+  static String withoutUrlLogins(String text) {
+    return URL_LOGIN.matcher(text).replaceAll(MARK + "@");
+  }
+
+  /// Whether a line of the operator's log, in text or JSON, is about this StoreCluster. The others may be other teams'.
+  static boolean isAbout(String line, String namespace, String name) {
+    return line.contains(" %s/%s:".formatted(namespace, name))
+        || (line.contains("\"namespace\":\"%s\"".formatted(namespace))
+            && line.contains("\"storecluster\":\"%s\"".formatted(name)));
+  }
 
   /// In place, at any depth.
   static JsonNode apply(JsonNode node) {

@@ -29,4 +29,22 @@ class RedactionTest {
 
     assertThat(redacted.toString()).doesNotContain("hush").contains("kept-1", "kept-2", "API_KEY");
   }
+
+  @Test
+  void aPasswordInAUrlGoes() {
+    assertThat(
+            Redaction.withoutUrlLogins(
+                "--endpoints=https://root:hu@sh@a:2379/,http://b:2379/x@y me@example.com"))
+        .isEqualTo("--endpoints=https://(redacted)@a:2379/,http://b:2379/x@y me@example.com");
+  }
+
+  @Test
+  void aClusterThatIsNamedLikeItsNamespaceGetsOnlyItsOwnLogLines() {
+    String json = "{\"msg\":\"scaling\",\"namespace\":\"%s\",\"storecluster\":\"%s\"}";
+    assertThat(Redaction.isAbout(json.formatted("db", "db"), "db", "db")).isTrue();
+    assertThat(Redaction.isAbout(json.formatted("team", "db"), "db", "db")).isFalse();
+    assertThat(Redaction.isAbout(json.formatted("db", "other"), "db", "db")).isFalse();
+    assertThat(Redaction.isAbout("INFO Reconciler db/db: scaling", "db", "db")).isTrue();
+    assertThat(Redaction.isAbout("INFO Reconciler team-db/db: scaling", "db", "db")).isFalse();
+  }
 }

@@ -90,6 +90,13 @@ final class RecoveryOptions {
     RecoveryTarget wanted = target();
     ObjectStore store = store();
     if (file != null) {
+      if (!Path.of(store.locate(file))
+          .normalize()
+          .startsWith(Path.of(store.locate("")).normalize())) {
+        throw new IOException(
+            "the file %s is outside %s; give a path below that location"
+                .formatted(file, store.locate("")));
+      }
       tell("fetching " + file);
       store.get(file, target);
       return new Fetched("the file " + file, 0);
