@@ -27,7 +27,7 @@ public record Namespace(KubernetesClient client, String name) implements AutoClo
       }
       System.setProperty(Config.KUBERNETES_KUBECONFIG_FILE, kubeconfig.toString());
     }
-    Config config = Config.autoConfigure(context);
+    Config config = Kubeconfig.load(context);
     if (context != null
         && config.getContexts().stream().noneMatch(known -> known.getName().equals(context))) {
       throw new UserError(
