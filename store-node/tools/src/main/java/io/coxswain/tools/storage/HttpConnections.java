@@ -2,7 +2,7 @@ package io.coxswain.tools.storage;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.coxswain.server.world.Endpoint;
+import com.google.common.net.HostAndPort;
 import java.io.IOException;
 import java.net.Authenticator;
 import java.net.HttpURLConnection;
@@ -113,13 +113,16 @@ final class HttpConnections {
         (HttpURLConnection)
             url.toURL()
                 .openConnection(
-                    proxy.flatMap(Endpoint::of).map(HttpConnections::at).orElse(Proxy.NO_PROXY));
+                    proxy
+                        .map(ProxyEnvironment::hostOf)
+                        .map(HttpConnections::at)
+                        .orElse(Proxy.NO_PROXY));
     Optional<String> login =
         proxy
             .map(URI::getAuthority)
             .filter(all -> all.contains("@"))
             .map(all -> all.substring(0, all.lastIndexOf('@')));
-    if (login.isPresent() && Endpoint.isTls(url)) {
+    if (login.isPresent() && ProxyEnvironment.isTls(url)) {
       // A header would pass through the tunnel to the server.
       connection.setAuthenticator(logins.computeIfAbsent(login.get(), ProxyLogin::new));
     } else if (login.isPresent()) {
@@ -131,10 +134,9 @@ final class HttpConnections {
     return connection;
   }
 
-  private static Proxy at(Endpoint proxy) {
+  private static Proxy at(HostAndPort proxy) {
     return new Proxy(
-        Proxy.Type.HTTP,
-        InetSocketAddress.createUnresolved(proxy.host(), proxy.port() < 0 ? 80 : proxy.port()));
+        Proxy.Type.HTTP, InetSocketAddress.createUnresolved(proxy.getHost(), proxy.getPort()));
   }
 
   private static final class ProxyLogin extends Authenticator {

@@ -3,13 +3,13 @@ package io.coxswain.tools.storage;
 import com.google.common.base.Splitter;
 import com.google.common.net.HostAndPort;
 import com.google.common.net.InetAddresses;
-import io.coxswain.server.world.Endpoint;
 import java.math.BigInteger;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -26,16 +26,25 @@ record ProxyEnvironment(Map<String, String> variables) {
   ///
   /// @throws IllegalArgumentException if the variable that applies holds no usable URL
   Optional<URI> proxyFor(URI url) {
-    boolean tls = Endpoint.isTls(url);
-    Optional<String> variable = tls ? first("HTTPS_PROXY", "HTTP_PROXY") : first("HTTP_PROXY");
-    int defaultPort = tls ? 443 : 80;
-    boolean direct =
-        Endpoint.of(url)
-            .filter(to ->
-                isExempt(
-                    to.host().toLowerCase(Locale.ROOT), to.port() < 0 ? defaultPort : to.port()))
-            .isPresent();
-    return direct ? Optional.empty() : variable.map(this::parse);
+    Optional<String> variable =
+        isTls(url) ? first("HTTPS_PROXY", "HTTP_PROXY") : first("HTTP_PROXY");
+    HostAndPort to = hostOf(url);
+    return isExempt(to.getHost().toLowerCase(Locale.ROOT), to.getPort())
+        ? Optional.empty()
+        : variable.map(this::parse);
+  }
+
+  static boolean isTls(URI url) {
+    return "https".equalsIgnoreCase(url.getScheme());
+  }
+
+  /// The host and port of a URL. `URI.getHost()` knows no name with an underscore.
+  ///
+  /// @throws IllegalArgumentException if the port is invalid
+  static HostAndPort hostOf(URI url) {
+    String server = Objects.requireNonNullElse(url.getRawAuthority(), "");
+    return HostAndPort.fromString(server.substring(server.lastIndexOf('@') + 1))
+        .withDefaultPort(isTls(url) ? 443 : 80);
   }
 
   /// The first of these variables that has a value, in upper or else in lower case.
@@ -58,14 +67,14 @@ record ProxyEnvironment(Map<String, String> variables) {
             + " must be an http URL, such as http://proxy.example.com:3128, with special characters"
             + " in a password percent-encoded";
     try {
-      URI proxy = Endpoint.parseUrl(text.contains("://") ? text : "http://" + text);
-      if (!"http".equals(proxy.getScheme()) || Endpoint.of(proxy).isEmpty()) {
-        throw new IllegalArgumentException(problem);
+      URI proxy = new URI(text.contains("://") ? text : "http://" + text);
+      if ("http".equalsIgnoreCase(proxy.getScheme()) && !hostOf(proxy).getHost().isEmpty()) {
+        return proxy;
       }
-      return proxy;
-    } catch (URISyntaxException _) {
-      throw new IllegalArgumentException(problem);
+    } catch (URISyntaxException | IllegalArgumentException _) {
+      // Reported below, without the cause, which quotes the value.
     }
+    throw new IllegalArgumentException(problem);
   }
 
   private boolean isExempt(String host, int port) {

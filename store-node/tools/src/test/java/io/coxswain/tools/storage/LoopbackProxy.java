@@ -42,10 +42,13 @@ final class LoopbackProxy implements AutoCloseable {
       if (head.lines().noneMatch(("Proxy-Authorization: Basic " + LOGIN)::equalsIgnoreCase)) {
         write(
             client,
-            "HTTP/1.1 407 Login\r\n"
-                + "Proxy-Authenticate: Basic realm=\"proxy\"\r\n"
-                + "Connection: close\r\n"
-                + "Content-Length: 0\r\n\r\n");
+            """
+            HTTP/1.1 407 Login\r
+            Proxy-Authenticate: Basic realm="proxy"\r
+            Connection: close\r
+            Content-Length: 0\r
+            \r
+            """);
         return;
       }
       requests.add(head.lines().findFirst().orElseThrow());
