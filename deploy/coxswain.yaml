@@ -275,7 +275,7 @@ spec:
                             pattern: "^[-_./:=+A-Za-z0-9]*$"
                             type: "string"
                           region:
-                            description: "Region of the bucket. Default: us-east-1."
+                            description: "Region. Default: AWS_REGION or us-east-1."
                             maxLength: 63
                             type: "string"
                           serverSideEncryption:
@@ -798,7 +798,7 @@ spec:
                                 pattern: "^[-_./:=+A-Za-z0-9]*$"
                                 type: "string"
                               region:
-                                description: "Region of the bucket. Default: us-east-1."
+                                description: "Region. Default: AWS_REGION or us-east-1."
                                 maxLength: 63
                                 type: "string"
                               serverSideEncryption:
@@ -1966,7 +1966,7 @@ spec:
                                 pattern: "^[-_./:=+A-Za-z0-9]*$"
                                 type: "string"
                               region:
-                                description: "Region of the bucket. Default: us-east-1."
+                                description: "Region. Default: AWS_REGION or us-east-1."
                                 maxLength: 63
                                 type: "string"
                               serverSideEncryption:
@@ -2268,7 +2268,7 @@ spec:
                             pattern: "^[-_./:=+A-Za-z0-9]*$"
                             type: "string"
                           region:
-                            description: "Region of the bucket. Default: us-east-1."
+                            description: "Region. Default: AWS_REGION or us-east-1."
                             maxLength: 63
                             type: "string"
                           serverSideEncryption:

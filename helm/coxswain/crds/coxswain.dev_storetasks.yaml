@@ -233,7 +233,7 @@ spec:
                                 pattern: "^[-_./:=+A-Za-z0-9]*$"
                                 type: "string"
                               region:
-                                description: "Region of the bucket. Default: us-east-1."
+                                description: "Region. Default: AWS_REGION or us-east-1."
                                 maxLength: 63
                                 type: "string"
                               serverSideEncryption:
