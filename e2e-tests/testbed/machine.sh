@@ -34,7 +34,7 @@ machine_start() { # NAME [VARIABLE=VALUE...]
     echo "$self $(process_began "$self")" >"$bed/$name/launcher"
     exec setsid env -i PATH="$PATH" HOME="$HOME" COXSWAIN_TESTBED="$number" COXSWAIN_TESTBED_HOME="$bed" \
       COXSWAIN_TESTBED_FAMILY="$family" COXSWAIN_TESTBED_NETWORK="$network" COXSWAIN_TESTBED_STORE="$store" \
-      COXSWAIN_TESTBED_DNS_TTL="$dns_ttl_seconds" "$@" \
+      COXSWAIN_TESTBED_DNS_TTL="$dns_ttl_seconds" COXSWAIN_TESTBED_STRICT="$strict" "$@" \
       unshare --net --mount --pid --fork --kill-child --mount-proc "$testbed/machine-init" "$name"
   ) </dev/null >>"$bed/$name/log/init.log" 2>&1 9>&- &
   wait_until 10 "the namespaces of $name" machine_pid "$name"

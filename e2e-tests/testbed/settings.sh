@@ -18,7 +18,15 @@ tools=$repo/e2e-tests/tools/build
 bed_tools=(kubernetes coredns helm etcd pause relay) # the families that a bed needs
 
 node_count=${COXSWAIN_TESTBED_NODES:-1}
-dns_ttl_seconds=${COXSWAIN_TESTBED_DNS_TTL:-1}    # production clusters cache 30 s
+strict=${COXSWAIN_TESTBED_STRICT:-0}
+case $strict in
+  0) dns_ttl_seconds=${COXSWAIN_TESTBED_DNS_TTL:-1} admission_plugins=NodeRestriction ;;
+  1) dns_ttl_seconds=${COXSWAIN_TESTBED_DNS_TTL:-30} admission_plugins=NodeRestriction,OwnerReferencesPermissionEnforcement ;;
+  *)
+    echo "error: COXSWAIN_TESTBED_STRICT is 0 or 1, not '$strict'" >&2
+    exit 1
+    ;;
+esac
 own_store=$bed/control/package/bin/coxswain-store # a copy: a build would replace the jars under it
 store=${COXSWAIN_TESTBED_STORE:-$own_store}       # what the API server stores in: anything that is started like etcd
 [ "$store" != etcd ] || store=$bin/etcd

@@ -3,6 +3,7 @@ package io.coxswain.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.coxswain.operator.view.OwnContainer;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
@@ -51,8 +52,7 @@ class CertManagerTest {
                     "peer": {"secretName": null, "issuerRef": {"name": "successor"}}}}}
                   """));
       assertThat(store.pods())
-          .allMatch(
-              pod -> pod.getStatus().getContainerStatuses().getFirst().getRestartCount() == 0);
+          .allMatch(pod -> OwnContainer.status(pod).orElseThrow().getRestartCount() == 0);
       // Only new connections between members show the new certificates.
       store.patch("{\"spec\":{\"replicas\":5}}");
       store.awaitSettled(5);

@@ -7,6 +7,7 @@ import io.coxswain.api.etcd.KVGrpc;
 import io.coxswain.api.etcd.TxnRequest;
 import io.coxswain.crd.v1alpha1.StoreClusterStatus;
 import io.coxswain.crd.v1alpha1.TimingStatus;
+import io.coxswain.operator.view.OwnContainer;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
@@ -94,8 +95,7 @@ timing: {mode: Fixed, heartbeatMillis: 50, electionMillis: 800}
       }
       clears(reason, load);
     }
-    assertThat(store.pod(pod).getStatus().getContainerStatuses().getFirst().getRestartCount())
-        .isZero();
+    assertThat(OwnContainer.status(store.pod(pod)).orElseThrow().getRestartCount()).isZero();
     assertThat(
             store
                 .etcdctl("endpoint", "hashkv")

@@ -1,5 +1,6 @@
 package io.coxswain.e2e;
 
+import io.coxswain.operator.view.OwnContainer;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -52,7 +53,14 @@ final class Evidence {
       String name = pod.getMetadata().getName();
       if (name.startsWith(prefix)) {
         write(
-            name + ".log", () -> kubernetes.pods().inNamespace(namespace).withName(name).getLog());
+            name + ".log",
+            () ->
+                kubernetes
+                    .pods()
+                    .inNamespace(namespace)
+                    .withName(name)
+                    .inContainer(OwnContainer.name(pod))
+                    .getLog());
       }
     }
   }

@@ -24,6 +24,10 @@ class UpgradeTest {
     }
     TestBed.scaleOperator(0);
     try {
+      // The last release runs its pods with a fixed UID.
+      TestBed.type(
+          "kubectl apply -f - <<<'{\"apiVersion\":\"v1\",\"kind\":\"Namespace\",\"metadata\":{\"name\":\"%s\",\"labels\":{\"testbed.coxswain.dev/any-uid\":\"true\"}}}'"
+              .formatted(NAMESPACE));
       install(release.resolve("chart").toString());
       upgradeAClusterOf(old);
     } finally {
