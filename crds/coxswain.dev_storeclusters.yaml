@@ -1208,6 +1208,8 @@ spec:
               rule: "!has(self.__import__) || !has(self.store) || !has(self.store.maxRequestBytes)\
                 \ || self.store.maxRequestBytes >= 1572864"
           status:
+            default:
+              observedGeneration: -1
             properties:
               backup:
                 description: "Summary of the backups. Absent without spec.backup.\

@@ -83,7 +83,9 @@ final class StoreUnderTest implements AutoCloseable {
 
   /// What status says now; empty before the operator's first word.
   Optional<StoreClusterStatus> status() {
-    return Optional.ofNullable(resource().get()).map(StoreCluster::getStatus);
+    return Optional.ofNullable(resource().get())
+        .map(StoreCluster::getStatus)
+        .filter(status -> status.conditions() != null);
   }
 
   /// Waits until status is as wanted.

@@ -269,7 +269,7 @@ final class Problems {
           new Problem(
               "OperatorSilent",
               "",
-              resource.getStatus() == null,
+              facts.status().conditions() == null,
               null,
               "the operator has not reconciled the current spec",
               "",

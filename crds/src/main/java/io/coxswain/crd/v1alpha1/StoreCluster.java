@@ -2,6 +2,7 @@ package io.coxswain.crd.v1alpha1;
 
 import io.fabric8.crd.generator.annotation.AdditionalPrinterColumn;
 import io.fabric8.crd.generator.annotation.Annotations;
+import io.fabric8.crdv2.generator.v1.SchemaCustomizer;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.ValidationRule;
 import io.fabric8.kubernetes.api.model.Namespaced;
@@ -79,6 +80,7 @@ import io.fabric8.kubernetes.model.annotation.Version;
             + " has(oldSelf.status.__import__) && has(oldSelf.status.__import__.phase) &&"
             + " oldSelf.status.__import__.phase == 'Open')",
     message = Messages.IMPORT_AT_BIRTH)
+@SchemaCustomizer(NotObservedYet.class)
 public final class StoreCluster extends CustomResource<StoreClusterSpec, StoreClusterStatus>
     implements Namespaced {
   /// The API group of everything this project defines.
