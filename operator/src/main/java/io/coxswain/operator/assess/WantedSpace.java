@@ -16,7 +16,7 @@ public final class WantedSpace {
   /// Default quota: 40 % of the volume, at most 8 GiB; log, snapshots and compaction need the rest.
   private static final int QUOTA_PERCENT = 40;
 
-  private static final long QUOTA_BYTES_MAX = 8L << 30;
+  public static final long QUOTA_BYTES_MAX = 8L << 30;
 
   /// From this share of the quota on there is a warning; nobody should get there by a change of the spec.
   private static final int FULL_FROM_PERCENT = 80;

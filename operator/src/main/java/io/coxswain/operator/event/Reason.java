@@ -39,7 +39,7 @@ public enum Reason {
       Where.SPACE,
       "The NOSPACE alarm is active. Reads, deletes and compactions work; other writes are"
           + " rejected.",
-      "Raise spec.store.quota or spec.storage.size: writes resume when the data uses less than 80%"
+      "Raise the fields that the message names: writes resume when the data uses less than 80%"
           + " of the new quota. Or delete keys, compact, and run etcdctl alarm disarm. If the"
           + " message says that the keys have filled their memory, add memory (see"
           + " [the runbook](runbooks/more-memory.md))."),
@@ -339,8 +339,9 @@ public enum Reason {
   NO_TLS(
       Where.CERTIFICATES,
       "TLS is off. Traffic is not encrypted, and anyone who can reach port 2379 can connect.",
-      "Set spec.tls (see [security](security.md)), unless only trusted clients can reach the"
-          + " members."),
+      "Unless only trusted clients can reach the members, set spec.tls.allowPlaintext to true,"
+          + " switch the clients to TLS, then remove spec.tls.allowPlaintext (see"
+          + " [security](security.md))."),
   AUTH_ENABLED(
       Where.AUTH,
       "Authentication is enabled. Each client needs a user and is limited to that user's roles.",
@@ -356,7 +357,9 @@ public enum Reason {
   NO_AUTH(
       Where.AUTH,
       "Authentication is off. Every client that can connect can read and write all keys.",
-      "Set spec.auth (see [security](security.md)), unless all clients may have full access."),
+      "Without TLS, first set spec.tls.allowPlaintext to true. Then set spec.auth.enabled to false,"
+          + " add users and give clients their Secrets, then set spec.auth.enabled to true (see"
+          + " [security](security.md))."),
   MEMBERS_UP_TO_DATE(Where.MEMBERS, "Every pod matches the current spec.", "Nothing."),
 
   WAITING(Where.TASK, "The StoreTask has not started. The message says why.", "Wait."),

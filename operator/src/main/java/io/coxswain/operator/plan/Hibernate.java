@@ -14,6 +14,8 @@ import java.util.Optional;
 /// `replicas: 0`: all members stop at once and nothing else is changed. They stay in the member list, and their volumes stay, so any other number
 /// wakes them as they were ([KeepAPodForEveryMember]).
 final class Hibernate implements Rule {
+  private static final int REPLICAS_MAX = 9;
+
   @Override
   public Optional<Decision> consider(Situation situation) {
     ClusterView view = situation.view();
@@ -42,16 +44,17 @@ final class Hibernate implements Rule {
                     Reason.HIBERNATING,
                     members.isEmpty()
                         ? "replicas is 0, so the cluster has not been bootstrapped"
-                        : "the cluster is hibernated and the PVCs of %s are kept; to resume, run kubectl scale stc %s --replicas=%d"
+                        : "the cluster is hibernated and the PVCs of %s are kept; to resume, run kubectl scale stc %s --replicas=%d -n %s"
                             .formatted(
                                 String.join(", ", members),
                                 view.names().name(),
-                                odd(members.size())))));
+                                odd(members.size()),
+                                view.names().namespace()))));
   }
 
   /// A member may have been on its way in or out.
   private static int odd(int members) {
-    return members | 1;
+    return Math.min(members | 1, REPLICAS_MAX);
   }
 
   @Override

@@ -14,7 +14,7 @@ final class StopWhilePaused implements Rule {
         ? Optional.of(
             new Decision.Blocked(
                 Reason.CHANGES_PAUSED,
-                "spec.paused is true; set it to false to resume reconciliation"))
+                "spec.paused is true; set spec.paused to false to resume reconciliation"))
         : Optional.empty();
   }
 

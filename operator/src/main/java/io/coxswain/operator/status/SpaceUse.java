@@ -2,6 +2,7 @@ package io.coxswain.operator.status;
 
 import io.coxswain.crd.v1alpha1.StoreSpec;
 import io.coxswain.operator.assess.ByteSize;
+import io.coxswain.operator.assess.WantedSpace;
 import io.coxswain.operator.storeclient.MemberReport;
 import io.coxswain.operator.storeclient.MemberReport.Space;
 import io.coxswain.operator.view.ClusterView;
@@ -14,6 +15,8 @@ import java.util.function.Predicate;
 final class SpaceUse {
   private static final int WARNED_FROM_PERCENT = 80;
   private static final int USED_UP_PERCENT = 100;
+
+  private static final long MEBIBYTE = 1 << 20;
 
   private SpaceUse() {}
 
@@ -71,16 +74,27 @@ final class SpaceUse {
         });
   }
 
-  /// The fields that make enough room: writes go on at 80 % of a larger quota, and a quota is at most half of the volume.
+  /// The fields to raise, with values that the API server accepts: a quota is at most half of the volume. Writes resume below 80 % of a
+  /// larger quota, so less than a quarter more does not help.
   private static String whatHelps(ClusterView view) {
+    long size = ByteSize.parse(view.spec().storage().size());
     StoreSpec store = view.spec().store();
-    if (store == null || store.quota() == null) {
-      return "spec.storage.size";
+    String set = store == null ? null : store.quota();
+    long quota = set == null ? WantedSpace.quotaBytes(view) : ByteSize.parse(set);
+    long doubled = Math.min(size, Long.MAX_VALUE / 4) * 2;
+    String larger = "spec.storage.size to " + quantity(Math.ceilDiv(doubled, MEBIBYTE));
+    if (set == null && quota < WantedSpace.QUOTA_BYTES_MAX) {
+      return larger;
     }
-    long half = ByteSize.parse(view.spec().storage().size()) / 2;
-    return ByteSize.parse(store.quota()) / WARNED_FROM_PERCENT * USED_UP_PERCENT < half
-        ? "spec.store.quota"
-        : "spec.storage.size and spec.store.quota";
+    return quota / WARNED_FROM_PERCENT * USED_UP_PERCENT < size / 2
+        ? "spec.store.quota to " + quantity(Math.min(2 * quota, size / 2) / MEBIBYTE)
+        : "%s and spec.store.quota to %s".formatted(larger, quantity(doubled / 2 / MEBIBYTE));
+  }
+
+  private static String quantity(long mebibytes) {
+    return mebibytes > 0 && mebibytes % 1024 == 0
+        ? mebibytes / 1024 + "Gi"
+        : Math.max(1, mebibytes) + "Mi";
   }
 
   private static String growth(Space space) {

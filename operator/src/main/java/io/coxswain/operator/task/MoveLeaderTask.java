@@ -77,7 +77,7 @@ record MoveLeaderTask(MoveLeader asked) implements TaskAct {
 
   private TaskVerdict withoutHeir(Situation situation) {
     if (situation.health().orElseThrow().voterCount() == 1) {
-      return TaskVerdict.reject("there is no other voter; raise spec.replicas first");
+      return TaskVerdict.reject("there is no other voter; set spec.replicas to 3 first");
     }
     return TaskVerdict.hold(
         "waiting for %s to be a healthy voter that is not being removed"

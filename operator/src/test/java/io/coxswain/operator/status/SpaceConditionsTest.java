@@ -33,14 +33,14 @@ class SpaceConditionsTest {
             "Degraded",
             "True",
             "SpaceRunningOut",
-            "raise spec.store.quota or"),
+            "raise spec.store.quota to 400Mi or"),
         story(
             "80 % of the largest quota",
             c -> useOf(c, "512Mi", 420),
             "Degraded",
             "True",
             "SpaceRunningOut",
-            "raise spec.storage.size and spec.store.quota or"),
+            "raise spec.storage.size to 2Gi and spec.store.quota to 1Gi or"),
         story("80 %", c -> use(c, 328), "Available", "True", "QuorumHealthy", "3 of 3"),
         story(
             "a full quota",
@@ -49,8 +49,8 @@ class SpaceConditionsTest {
             "False",
             "SpaceExceeded",
             "writes are rejected (NOSPACE), but reads work: the data uses 410Mi of the quota of"
-                + " 410Mi; raise spec.storage.size and writes resume automatically, or delete keys,"
-                + " compact and run: etcdctl alarm disarm"),
+                + " 410Mi; raise spec.storage.size to 2Gi and writes resume automatically, or"
+                + " delete keys, compact and run: etcdctl alarm disarm"),
         story("a full quota", c -> fill(c, 410), "Degraded", "True", "SpaceExceeded", "NOSPACE"),
         story(
             "a full disk",

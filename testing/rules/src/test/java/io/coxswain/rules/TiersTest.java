@@ -137,7 +137,7 @@ class TiersTest {
         .containsExactlyInAnyOrder("Prerequisite", "PrerequisiteTest");
     assertThat(SOURCES.stream().filter(source -> source.has(OWN_TAG)).map(Source::className))
         .as("classes with a tag; the class name and .ci/checks decide when a test runs")
-        .containsExactlyInAnyOrder("EndToEnd", "ServerSideApplyTest");
+        .containsExactlyInAnyOrder("EndToEnd", "RemediesAreAcceptedTest", "ServerSideApplyTest");
   }
 
   private static Stream<Source> testClasses() {
