@@ -7,6 +7,7 @@ import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.decision.Situation;
 import io.coxswain.operator.decision.Step;
 import io.coxswain.operator.event.Reason;
+import io.coxswain.operator.operation.FreshVolume;
 import io.coxswain.operator.operation.Joins;
 import io.coxswain.operator.operation.Operations;
 import io.coxswain.operator.view.ClusterView;
@@ -90,8 +91,9 @@ final class Additions {
                   .formatted(leftover.name())));
     }
     if (leftover.deleting()) {
+      // Somebody has deleted it, and it stays until its pod, which runs no member, is gone.
       return Optional.of(
-          ScaleByOne.hold("waiting for the old PVC %s to be deleted".formatted(leftover.name())));
+          FreshVolume.next(view, leftover, Reason.SCALING_OUT, "its member was removed"));
     }
     return leftover.memberId().map(member -> kept(view, leftover, member));
   }

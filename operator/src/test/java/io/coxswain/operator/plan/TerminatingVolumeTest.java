@@ -138,4 +138,14 @@ class TerminatingVolumeTest {
         .contains("PVC data-config-0 is Terminating");
     assertThat(scenario.cluster.status.openRecovery()).isEmpty();
   }
+
+  @Test
+  void thePodOfARemovedMemberReleasesItsDeletedPvc() {
+    VolumeScenario scenario = new VolumeScenario(3);
+    scenario.cluster.disks.deleteByHand("config-1");
+    scenario.cluster.removeByHand("config-1");
+    assertThat(scenario.stepsUntilRest())
+        .containsSubsequence("DeletePod config-1", "AddLearner config-1");
+    assertThat(scenario.cluster.voters()).hasSize(3);
+  }
 }
