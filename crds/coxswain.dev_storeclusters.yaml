@@ -840,9 +840,10 @@ spec:
                     properties:
                       whenDeleted:
                         default: "Retain"
-                        description: "What happens to the PVCs when the StoreCluster\
-                          \ is deleted. With Retain, applying the same manifest with\
-                          \ storage.adoptExisting brings the cluster back."
+                        description: "What happens to the PVCs and Secrets when the\
+                          \ StoreCluster is deleted. With Retain, applying the same\
+                          \ manifest with storage.adoptExisting brings the cluster\
+                          \ back."
                         enum:
                         - "Delete"
                         - "Retain"

@@ -17,8 +17,8 @@ public record RetentionSpec(
         @Default("Delete")
         @Nullable Policy whenScaled,
     @JsonPropertyDescription(
-            "What happens to the PVCs when the StoreCluster is deleted. With Retain, applying the"
-                + " same manifest with storage.adoptExisting brings the cluster back.")
+            "What happens to the PVCs and Secrets when the StoreCluster is deleted. With Retain,"
+                + " applying the same manifest with storage.adoptExisting brings the cluster back.")
         @Default("Retain")
         @Nullable Policy whenDeleted) {
   /// That of a spec that names none, as in the schema's defaults.
