@@ -5,6 +5,7 @@ import io.coxswain.crd.v1alpha1.StoreBackupStatus;
 import io.coxswain.crd.v1alpha1.StoreClusterStatus;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus;
 import io.coxswain.operator.decision.RefusedObjects;
+import io.coxswain.operator.decision.Step;
 import io.coxswain.operator.observe.ApiErrors;
 import io.coxswain.operator.observe.ReadLimiter;
 import io.coxswain.operator.operation.Operations;
@@ -363,6 +364,12 @@ final class KubernetesWriter {
                     Map.of(
                         ClusterNames.PREVIOUS_OWNERS_ANNOTATION,
                         String.join(",", volume.ownersAfterAdoption())))));
+  }
+
+  void record(ClusterNames names, Step.RecordTasks step) {
+    Map<String, String> annotation =
+        Map.of(ClusterNames.SUCCEEDED_TASKS_ANNOTATION, String.join("\n", step.lines()));
+    merge(names, step.volume(), "\"annotations\":" + Serialization.asJson(annotation));
   }
 
   private void mark(ClusterView view, VolumeMark mark) {

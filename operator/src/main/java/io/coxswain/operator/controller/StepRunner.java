@@ -57,6 +57,7 @@ final class StepRunner {
                 : new Outcome.NotDone("the importer did not respond");
         case Step.BeginTask(TaskAnswer answer) ->
             done(() -> kubernetes.writeStatus(answer.task(), TaskStatuses.of(answer, view.now())));
+        case Step.RecordTasks record -> done(() -> kubernetes.record(view.names(), record));
         case Step.CreateStatefulSet(int replicas) -> create(view, replicas);
         case Step.DeleteStatefulSet(var present) ->
             done(() -> kubernetes.delete(view.names(), present, "Foreground"));
@@ -126,6 +127,7 @@ final class StepRunner {
           Step.OrderSwitch _,
           Step.BeginOperation _,
           Step.BeginTask _,
+          Step.RecordTasks _,
           Step.DeleteStatefulSet _,
           Step.OrphanPods _,
           Step.SetVersion _,

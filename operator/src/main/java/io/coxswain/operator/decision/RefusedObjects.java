@@ -72,6 +72,7 @@ public record RefusedObjects(Map<ObjectView.Key, String> words) {
       case Step.LatchBirth _,
           Step.BeginRecovery _,
           Step.BeginTask _,
+          Step.RecordTasks _,
           Step.StartRestore _,
           Step.SetRestore _,
           Step.CreateFirstVolume _,

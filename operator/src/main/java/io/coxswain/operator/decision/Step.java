@@ -35,6 +35,9 @@ public sealed interface Step {
   /// Write into a StoreTask what is about to be done for it.
   record BeginTask(TaskAnswer answer) implements Step {}
 
+  /// Annotate a PVC with the destructive StoreTasks that have succeeded.
+  record RecordTasks(VolumeView volume, List<String> lines) implements Step {}
+
   /// Write into status that a restore begins, or how it has ended.
   record SetRestore(RestoreStatus restore) implements Step {}
 
@@ -129,6 +132,7 @@ public sealed interface Step {
           case LatchBirth _ -> "";
           case BeginOperation(OperationStatus operation) -> operation.member();
           case BeginRecovery(RecoveryStatus recovery) -> recovery.survivor();
+          case RecordTasks(VolumeView volume, var _) -> volume.name();
           case BeginTask(TaskAnswer answer) -> answer.task().uid();
           case CreateStatefulSet _ -> "";
           case SetRestore(RestoreStatus restore) -> restore.id();

@@ -46,6 +46,7 @@ final class VolumeViews {
             .filter(uids -> !uids.isEmpty())
             .map(uids -> List.of(uids.split(",", -1)))
             .orElse(List.of()),
+        annotation(claim, ClusterNames.SUCCEEDED_TASKS_ANNOTATION).orElse("").lines().toList(),
         owner.isEmpty() && Views.entry(metadata.getLabels(), ClusterNames.CLUSTER_LABEL).isEmpty(),
         annotation(claim, ClusterNames.MEMBER_ID_ANNOTATION),
         annotation(claim, ClusterNames.CLUSTER_ID_ANNOTATION),

@@ -130,6 +130,7 @@ public final class Operations {
           Step.BeginOperation _,
           Step.BeginRecovery _,
           Step.BeginTask _,
+          Step.RecordTasks _,
           Step.SetRestore _,
           Step.CreateFirstVolume _,
           Step.StartRestore _,

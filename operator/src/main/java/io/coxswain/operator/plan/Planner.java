@@ -8,6 +8,7 @@ import io.coxswain.operator.decision.Rule;
 import io.coxswain.operator.decision.Situation;
 import io.coxswain.operator.decision.TaskAnswer;
 import io.coxswain.operator.task.CarryOutTask;
+import io.coxswain.operator.task.SucceededTasks;
 import io.coxswain.operator.view.ClusterView;
 import java.util.List;
 import java.util.Optional;
@@ -31,6 +32,7 @@ public final class Planner {
           new TendLearner(),
           new ReplaceLostMember(),
           new CarryOutTask(),
+          new SucceededTasks(),
           new TuneTiming(),
           new AwaitCertificates(),
           new ManageUsers(),

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.coxswain.crd.v1alpha1.Messages;
 import io.coxswain.crd.v1alpha1.StoreTaskSpec;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus;
+import io.coxswain.operator.view.ClusterNames;
 import io.coxswain.operator.view.TaskView;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.time.Instant;
@@ -38,6 +39,9 @@ public final class StoreTaskReader {
             .map(Instant::parse)
             .orElse(Instant.EPOCH),
         spec,
+        Optional.ofNullable(metadata.getAnnotations())
+            .map(annotations -> annotations.get(ClusterNames.REPEAT_ANNOTATION))
+            .orElse(""),
         problems,
         status);
   }

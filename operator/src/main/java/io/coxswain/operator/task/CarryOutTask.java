@@ -3,6 +3,7 @@ package io.coxswain.operator.task;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus.Begun;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus.Phase;
 import io.coxswain.operator.decision.Decision;
+import io.coxswain.operator.decision.Refusals;
 import io.coxswain.operator.decision.Rule;
 import io.coxswain.operator.decision.Situation;
 import io.coxswain.operator.decision.Step;
@@ -99,8 +100,23 @@ public final class CarryOutTask implements Rule {
       return new TaskVerdict.End(unfinished, String.join("; ", task.problems()));
     }
     TaskAct act = TaskAct.of(task);
-    TaskVerdict verdict = begun == null ? act.begin(situation) : act.goOn(situation, begun);
-    return isLate(situation.view(), task) && !(verdict instanceof TaskVerdict.End)
+    ClusterView view = situation.view();
+    TaskVerdict verdict =
+        begun == null
+            ? SucceededTasks.repetition(view, task)
+                .map(TaskVerdict::reject)
+                .orElseGet(() -> act.begin(situation))
+            : act.goOn(situation, begun);
+    // A finished task is not read again, so it is recorded before its status says so.
+    if (begun != null
+        && verdict instanceof TaskVerdict.End(Phase last, String _)
+        && last == Phase.SUCCEEDED) {
+      return SucceededTasks.record(view, task, begun)
+          .filter(record -> !isLate(view, task) || Refusals.last(view, record.step()).isEmpty())
+          .<TaskVerdict>map(TaskVerdict.Next::new)
+          .orElse(verdict);
+    }
+    return isLate(view, task) && !(verdict instanceof TaskVerdict.End)
         ? new TaskVerdict.End(unfinished, late(task))
         : verdict;
   }

@@ -40,6 +40,12 @@ public record ClusterNames(String namespace, String name) {
   /// On a StatefulSet: a fingerprint of the spec that its pods and volumes were made from.
   public static final String MADE_FROM_ANNOTATION = "coxswain.dev/made-from";
 
+  /// On a PVC: the destructive StoreTasks that have succeeded.
+  public static final String SUCCEEDED_TASKS_ANNOTATION = "coxswain.dev/succeeded-tasks";
+
+  /// On a StoreTask: each new value allows one more run of a task that has already succeeded.
+  public static final String REPEAT_ANNOTATION = "coxswain.dev/repeat";
+
   /// On a StatefulSet and the volumes that it makes: a fingerprint of what they were to be.
   public static final String VOLUMES_ANNOTATION = "coxswain.dev/volumes";
 

@@ -12,6 +12,7 @@ import java.util.List;
 /// @param resourceVersion its resourceVersion: precondition of its status write
 /// @param createdAt when it was asked for
 /// @param spec what is asked for, as far as it can be understood
+/// @param repeat the value of [ClusterNames#REPEAT_ANNOTATION]; empty if it is not set
 /// @param problems why it can't be carried out as it stands there; empty: it can
 /// @param status how far it is
 public record TaskView(
@@ -22,6 +23,7 @@ public record TaskView(
     String resourceVersion,
     Instant createdAt,
     StoreTaskSpec spec,
+    String repeat,
     List<String> problems,
     StoreTaskStatus status) {
   public TaskView {

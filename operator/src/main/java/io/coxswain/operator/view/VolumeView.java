@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 /// @param pod the pod it is for
 /// @param ownerUid the StoreCluster it was made for; empty if that is not written on it
 /// @param previousOwnerUids the earlier StoreClusters from which it was adopted
+/// @param succeededTasks the lines of [ClusterNames#SUCCEEDED_TASKS_ANNOTATION]
 /// @param foreign whether it lacks the operator's labels, and so belongs to another program
 /// @param memberId the member that has written to it; empty if none has joined from it
 /// @param clusterId the cluster that this member belonged to
@@ -28,6 +29,7 @@ public record VolumeView(
     String pod,
     Optional<String> ownerUid,
     List<String> previousOwnerUids,
+    List<String> succeededTasks,
     boolean foreign,
     Optional<String> memberId,
     Optional<String> clusterId,
@@ -42,6 +44,7 @@ public record VolumeView(
     Optional<Instant> deletedAt) {
   public VolumeView {
     previousOwnerUids = List.copyOf(previousOwnerUids);
+    succeededTasks = List.copyOf(succeededTasks);
   }
 
   /// Whether there is a volume behind the claim.

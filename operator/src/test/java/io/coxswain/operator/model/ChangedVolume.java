@@ -12,6 +12,7 @@ import java.util.function.Consumer;
 final class ChangedVolume {
   Optional<String> ownerUid;
   List<String> previousOwnerUids;
+  List<String> succeededTasks;
   boolean foreign;
   Optional<String> memberId;
   Optional<String> clusterId;
@@ -26,6 +27,7 @@ final class ChangedVolume {
   private ChangedVolume(VolumeView volume) {
     ownerUid = volume.ownerUid();
     previousOwnerUids = volume.previousOwnerUids();
+    succeededTasks = volume.succeededTasks();
     foreign = volume.foreign();
     memberId = volume.memberId();
     clusterId = volume.clusterId();
@@ -48,6 +50,7 @@ final class ChangedVolume {
         volume.pod(),
         copy.ownerUid,
         copy.previousOwnerUids,
+        copy.succeededTasks,
         copy.foreign,
         copy.memberId,
         copy.clusterId,

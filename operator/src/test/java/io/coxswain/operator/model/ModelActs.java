@@ -74,11 +74,8 @@ public final class ModelActs {
         demand(!cluster.hasQuorum() || !fresh, "gave up a quorum that there is");
         yield new Outcome.Done();
       }
-      case Step.BeginTask(TaskAnswer answer) ->
-          cluster.tasks.tell(answer)
-              ? new Outcome.Done()
-              : new Outcome.NotDone("the task has changed");
-
+      case Step.BeginTask(TaskAnswer answer) -> begin(answer);
+      case Step.RecordTasks record -> cluster.tasks.record(record);
       case Step.CreateStatefulSet(int replicas) -> create(replicas);
       case Step.DeleteStatefulSet _ -> {
         boolean works =
@@ -138,6 +135,13 @@ public final class ModelActs {
       }
       default -> cluster.helpers.run(step);
     };
+  }
+
+  private Outcome begin(TaskAnswer answer) {
+    demand(!cluster.tasks.repeatsDestruction(answer.task()), "ran %s again", answer.task().name());
+    return cluster.tasks.tell(answer)
+        ? new Outcome.Done()
+        : new Outcome.NotDone("the task has changed");
   }
 
   private Outcome orphan() {

@@ -6,10 +6,12 @@ import io.coxswain.crd.v1alpha1.BackupStorageSpec;
 import io.coxswain.crd.v1alpha1.ImportSpec;
 import io.coxswain.crd.v1alpha1.RestoreSpec;
 import io.coxswain.crd.v1alpha1.StoreTaskSpec;
+import io.coxswain.crd.v1alpha1.StoreTaskStatus;
+import io.coxswain.operator.view.TaskView;
 import java.util.List;
 import java.util.Random;
 
-/// Random restores, imports and failed reads in one history.
+/// Random restores, imports, recreated StoreTasks and failed reads in one history.
 final class ModelRestoreFaults {
   private static final BackupStorageSpec STORAGE = new BackupStorageSpec(null, "backups", null);
   private static final long GOOD_REVISION = 5;
@@ -49,7 +51,7 @@ final class ModelRestoreFaults {
     if (random.nextInt(SECONDS_BETWEEN) > 0) {
       return "";
     }
-    return switch (random.nextInt(6)) {
+    return switch (random.nextInt(7)) {
       case 0 -> restore(GOOD_REVISION);
       case 1 -> restore(BAD_REVISION);
       case 2 -> finishImport();
@@ -57,6 +59,7 @@ final class ModelRestoreFaults {
         cluster.helpers.evictRestorePod();
         yield "a running restore pod is evicted";
       }
+      case 4, 5 -> recreate();
       default ->
           cluster.tasks.all.removeIf(task -> task.isOpen() && task.spec().restore() != null)
               ? "the open restore tasks are deleted"
@@ -88,6 +91,15 @@ final class ModelRestoreFaults {
         "restore-at-" + cluster.upMillis,
         new StoreTaskSpec("config", null, null, null, null, 120, restore, null));
     return "StoreTask: restore to revision " + revision;
+  }
+
+  private String recreate() {
+    List<TaskView> succeeded =
+        cluster.tasks.all.stream()
+            .filter(task -> task.status().phase() == StoreTaskStatus.Phase.SUCCEEDED)
+            .toList();
+    succeeded.forEach(task -> cluster.tasks.recreate(task, ""));
+    return succeeded.isEmpty() ? "" : "the succeeded tasks are recreated";
   }
 
   private String finishImport() {

@@ -54,6 +54,7 @@ public final class ModelStorage {
         pod,
         Optional.ofNullable(ownerUid),
         List.of(),
+        List.of(),
         ownerUid == null,
         Optional.empty(),
         Optional.empty(),

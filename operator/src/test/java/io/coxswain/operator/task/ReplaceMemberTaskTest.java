@@ -61,7 +61,9 @@ class ReplaceMemberTaskTest {
     MemberId old = cluster.require(pod).id;
     VolumeView volume = Objects.requireNonNull(cluster.volumes.get(cluster.names.volume(pod)));
     cluster.tasks.ask("replace", replace(pod));
-    assertThat(acts(world, 80)).startsWith("BeginTask", "BeginOperation").endsWith("Promote");
+    assertThat(acts(world, 80))
+        .startsWith("BeginTask", "BeginOperation")
+        .endsWith("Promote", "RecordTasks", "RecordTasks", "RecordTasks");
     assertThat(cluster.require(pod).id).isNotEqualTo(old);
     assertThat(cluster.volumes.values()).extracting(VolumeView::uid).doesNotContain(volume.uid());
     assertThat(cluster.voters()).hasSize(3).allMatch(member -> member.up);
@@ -79,7 +81,9 @@ class ReplaceMemberTaskTest {
     cluster.loseNode(pod);
     assertThat(acts(world, 200)).as("nobody has asked for it").isEmpty();
     cluster.tasks.ask("replace", replace(pod));
-    assertThat(acts(world, 250)).contains("DeletePod").endsWith("Promote");
+    assertThat(acts(world, 250))
+        .contains("DeletePod")
+        .endsWith("Promote", "RecordTasks", "RecordTasks", "RecordTasks");
     assertThat(cluster.require(pod).id).isNotEqualTo(old);
     assertThat(cluster.voters()).hasSize(3).allMatch(member -> member.up);
     assertThat(status(cluster).phase()).isEqualTo(Phase.SUCCEEDED);

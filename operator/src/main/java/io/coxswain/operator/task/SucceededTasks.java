@@ -1,0 +1,86 @@
+package io.coxswain.operator.task;
+
+import io.coxswain.crd.v1alpha1.StoreTaskSpec;
+import io.coxswain.crd.v1alpha1.StoreTaskStatus.Begun;
+import io.coxswain.operator.decision.Decision;
+import io.coxswain.operator.decision.Rule;
+import io.coxswain.operator.decision.Situation;
+import io.coxswain.operator.decision.Step;
+import io.coxswain.operator.event.Reason;
+import io.coxswain.operator.view.ClusterNames;
+import io.coxswain.operator.view.ClusterView;
+import io.coxswain.operator.view.Fingerprint;
+import io.coxswain.operator.view.TaskView;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// The record of the destructive StoreTasks that have succeeded, so that one which a backup or GitOps tool recreates does not run again.
+///
+/// Such tools drop the status and the UID, and GitOps also drops annotations that are not in Git. So the record is an annotation on every member's
+/// PVC, which lasts as long as the data. It has one line per task: the start time, the name, and hashes of the operation and of the
+/// annotation [ClusterNames#REPEAT_ANNOTATION]. As a rule, this class copies the record to PVCs that lack it.
+public final class SucceededTasks implements Rule {
+  private static final int KEPT_MAX = 100;
+  private static final int HASH_LETTERS = 12;
+
+  @Override
+  public Optional<Decision> consider(Situation situation) {
+    return write(situation.view(), lines(situation.view())).map(Decision.class::cast);
+  }
+
+  /// The next step that records a task which has just succeeded; empty if it is recorded or harmless.
+  static Optional<Decision.Act> record(ClusterView view, TaskView task, Begun begun) {
+    String line = begun.at() + identity(task) + hash(task.repeat());
+    return isDestructive(task.spec())
+        ? write(view, Stream.concat(lines(view), Stream.of(line)))
+        : Optional.empty();
+  }
+
+  /// Why a task that has not started must not run; empty if it may.
+  static Optional<String> repetition(ClusterView view, TaskView task) {
+    String same = identity(task) + (task.repeat().isEmpty() ? "" : hash(task.repeat()));
+    return lines(view)
+        .filter(line -> line.contains(same))
+        .max(Comparator.naturalOrder())
+        .map(line ->
+            "a StoreTask with this name and operation already succeeded (it started at %s), and running it again would discard data. To repeat it, delete this task and create it with a new value in the annotation %s, or under another name"
+                .formatted(line.substring(0, line.indexOf(' ')), ClusterNames.REPEAT_ANNOTATION));
+  }
+
+  private static boolean isDestructive(StoreTaskSpec spec) {
+    return spec.replaceMember() != null || spec.restore() != null || spec.recoverQuorum() != null;
+  }
+
+  private static String identity(TaskView task) {
+    StoreTaskSpec spec = task.spec();
+    return " %s %s "
+        .formatted(
+            task.name(),
+            hash(Arrays.asList(spec.replaceMember(), spec.restore(), spec.recoverQuorum())));
+  }
+
+  private static String hash(Object content) {
+    return Fingerprint.of(content).substring(0, HASH_LETTERS);
+  }
+
+  private static Stream<String> lines(ClusterView view) {
+    return view.volumes().values().stream().flatMap(volume -> volume.succeededTasks().stream());
+  }
+
+  private static Optional<Decision.Act> write(ClusterView view, Stream<String> lines) {
+    List<String> newest =
+        lines.distinct().sorted(Comparator.reverseOrder()).limit(KEPT_MAX).toList();
+    return view.volumes().values().stream()
+        .filter(volume -> view.owns(volume) && !volume.deleting())
+        .filter(volume -> !volume.succeededTasks().equals(newest))
+        .findFirst()
+        .map(volume ->
+            new Decision.Act(
+                new Step.RecordTasks(volume, newest),
+                Reason.TASK_IN_PROGRESS,
+                "recording the succeeded StoreTasks on PVC " + volume.name()));
+  }
+}

@@ -1,0 +1,103 @@
+package io.coxswain.operator.task;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coxswain.crd.v1alpha1.BackupStorageSpec;
+import io.coxswain.crd.v1alpha1.RestoreSpec;
+import io.coxswain.crd.v1alpha1.StoreTaskSpec;
+import io.coxswain.crd.v1alpha1.StoreTaskStatus.Phase;
+import io.coxswain.operator.model.ModelCluster;
+import io.coxswain.operator.model.ModelWorld;
+import io.coxswain.operator.view.TaskView;
+import io.coxswain.operator.view.VolumeView;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+
+class SucceededTasksTest {
+  private static final StoreTaskSpec RESTORE =
+      new StoreTaskSpec(
+          "config",
+          null,
+          null,
+          null,
+          null,
+          null,
+          new RestoreSpec(
+              new RestoreSpec.From(null, new BackupStorageSpec(null, "backups", null), null, null),
+              null,
+              null),
+          null);
+
+  private final ModelCluster cluster = ModelCluster.atRest(3);
+  private final ModelWorld world = new ModelWorld(cluster);
+
+  private static StoreTaskSpec replace(String member) {
+    return new StoreTaskSpec(
+        "config", null, null, new StoreTaskSpec.ReplaceMember(member), null, null, null, null);
+  }
+
+  private TaskView last() {
+    return cluster.tasks.all.getLast();
+  }
+
+  private Phase settle() {
+    assertThat(world.settle()).isTrue();
+    assertThat(world.acts.crimes()).isEmpty();
+    return Objects.requireNonNull(last().status().phase());
+  }
+
+  private Phase run(String name, StoreTaskSpec spec) {
+    cluster.tasks.ask(name, spec);
+    return settle();
+  }
+
+  private Phase recreate(TaskView task, String repeat) {
+    cluster.tasks.recreate(task, repeat);
+    return settle();
+  }
+
+  @Test
+  void aRestoreRunsOnceForEachValueOfTheAnnotation() {
+    assertThat(run("undo", RESTORE)).isEqualTo(Phase.SUCCEEDED);
+    assertThat(recreate(last(), "")).isEqualTo(Phase.REJECTED);
+    assertThat(last().status().message()).contains("already succeeded", "coxswain.dev/repeat");
+    assertThat(recreate(last(), "1")).isEqualTo(Phase.SUCCEEDED);
+    assertThat(recreate(last(), "1")).isEqualTo(Phase.REJECTED);
+    assertThat(cluster.helpers.taken).hasSize(2);
+  }
+
+  @Test
+  void theRecordOutlivesTheStoreClusterAndEveryOriginalVolume() {
+    for (String member : cluster.names.pods(3)) {
+      assertThat(run("replace-" + member, replace(member))).isEqualTo(Phase.SUCCEEDED);
+    }
+    List<String> volumes = cluster.volumes.values().stream().map(VolumeView::uid).toList();
+    cluster.deleteAndApplyAgain();
+    cluster.adoptExisting = true;
+    assertThat(recreate(cluster.tasks.all.getFirst(), "")).isEqualTo(Phase.REJECTED);
+    assertThat(cluster.volumes.values()).extracting(VolumeView::uid).isEqualTo(volumes);
+  }
+
+  @Test
+  void anotherNameOrOperationIsANewRequest() {
+    assertThat(run("replace", replace("config-1"))).isEqualTo(Phase.SUCCEEDED);
+    cluster.tasks.all.clear();
+    assertThat(run("replace", replace("config-2"))).isEqualTo(Phase.SUCCEEDED);
+    assertThat(run("again", replace("config-2"))).isEqualTo(Phase.SUCCEEDED);
+  }
+
+  @Test
+  void rejectedAndHarmlessTasksCanBeRepeated() {
+    cluster.helpers.failsWith = "--storage=/claims/backups";
+    assertThat(run("undo", RESTORE)).isEqualTo(Phase.REJECTED);
+    cluster.helpers.failsWith = "--nothing";
+    assertThat(recreate(last(), "")).isEqualTo(Phase.SUCCEEDED);
+
+    StoreTaskSpec move =
+        new StoreTaskSpec(
+            "config", new StoreTaskSpec.MoveLeader(null), null, null, null, null, null, null);
+    assertThat(run("move", move)).isEqualTo(Phase.SUCCEEDED);
+    assertThat(recreate(last(), "")).isEqualTo(Phase.SUCCEEDED);
+  }
+}
