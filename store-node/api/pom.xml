@@ -32,6 +32,11 @@
       <groupId>io.grpc</groupId>
       <artifactId>grpc-stub</artifactId>
     </dependency>
+    <dependency>
+      <groupId>com.cronutils</groupId>
+      <artifactId>cron-utils</artifactId>
+      <optional>true</optional>
+    </dependency>
   </dependencies>
 
   <build>

@@ -133,12 +133,15 @@ spec:
                         description: "Restores the writes made up to this time, such\
                           \ as 2026-12-25T04:00:00Z."
                         maxLength: 40
-                        pattern: "^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9:.]{8,}(Z|[-+][0-9]{2}:[0-9]{2})$"
                         type: "string"
                     type: "object"
                     x-kubernetes-validations:
                     - message: "set exactly one of time and revision"
                       rule: "has(self.time) != has(self.revision)"
+                    - message: "time must be a date and a time with a time zone, such\
+                        \ as 2026-12-25T04:00:00Z or 2026-12-25 05:00 +01:00"
+                      rule: "!has(self.time) || self.time.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}[Tt\
+                        \ ][0-9:.]{5,} ?([Zz]|UTC|[-+][0-9]{2}(:?[0-9]{2})?)$')"
                   bumpRevision:
                     description: "Amount to add to the restored revision. Earlier\
                       \ revisions are marked compacted, so that no client sees a revision\

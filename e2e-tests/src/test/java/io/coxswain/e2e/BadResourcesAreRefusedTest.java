@@ -177,7 +177,15 @@ class BadResourcesAreRefusedTest {
         refused("nowhere", sized + "backup: {storage: {}}", Messages.BACKUP_STORAGE),
         refused("a URL as a bucket", sized + "backup: {storage: {s3: {bucket: 's3://a'}}}", SCHEMA),
         refused("no moment", sized + "restore: {at: {}}", Messages.RESTORE_AT),
-        refused("yesterday", sized + "restore: {at: {time: yesterday}}", SCHEMA),
+        refused("yesterday", sized + "restore: {at: {time: yesterday}}", Messages.RESTORE_TIME),
+        refused(
+            "a Go duration",
+            sized + "backup: {storage: {claimName: a}, schedule: '@every 1h'}",
+            Messages.BACKUP_SCHEDULE),
+        refused(
+            "an age in months",
+            sized + "backup: {storage: {claimName: a}, retention: {age: 1m}}",
+            Messages.BACKUP_AGE),
         refused("twice", sized + "restore: {from: {backup: a, file: b}}", Messages.RESTORE_FROM),
         refused(
             "both",

@@ -5,14 +5,20 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
-import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
+import io.fabric8.generator.annotation.ValidationRule;
 import org.jspecify.annotations.Nullable;
 
 /// Backups that run by themselves.
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
+@ValidationRule(
+    value =
+        "!has(self.schedule) ||"
+            + " self.schedule.matches('^(@(hourly|daily|weekly|monthly)|[-*/,0-9A-Za-z]+("
+            + " [-*/,0-9A-Za-z]+){4})$')",
+    message = Messages.BACKUP_SCHEDULE)
 public record BackupSpec(
     @JsonPropertyDescription(
             "Where backups are stored. Deleting the cluster does not delete its backups.")
@@ -22,7 +28,6 @@ public record BackupSpec(
             "Snapshot schedule as a five-field cron expression, in UTC. The first snapshot is taken"
                 + " immediately. Default: 0 */6 * * *.")
         @Size(max = 128)
-        @Pattern("^(@(hourly|daily|weekly|monthly)|[-*/,0-9A-Za-z]+( [-*/,0-9A-Za-z]+){4})$")
         @Nullable String schedule,
     @JsonPropertyDescription(
             "Which snapshots to keep. If both limits are set, the stricter one applies. The newest"
@@ -41,6 +46,9 @@ public record BackupSpec(
                 + " Default: an emptyDir, which uses the node's disk and for which kubectl drain"
                 + " needs --delete-emptydir-data.")
         @Nullable ScratchSpec scratch) {
+  /// The form of `retention.age`.
+  public static final String AGE = "^([1-9][0-9]{0,4}[hd]|[1-9][0-9]{0,3}w)$";
+
   /// Backups whose working files are in an `emptyDir`.
   public BackupSpec(
       BackupStorageSpec storage,
@@ -54,12 +62,15 @@ public record BackupSpec(
   /// Whichever limit comes first counts.
   @JsonIgnoreProperties(ignoreUnknown = true)
   @JsonInclude(JsonInclude.Include.NON_NULL)
+  @ValidationRule(
+      value = "!has(self.age) || self.age.matches('" + BackupSpec.AGE + "')",
+      message = Messages.BACKUP_AGE)
   public record Retention(
       @JsonPropertyDescription("Number of snapshots to keep.") @Min(1) @Max(1000)
           @Nullable Integer count,
-      @JsonPropertyDescription("How far back the cluster must be restorable, such as 36h or 14d.")
+      @JsonPropertyDescription(
+              "How far back the cluster must be restorable, such as 36h, 14d or 2w.")
           @Size(max = 6)
-          @Pattern("^[1-9][0-9]{0,4}[hd]$")
           @Nullable String age) {}
 
   /// Whether the log is shipped, unless it rests.

@@ -75,6 +75,18 @@ public final class Messages {
       "the spec of a StoreTask is immutable: delete the task and create a new one";
 
   public static final String BACKUP_STORAGE = "set exactly one of s3.bucket and claimName";
+  public static final String BACKUP_SCHEDULE =
+      "schedule must be five cron fields in UTC, such as '30 3 * * MON-FRI' or '0 */6 * * *', or"
+          + " @hourly, @daily, @weekly or @monthly; seconds, time zones, ? and @every are not"
+          + " supported";
+
+  public static final String BACKUP_AGE =
+      "retention.age must be a whole number of hours, days or weeks, such as 36h, 14d or 2w";
+
+  public static final String RESTORE_TIME =
+      "time must be a date and a time with a time zone, such as 2026-12-25T04:00:00Z or 2026-12-25"
+          + " 05:00 +01:00";
+
   public static final String BACKUP_FIXED =
       "the spec of a StoreBackup is immutable: create a new one";
   public static final String RESTORE_FROM =

@@ -37,10 +37,13 @@ public final class Backups {
     return Fingerprint.of(Arrays.asList(view.spec().backup(), view.status().clusterId()));
   }
 
+  /// The agent of the present spec. While the spec is invalid, the previous agent is left running and counts.
   public static Optional<AuxiliaryPodView> agent(ClusterView view) {
     return view.helpers()
         .staying(AuxiliaryPod.BACKUP)
-        .filter(found -> found.pod().template().revision().equals(revision(view)));
+        .filter(found ->
+            !view.specProblems().isEmpty()
+                || found.pod().template().revision().equals(revision(view)));
   }
 
   /// Empty: it does not answer.

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// The backup agent, the importer, and the pod that restores.
 public final class AuxiliaryObjects {
@@ -95,8 +96,16 @@ public final class AuxiliaryObjects {
         .add("snapshots-only", !spec.shipsLog())
         .add("paused", spec.rests());
     Optional.ofNullable(spec.retention())
-        .ifPresent(kept -> agent.flags.add("keep-count", kept.count()).add("keep-for", kept.age()));
+        .ifPresent(kept ->
+            agent.flags.add("keep-count", kept.count()).add("keep-for", agentAge(kept.age())));
     return agent.deployment(Backups.rest(view).isEmpty(), Backups.revision(view));
+  }
+
+  /// The agent takes hours and days.
+  private static @Nullable String agentAge(@Nullable String age) {
+    return age != null && age.endsWith("w")
+        ? 7 * Integer.parseInt(age.substring(0, age.length() - 1)) + "d"
+        : age;
   }
 
   private static Deployment importer(ClusterView view, ImportSpec spec) {

@@ -26,6 +26,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class BackupsTest {
   private static final String ID = "20261225T040000.123Z";
@@ -85,6 +86,46 @@ class BackupsTest {
     assertThat(backupReady()).endsWith("; evicted 5 minutes ago");
     report("restorable_until {seconds: 95}");
     assertThat(backupReady()).doesNotContain("evicted");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "61 3 * * *",
+        "0 3 31 2 *",
+        "*/0 * * * *",
+        "a b c d e",
+        "@every 1h",
+        "0 0 3 * * *"
+      })
+  void anInvalidScheduleLeavesTheWorkingAgentAlone(String cron) throws IOException {
+    report("restorable_until {seconds: 95}");
+    world.pass();
+    assertThat(world.settle()).isTrue();
+    ObjectView working = world.cluster.objects.get(AGENT);
+
+    helpers.backup = new BackupSpec(RestoresIT.STORAGE, cron, null, null, null);
+    assertThat(backupReady()).contains("a few seconds ago");
+    assertThat(world.cluster.objects).containsEntry(AGENT, working);
+    assertThat(world.cluster.status.conditions())
+        .anyMatch(found ->
+            found.type().equals("SpecAccepted")
+                && found.status().equals("False")
+                && found.message().contains("such as '30 3 * * *'"));
+  }
+
+  @Test
+  void theAgentGetsAValidScheduleAndWeeksAsDays() {
+    helpers.backup =
+        new BackupSpec(
+            RestoresIT.STORAGE,
+            "30 3 * * MON-FRI",
+            new BackupSpec.Retention(null, "2w"),
+            null,
+            null);
+    world.pass();
+    world.pass();
+    assertThat(helpers.deployed).contains("--schedule=30 3 * * MON-FRI", "--keep-for=14d");
   }
 
   private String backupReady() {

@@ -30,6 +30,7 @@ import io.coxswain.operator.view.VolumeView;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -345,6 +346,9 @@ public final class ModelCluster {
             Optional.of(Fingerprint.of(object))));
     if (ConfigMaps.isTaken(object)) {
       return version;
+    }
+    if (object instanceof Deployment deployment) {
+      helpers.deploy(deployment);
     }
     if (object instanceof Secret secret) {
       secrets.put(key.name(), SecretView.of(secret));

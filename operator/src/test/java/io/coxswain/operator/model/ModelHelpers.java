@@ -1,10 +1,12 @@
 package io.coxswain.operator.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import com.google.protobuf.MessageLite;
 import io.coxswain.api.backup.AgentReport;
 import io.coxswain.api.migration.ImportReport;
+import io.coxswain.api.schedule.Schedule;
 import io.coxswain.crd.v1alpha1.BackupSpec;
 import io.coxswain.crd.v1alpha1.ImportSpec;
 import io.coxswain.crd.v1alpha1.RestoreSpec;
@@ -21,6 +23,7 @@ import io.coxswain.operator.view.PodView;
 import io.coxswain.operator.view.TemplateMark;
 import io.coxswain.operator.view.Transport;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -77,6 +80,9 @@ public final class ModelHelpers {
   /// Backup and import pods that were evicted.
   public final List<AuxiliaryPodView> evicted = new ArrayList<>();
 
+  /// The flags of the Deployment that was applied last.
+  public List<String> deployed = List.of();
+
   private @Nullable ModelRestorePod restoring;
   private List<String> staged = List.of();
 
@@ -117,6 +123,17 @@ public final class ModelHelpers {
             Optional.empty(),
             new TemplateMark(agentRevision, "", Transport.PLAINTEXT));
     return new AuxiliaryPodView(kind, pod, "Running", "", Duration.ZERO, Optional.of(report));
+  }
+
+  /// The operator applies a Deployment. The agent must be able to parse its schedule.
+  void deploy(Deployment deployment) {
+    deployed = deployment.getSpec().getTemplate().getSpec().getContainers().getFirst().getArgs();
+    deployed.stream()
+        .filter(flag -> flag.startsWith("--schedule="))
+        .forEach(flag ->
+            assertThatCode(() -> new Schedule(flag.substring(flag.indexOf('=') + 1)))
+                .as("a backup agent with %s", flag)
+                .doesNotThrowAnyException());
   }
 
   /// The restore pod as the operator created it; empty if there is none.

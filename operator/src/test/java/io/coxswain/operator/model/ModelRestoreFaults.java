@@ -2,6 +2,7 @@ package io.coxswain.operator.model;
 
 import io.coxswain.api.migration.ImportReport;
 import io.coxswain.api.migration.Switch;
+import io.coxswain.crd.v1alpha1.BackupSpec;
 import io.coxswain.crd.v1alpha1.BackupStorageSpec;
 import io.coxswain.crd.v1alpha1.ImportSpec;
 import io.coxswain.crd.v1alpha1.RestoreSpec;
@@ -10,6 +11,7 @@ import io.coxswain.crd.v1alpha1.StoreTaskStatus;
 import io.coxswain.operator.view.TaskView;
 import java.util.List;
 import java.util.Random;
+import org.jspecify.annotations.Nullable;
 
 /// Random restores, imports, recreated StoreTasks and failed reads in one history.
 final class ModelRestoreFaults {
@@ -43,6 +45,9 @@ final class ModelRestoreFaults {
       return "";
     }
     switchOverIfOrdered();
+    if (cluster.helpers.backup != null && random.nextInt(5) == 0) {
+      return schedule(null);
+    }
     if (random.nextInt(4) == 0) {
       List<FailedRead> reads = FailedRead.all(cluster);
       world.failsNext =
@@ -51,7 +56,7 @@ final class ModelRestoreFaults {
     if (random.nextInt(SECONDS_BETWEEN) > 0) {
       return "";
     }
-    return switch (random.nextInt(7)) {
+    return switch (random.nextInt(8)) {
       case 0 -> restore(GOOD_REVISION);
       case 1 -> restore(BAD_REVISION);
       case 2 -> finishImport();
@@ -60,6 +65,7 @@ final class ModelRestoreFaults {
         yield "a running restore pod is evicted";
       }
       case 4, 5 -> recreate();
+      case 6 -> schedule("61 3 * * *");
       default ->
           cluster.tasks.all.removeIf(task -> task.isOpen() && task.spec().restore() != null)
               ? "the open restore tasks are deleted"
@@ -75,6 +81,7 @@ final class ModelRestoreFaults {
   /// Completes an import, so that the cluster can come to rest.
   void end() {
     world.failsNext = FailedRead.NONE;
+    cluster.helpers.backup = null;
     if (cluster.helpers.importer != null) {
       cluster.helpers.switches.add("by-hand");
       switchOverIfOrdered();
@@ -91,6 +98,12 @@ final class ModelRestoreFaults {
         "restore-at-" + cluster.upMillis,
         new StoreTaskSpec("config", null, null, null, null, 120, restore, null));
     return "StoreTask: restore to revision " + revision;
+  }
+
+  /// A mistyped schedule blocks the operator, so it is corrected soon.
+  private String schedule(@Nullable String cron) {
+    cluster.helpers.backup = cron == null ? null : new BackupSpec(STORAGE, cron, null, null, null);
+    return "spec.backup.schedule=" + cron;
   }
 
   private String recreate() {

@@ -1,6 +1,7 @@
 package io.coxswain.operator.model;
 
 import io.coxswain.operator.assess.ByteSize;
+import io.coxswain.operator.schema.BackupProblems;
 import io.coxswain.operator.storeclient.Answer;
 import io.coxswain.operator.storeclient.MemberId;
 import io.coxswain.operator.storeclient.MemberReport;
@@ -41,7 +42,8 @@ public final class ModelViews {
         cluster.generation,
         "rv-" + cluster.setVersion,
         cluster.spec(),
-        cluster.specProblems,
+        Stream.concat(cluster.specProblems.stream(), BackupProblems.of(cluster.spec()).stream())
+            .toList(),
         cluster.status,
         new UserAnnotations(cluster.acceptedClusterId, cluster.restart),
         cluster.tasks.unreadable || failed.equals(FailedRead.TASKS)

@@ -1,5 +1,6 @@
 package io.coxswain.tools.agent;
 
+import io.coxswain.api.schedule.Schedule;
 import io.coxswain.tools.archive.Retention;
 
 /// The wishes for one cluster's backups.

@@ -1,8 +1,8 @@
 package io.coxswain.tools.command;
 
+import io.coxswain.api.schedule.Schedule;
 import io.coxswain.client.Failures;
 import io.coxswain.server.node.ToolSupport;
-import io.coxswain.tools.agent.Schedule;
 import java.time.Duration;
 import java.util.List;
 import picocli.CommandLine;

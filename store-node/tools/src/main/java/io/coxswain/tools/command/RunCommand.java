@@ -1,11 +1,11 @@
 package io.coxswain.tools.command;
 
+import io.coxswain.api.schedule.Schedule;
 import io.coxswain.server.node.ToolSupport;
 import io.coxswain.tools.agent.Agent;
 import io.coxswain.tools.agent.AgentMetrics;
 import io.coxswain.tools.agent.GrpcSource;
 import io.coxswain.tools.agent.Policy;
-import io.coxswain.tools.agent.Schedule;
 import io.coxswain.tools.archive.Archive;
 import io.coxswain.tools.archive.Retention;
 import io.coxswain.tools.archive.Scratch;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coxswain.api.backup.Manifest;
 import io.coxswain.api.backup.Problem;
+import io.coxswain.api.schedule.Schedule;
 import io.coxswain.tools.archive.Archive;
 import io.coxswain.tools.archive.Codec;
 import io.coxswain.tools.archive.PointInTimeRestore;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.coxswain.api.backup.AgentReport;
+import io.coxswain.api.schedule.Schedule;
 import io.coxswain.server.backup.ExportLane;
 import io.coxswain.server.backup.ExportedStore;
 import io.coxswain.server.backup.LoadedSnapshot;
@@ -25,7 +26,6 @@ import io.coxswain.server.sim.cluster.SimulatedHost;
 import io.coxswain.server.sim.cluster.SimulatedLife;
 import io.coxswain.tools.agent.Agent;
 import io.coxswain.tools.agent.Policy;
-import io.coxswain.tools.agent.Schedule;
 import io.coxswain.tools.archive.Archive;
 import io.coxswain.tools.archive.Codec;
 import io.coxswain.tools.archive.PointInTimeRestore;

@@ -1,4 +1,4 @@
-package io.coxswain.tools.agent;
+package io.coxswain.api.schedule;
 
 import com.cronutils.model.CronType;
 import com.cronutils.model.definition.CronDefinitionBuilder;
@@ -34,7 +34,8 @@ public final class Schedule {
     var _ = after(Instant.EPOCH);
   }
 
-  Instant after(Instant last) {
+  /// The first scheduled time after `last`.
+  public Instant after(Instant last) {
     return times
         .nextExecution(last.truncatedTo(ChronoUnit.SECONDS).atZone(ZoneOffset.UTC))
         .orElseThrow(() -> new IllegalArgumentException("the schedule matches no existing date"))
