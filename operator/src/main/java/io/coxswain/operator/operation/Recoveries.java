@@ -2,6 +2,7 @@ package io.coxswain.operator.operation;
 
 import io.coxswain.crd.v1alpha1.RecoveryStatus;
 import io.coxswain.crd.v1alpha1.RestoreStatus;
+import io.coxswain.operator.backup.Restores;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.decision.Step;
 import io.coxswain.operator.event.Reason;
@@ -54,10 +55,11 @@ public final class Recoveries {
         : Optional.empty();
   }
 
-  /// Enough members are back: nothing has to be given up.
+  /// Enough members are back: nothing has to be given up. A restore gives the cluster up in any case.
   private static boolean isNeedless(ClusterView view) {
     return view.status()
         .openRecovery()
+        .filter(open -> !Restores.isOf(view, open))
         .filter(open ->
             view.confirmedLeader()
                 .map(leader -> leader.report().clusterId().toString())

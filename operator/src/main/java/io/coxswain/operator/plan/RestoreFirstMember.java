@@ -43,6 +43,7 @@ final class RestoreFirstMember implements Rule {
         .flatMap(id -> begin(situation, id))
         .or(() -> removeSurplusPod(view, running))
         .or(() -> running.map(restore -> goOn(view, restore)))
+        .or(() -> stopPreviousCluster(view))
         .or(() -> startFirstMember(view));
   }
 
@@ -194,6 +195,30 @@ final class RestoreFirstMember implements Rule {
     return helper.pod().running() || helper.words().isEmpty()
         ? hold(Restores.progress(helper))
         : new Decision.Blocked(Reason.RESTORE_FAILING, helper.words());
+  }
+
+  /// Pods that somebody started just before the ConfigMap named the restore run the previous cluster.
+  private static Optional<Decision> stopPreviousCluster(ClusterView view) {
+    List<String> previous =
+        view.status().openRecovery().filter(open -> Restores.isOf(view, open)).stream()
+            .flatMap(open ->
+                view.pods().keySet().stream()
+                    .filter(pod ->
+                        view.report(pod)
+                            .filter(report ->
+                                report.clusterId().toString().equals(open.lostClusterId()))
+                            .isPresent()))
+            .toList();
+    return view.statefulSet()
+        .filter(_ -> !previous.isEmpty())
+        .map(set ->
+            set.replicas() > 0
+                ? act(
+                    new Step.ResizeStatefulSet(set, 0),
+                    "stopping all members again because %s started from the data before the restore"
+                        .formatted(String.join(", ", previous)))
+                : hold(
+                    "waiting for the pods %s to terminate".formatted(String.join(", ", previous))));
   }
 
   /// Alone: the others have the data of the cluster before.

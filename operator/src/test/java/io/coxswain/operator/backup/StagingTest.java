@@ -26,6 +26,7 @@ import io.fabric8.kubernetes.api.model.Volume;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -177,6 +178,18 @@ class StagingTest {
     helpers.evictRestorePod();
     live(3);
     assertRejectedWithNothingStopped("was evicted: Pod ephemeral local storage usage exceeds");
+  }
+
+  @Test
+  void membersThatSomebodyStartsDuringTheSwapDoNotUndoTheRestore() {
+    ask(TO_REVISION);
+    while (Restores.toStartFrom(ModelViews.of(cluster)).isEmpty()) {
+      live(1);
+    }
+    cluster.setReplicas = Optional.of(3);
+    live(20);
+    assertThat(task().phase()).isEqualTo(Phase.SUCCEEDED);
+    assertThat(helpers.taken).hasSize(1);
   }
 
   @Test

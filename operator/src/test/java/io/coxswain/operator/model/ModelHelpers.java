@@ -148,7 +148,7 @@ public final class ModelHelpers {
 
   /// Whether a restore pod has found its backup valid.
   boolean hasPassedChecks() {
-    return restoring != null && restoring.passedChecks;
+    return isToBeTaken() || (restoring != null && restoring.passedChecks);
   }
 
   Outcome run(Step step) {
