@@ -1,34 +1,25 @@
 package io.coxswain.diagnosis;
 
-import static io.coxswain.diagnosis.Symptom.percent;
 import static io.coxswain.tempo.TempoFormula.millis;
 
 import io.coxswain.api.telemetry.HostTelemetry;
 import io.coxswain.api.telemetry.Peaks;
 import io.coxswain.api.telemetry.Telemetry;
-import java.util.Optional;
 
-/// What a member's host does to it: whether it is short of CPU, and how much of a measured delay the host can account for.
+/// How much of a measured delay the host can account for.
 ///
 /// @param lastMinute whether only the pauses of the last minute count, instead of those of five minutes
 record HostEvidence(Telemetry measured, Limits limits, boolean lastMinute) {
   /// A delay this little above a pause or a retransmission is attributed to that.
   static final double EXPLAINED_MARGIN = 1.25;
 
-  private static final double THROTTLED_SHARE_MAX = 0.25;
-  private static final double STEAL_SHARE_MAX = 0.2;
-  private static final double PRESSURE_MAX = 0.5;
-  private static final double PRESSURE_NOTABLE = 0.1;
-  private static final double RUN_QUEUE_SHARE_MAX = 0.25;
-
-  /// Below this, the pressure of the host is that of other processes.
-  private static final double RUN_QUEUE_SHARE_NOTABLE = 0.05;
-
   /// Garbage collections that wait for a CPU stop a process for less of the time than this.
   private static final double STOPPED_SHARE_MAX = 0.1;
 
+  /// A JVM that waits for a CPU this much of its remaining time takes seconds to bring all threads to a safepoint. That looks like a freeze.
+  private static final double STARVED_SHARE = 0.9;
+
   private static final double RUNNING_SHARE_MIN = 0.1;
-  private static final double WAIT_MILLIS_MAX = 100;
 
   /// Shorter waits for a CPU are not recorded.
   private static final double WAIT_MILLIS_MIN = 20;
@@ -65,58 +56,16 @@ record HostEvidence(Telemetry measured, Limits limits, boolean lastMinute) {
         measured, limits, age > 0 && age + reporter.getAgeMillis() < LAST_MINUTE_AGE_MILLIS_MAX);
   }
 
-  /// The evidence of a CPU shortage, as the rest of a sentence that starts with the member's name.
-  Optional<String> cpuShortage() {
-    HostTelemetry host = measured.getHost();
-    if (isThrottled()) {
-      return Optional.of(
-          " is throttled in %s of its scheduling periods by a CPU limit of %dm"
-              .formatted(
-                  percent(host.getThrottledShare()), Math.round(1000 * host.getLimitCores())));
-    }
-    if (isStolenFrom()) {
-      return Optional.of(
-          " loses %s of its host's CPU time to the hypervisor (steal time)"
-              .formatted(percent(host.getStealShare())));
-    }
-    if (limits.exceeds(host.getCpuPressure(), PRESSURE_MAX)) {
-      return Optional.of(" waits for CPU %s of the time".formatted(percent(host.getCpuPressure())));
-    }
-    boolean crowded = limits.exceeds(host.getHostCpuPressure(), PRESSURE_MAX);
-    String onHost =
-        crowded ? " on a host with a CPU pressure of " + percent(host.getHostCpuPressure()) : "";
-    if (!measured.hasCpuWaits()) {
-      return crowded ? Optional.of(" runs" + onHost) : Optional.empty();
-    }
-    if (limits.exceeds(
-        host.getRunQueueShare(), crowded ? RUN_QUEUE_SHARE_NOTABLE : RUN_QUEUE_SHARE_MAX)) {
-      return Optional.of(
-          " waits for CPU %s of the time%s".formatted(percent(host.getRunQueueShare()), onHost));
-    }
-    double wait = measured.getCpuWaits().getRecurringMillis();
-    return limits.exceeds(wait, WAIT_MILLIS_MAX)
-        ? Optional.of(" repeatedly waits %s for CPU%s".formatted(millis(wait), onHost))
-        : Optional.empty();
-  }
-
-  boolean isShortOfCpu() {
-    return cpuShortage().isPresent();
-  }
-
-  /// The share of the time in which the member is kept from a CPU, by the measure that is worst.
-  double starvedShare() {
-    HostTelemetry host = measured.getHost();
-    return Math.max(
-        Math.max(host.getThrottledShare(), host.getStealShare()),
-        Math.max(host.getCpuPressure(), host.getRunQueueShare()));
+  CpuShortage cpu() {
+    return new CpuShortage(measured, limits);
   }
 
   /// Whether the recurring pauses are waits for a CPU. A process that is frozen or swapped out is not on a run queue, however busy its host
   /// is. Throttling and steal time do not reliably show on the run queue either, nor do the many safepoints of a JVM that warms up, at
   /// which one thread waits for the others to get a CPU.
   boolean cpuExplainsPauses() {
-    if (!measured.hasCpuWaits() || isThrottled() || isStolenFrom() || measured.getSettling()) {
-      return isShortOfCpu();
+    if (!measured.hasCpuWaits() || cpu().bypassesRunQueue() || measured.getSettling()) {
+      return cpu().isPresent();
     }
     Peaks waits = measured.getCpuWaits();
     HostEvidence meanwhile = during(measured.getPauses(), measured);
@@ -129,9 +78,11 @@ record HostEvidence(Telemetry measured, Limits limits, boolean lastMinute) {
 
   private boolean isOftenStopped() {
     HostTelemetry host = measured.getHost();
-    return limits.exceeds(
-        host.getStoppedShare() - host.getThrottledShare() - host.getStealShare(),
-        STOPPED_SHARE_MAX);
+    boolean starved = host.getRunQueueShare() > STARVED_SHARE * (1 - host.getStoppedShare());
+    return !starved
+        && limits.exceeds(
+            host.getStoppedShare() - host.getThrottledShare() - host.getStealShare(),
+            STOPPED_SHARE_MAX);
   }
 
   /// The recurring pause that the CPU shortage causes.
@@ -146,7 +97,8 @@ record HostEvidence(Telemetry measured, Limits limits, boolean lastMinute) {
 
   /// The longest delay of work inside the member that its pauses and its waits for a CPU explain.
   double delayMillis() {
-    double waits = isShortOfCpu() ? waitsInARow() * Math.max(WAIT_MILLIS_MIN, cpuPauseMillis()) : 0;
+    double waits =
+        cpu().isPresent() ? waitsInARow() * Math.max(WAIT_MILLIS_MIN, cpuPauseMillis()) : 0;
     return Math.max(pauseMillis(), waits);
   }
 
@@ -159,7 +111,7 @@ record HostEvidence(Telemetry measured, Limits limits, boolean lastMinute) {
   /// fsyncs, but only the usual ones explain the fastest.
   double syncFloorMillis() {
     double floor = measured.getDisk().getFloorMillis();
-    if (!measured.hasCpuWaits() || isThrottled() || isStolenFrom()) {
+    if (!measured.hasCpuWaits() || cpu().bypassesRunQueue()) {
       return inLastMinute().beyondHost(floor);
     }
     double share = Math.min(RUN_QUEUE_SHARE_CAP, measured.getHost().getRunQueueShare());
@@ -168,39 +120,10 @@ record HostEvidence(Telemetry measured, Limits limits, boolean lastMinute) {
     return floor > Math.max(WAITS_PER_SYNC * usualWait, recurringWait) ? floor : 0;
   }
 
-  /// A remark to append to the evidence, or nothing.
-  String ioPressure() {
-    HostTelemetry host = measured.getHost();
-    return pressure("I/O", host.getIoPressure(), host.getHostIoPressure());
-  }
-
-  /// A remark to append to the evidence, or nothing.
-  String memoryPressure() {
-    HostTelemetry host = measured.getHost();
-    return pressure("memory", host.getMemoryPressure(), host.getHostMemoryPressure());
-  }
-
-  private static String pressure(String resource, double ofGroup, double ofHost) {
-    if (ofGroup >= PRESSURE_NOTABLE) {
-      return " (it waits for %s %s of the time)".formatted(resource, percent(ofGroup));
-    }
-    return ofHost >= PRESSURE_NOTABLE
-        ? " (the %s pressure of its host is %s)".formatted(resource, percent(ofHost))
-        : "";
-  }
-
   /// The less of a CPU the member gets, the more often one task is preempted before it ends.
   private double waitsInARow() {
     double running = Math.max(RUNNING_SHARE_MIN, 1 - measured.getHost().getRunQueueShare());
     return Math.max(WAITS_IN_A_ROW, 2 / running);
-  }
-
-  private boolean isThrottled() {
-    return limits.exceeds(measured.getHost().getThrottledShare(), THROTTLED_SHARE_MAX);
-  }
-
-  private boolean isStolenFrom() {
-    return limits.exceeds(measured.getHost().getStealShare(), STEAL_SHARE_MAX);
   }
 
   private double longest(Peaks peaks) {

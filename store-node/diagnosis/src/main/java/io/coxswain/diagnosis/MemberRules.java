@@ -122,12 +122,16 @@ final class MemberRules {
 
   private Optional<Symptom> slowDisk(boolean harmful, double size, String what) {
     return found(
-        Cause.SLOW_DISK, harmful, size, "the disk of " + name + " " + what + host.ioPressure());
+        Cause.SLOW_DISK,
+        harmful,
+        size,
+        "the disk of " + name + " " + what + PressureRemarks.io(host.measured().getHost()));
   }
 
   private Optional<Symptom> cpu() {
     double pause = host.cpuPauseMillis();
-    return host.cpuShortage()
+    return host.cpu()
+        .evidence()
         .map(shortage ->
             limits
                 .lateness(
@@ -135,21 +139,22 @@ final class MemberRules {
                     List.of(id),
                     limits.needed(0, pause),
                     name + shortage + (pause > 0 ? " and pauses for " + millis(pause) : ""))
-                .withSize(host.starvedShare()));
+                .withSize(host.cpu().starvedShare()));
   }
 
   private Optional<Symptom> pauses() {
     double pause = measured.getPauses().getRecurringMillis();
     double needed = limits.needed(0, pause);
     boolean notable = limits.isNotable(needed) || limits.exceeds(pause, Fitness.HABIT_MILLIS_MIN);
-    return pause > SHORT_MILLIS && notable && !(host.isShortOfCpu() && host.cpuExplainsPauses())
+    return pause > SHORT_MILLIS && notable && !(host.cpu().isPresent() && host.cpuExplainsPauses())
         ? Optional.of(
             limits.lateness(
                 Cause.LONG_PAUSES,
                 List.of(id),
                 needed,
                 "%s repeatedly pauses for %s%s"
-                    .formatted(name, millis(pause), host.memoryPressure())))
+                    .formatted(
+                        name, millis(pause), PressureRemarks.memory(host.measured().getHost()))))
         : Optional.empty();
   }
 
@@ -163,7 +168,7 @@ final class MemberRules {
     String evidence =
         "work waits for %s in the queues of %s; the threshold is %s"
             .formatted(millis(wait), name, millis(BACKLOG_MILLIS_MAX));
-    Optional<String> shortage = host.cpuShortage();
+    Optional<String> shortage = host.cpu().evidence();
     if (shortage.isEmpty()
         || cluster.members().values().stream()
             .anyMatch(member -> member.getQueues().getWrites() >= Findings.MANY_WRITES)) {
@@ -180,7 +185,7 @@ final class MemberRules {
     double ofCpu =
         Arrays.stream(voters)
             .mapToObj(voter -> new HostEvidence(cluster.of(voter), limits))
-            .filter(HostEvidence::isShortOfCpu)
+            .filter(other -> other.cpu().isPresent())
             .mapToDouble(HostEvidence::delayMillis)
             .sum();
     double needed = limits.neededForContact(delay);

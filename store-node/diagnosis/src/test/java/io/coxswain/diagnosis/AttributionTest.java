@@ -143,6 +143,14 @@ class AttributionTest {
   }
 
   @Test
+  void theSafepointsOfAMemberThatHardlyGetsACpuAreNotFreezes() {
+    onBusyHost(2, 2593);
+    patient.member(2).setPauses(recurring(5559));
+    patient.member(2).getHostBuilder().setRunQueueShare(0.69).setStoppedShare(0.28);
+    assertThat(named()).containsExactly("CpuStarved b");
+  }
+
+  @Test
   void manyShortStopsDoNotTurnWaitsForACpuIntoLongPauses() {
     onBusyHost(2, 512);
     patient.member(2).getHostBuilder().setStoppedShare(0.12);

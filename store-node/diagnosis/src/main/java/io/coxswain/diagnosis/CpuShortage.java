@@ -1,0 +1,80 @@
+package io.coxswain.diagnosis;
+
+import static io.coxswain.diagnosis.Symptom.percent;
+import static io.coxswain.tempo.TempoFormula.millis;
+
+import io.coxswain.api.telemetry.HostTelemetry;
+import io.coxswain.api.telemetry.Telemetry;
+import java.util.Optional;
+
+/// Whether a member is short of CPU, and why.
+record CpuShortage(Telemetry measured, Limits limits) {
+  private static final double THROTTLED_SHARE_MAX = 0.25;
+  private static final double STEAL_SHARE_MAX = 0.2;
+  private static final double PRESSURE_MAX = 0.5;
+  private static final double RUN_QUEUE_SHARE_MAX = 0.25;
+
+  /// Below this, the pressure of the host is that of other processes.
+  private static final double RUN_QUEUE_SHARE_NOTABLE = 0.05;
+
+  private static final double WAIT_MILLIS_MAX = 100;
+
+  /// The evidence of a CPU shortage, as the rest of a sentence that starts with the member's name.
+  Optional<String> evidence() {
+    HostTelemetry host = measured.getHost();
+    if (isThrottled()) {
+      return Optional.of(
+          " is throttled in %s of its scheduling periods by a CPU limit of %dm"
+              .formatted(
+                  percent(host.getThrottledShare()), Math.round(1000 * host.getLimitCores())));
+    }
+    if (isStolenFrom()) {
+      return Optional.of(
+          " loses %s of its host's CPU time to the hypervisor (steal time)"
+              .formatted(percent(host.getStealShare())));
+    }
+    if (limits.exceeds(host.getCpuPressure(), PRESSURE_MAX)) {
+      return Optional.of(" waits for CPU %s of the time".formatted(percent(host.getCpuPressure())));
+    }
+    boolean crowded = limits.exceeds(host.getHostCpuPressure(), PRESSURE_MAX);
+    String onHost =
+        crowded ? " on a host with a CPU pressure of " + percent(host.getHostCpuPressure()) : "";
+    if (!measured.hasCpuWaits()) {
+      return crowded ? Optional.of(" runs" + onHost) : Optional.empty();
+    }
+    if (limits.exceeds(
+        host.getRunQueueShare(), crowded ? RUN_QUEUE_SHARE_NOTABLE : RUN_QUEUE_SHARE_MAX)) {
+      return Optional.of(
+          " waits for CPU %s of the time%s".formatted(percent(host.getRunQueueShare()), onHost));
+    }
+    double wait = measured.getCpuWaits().getRecurringMillis();
+    return limits.exceeds(wait, WAIT_MILLIS_MAX)
+        ? Optional.of(" repeatedly waits %s for CPU%s".formatted(millis(wait), onHost))
+        : Optional.empty();
+  }
+
+  boolean isPresent() {
+    return evidence().isPresent();
+  }
+
+  /// The share of the time in which the member is kept from a CPU, by the measure that is worst.
+  double starvedShare() {
+    HostTelemetry host = measured.getHost();
+    return Math.max(
+        Math.max(host.getThrottledShare(), host.getStealShare()),
+        Math.max(host.getCpuPressure(), host.getRunQueueShare()));
+  }
+
+  /// Throttling and steal time do not reliably show as run-queue delay.
+  boolean bypassesRunQueue() {
+    return isThrottled() || isStolenFrom();
+  }
+
+  private boolean isThrottled() {
+    return limits.exceeds(measured.getHost().getThrottledShare(), THROTTLED_SHARE_MAX);
+  }
+
+  private boolean isStolenFrom() {
+    return limits.exceeds(measured.getHost().getStealShare(), STEAL_SHARE_MAX);
+  }
+}
