@@ -13,7 +13,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongUnaryOperator;
+import java.util.function.LongBinaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,7 +26,7 @@ public final class CampaignLog {
   private static final long WINDOW_NANOS = Duration.ofHours(1).toNanos();
   private static final long SHARE_NANOS = Duration.ofSeconds(10).toNanos();
 
-  private final LongUnaryOperator pauseNanos;
+  private final LongBinaryOperator pausedNanos;
   private final ArrayDeque<Ended> ended = new ArrayDeque<>();
   private final Map<Trigger, Long> counts = new EnumMap<>(Trigger.class);
 
@@ -43,9 +43,9 @@ public final class CampaignLog {
 
   private record Share(long atNanos, double ofTimer) {}
 
-  /// @param pauseNanos by the time: the length of a pause that has just ended
-  CampaignLog(LongUnaryOperator pauseNanos) {
-    this.pauseNanos = pauseNanos;
+  /// @param pausedNanos gives, for an earlier time and the present, how long this process was paused in between
+  CampaignLog(LongBinaryOperator pausedNanos) {
+    this.pausedNanos = pausedNanos;
   }
 
   /// The core has taken this in.
@@ -71,7 +71,8 @@ public final class CampaignLog {
   public void onRole(Ready.RoleChange change, long nowNanos) {
     if (running == null && change.role() != RoleKind.FOLLOWER) {
       boolean paused =
-          next == Trigger.SILENT && 2 * pauseNanos.applyAsLong(nowNanos) > nowNanos - beatNanos;
+          next == Trigger.SILENT
+              && 2 * pausedNanos.applyAsLong(beatNanos, nowNanos) > nowNanos - beatNanos;
       running = paused ? Trigger.OWN_PAUSE : next;
     }
     if (change.leader() == MemberId.NONE) {

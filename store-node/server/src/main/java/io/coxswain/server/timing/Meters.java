@@ -27,7 +27,7 @@ public record Meters(
         pauses,
         new ContactMeter(clock, stalls),
         new HostMeter(files),
-        new CampaignLog(pauses::justNowNanos),
+        new CampaignLog(pauses::pausedNanos),
         stalls);
   }
 }

@@ -25,9 +25,6 @@ public final class PauseMonitor implements Lane<Void> {
 
   private volatile long wakeAtNanos;
 
-  /// The last pause, less the time that has passed since.
-  private volatile long fadingNanos;
-
   /// The first waking tells how long it took to start, not how late it is.
   private boolean started;
 
@@ -63,8 +60,6 @@ public final class PauseMonitor implements Lane<Void> {
     peaks.record(now, late);
     runQueue.woke(now, late);
     recent.record(now, late);
-    long before = fadingNanos;
-    fadingNanos = Math.max(late, before - PERIOD_NANOS);
     wakeAtNanos = now + PERIOD_NANOS;
     return late;
   }
@@ -98,10 +93,5 @@ public final class PauseMonitor implements Lane<Void> {
   long pausedNanos(long sinceNanos, long nowNanos) {
     long unrecorded = Math.max(0, nowNanos - wakeAtNanos);
     return unrecorded + recent.totalNanos(sinceNanos);
-  }
-
-  /// The length of a pause that has just ended, whichever thread wakes first.
-  long justNowNanos(long nowNanos) {
-    return Math.max(fadingNanos, nowNanos - wakeAtNanos);
   }
 }

@@ -35,7 +35,7 @@ class CampaignLogTest {
                         1, 2, 2, 1, 1, new Timing(1, SECOND / 10, SECOND, SECOND), 1)),
             "gone", new Input.PeerGone(1),
             "order", new Input.Receive(new Message.TimeoutNow(1, 2, 2)));
-    CampaignLog log = new CampaignLog(_ -> pauseSeconds * SECOND);
+    CampaignLog log = new CampaignLog((_, _) -> pauseSeconds * SECOND);
     log.onRole(new Ready.RoleChange(RoleKind.FOLLOWER, 2, 1), 0);
 
     Stream.of(heard.split(" ", -1)).map(inputs::get).forEach(input -> log.onInput(input, SECOND));
