@@ -11,9 +11,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// The one place that writes status, and only if it is worth it. A steady cluster, however busy, has
-/// its status written at most ten times an hour: its numbers six times, a wavering judgement of its
-/// heartbeats four times.
+/// Writes the status, and limits how often: new figures six times an hour, and a new judgement of the heartbeats four times.
+/// [StatusChange] says which changes are written at once.
 final class StatusWriter {
   private static final long NUMBERS_EVERY_MILLIS = 10 * 60_000;
   private static final long HOUR_MILLIS = 60 * 60_000;
