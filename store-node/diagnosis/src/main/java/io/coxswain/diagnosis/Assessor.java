@@ -46,7 +46,7 @@ public record Assessor(
     boolean disturbed =
         changing || cluster.members().keySet().stream().anyMatch(cluster::isSettling);
     StallHistory history =
-        StallHistory.after(before.getMemory(), cluster, disturbed, elapsedMillis);
+        StallHistory.after(before.getMemory(), cluster, timing, disturbed, elapsedMillis);
     PlannerInput input = new PlannerInput(cluster);
     TempoBounds bounds = bounds(before.getPolicy());
     Limits limits =

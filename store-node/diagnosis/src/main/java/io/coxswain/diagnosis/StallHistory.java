@@ -1,9 +1,11 @@
 package io.coxswain.diagnosis;
 
 import io.coxswain.api.telemetry.Assessment;
+import io.coxswain.api.telemetry.LinkTelemetry;
 import io.coxswain.api.telemetry.PlannerMemory;
 import io.coxswain.api.telemetry.WriteStall;
 import io.coxswain.api.telemetry.WriteStall.Kind;
+import io.coxswain.tempo.Timing;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -57,7 +59,11 @@ public record StallHistory(List<WriteStall> stalls, long undisturbedMillis) {
 
   /// Ages the history in `before`, and adds the stalls that the members report.
   static StallHistory after(
-      PlannerMemory before, ClusterTelemetry cluster, boolean disturbed, long elapsedMillis) {
+      PlannerMemory before,
+      ClusterTelemetry cluster,
+      Timing timing,
+      boolean disturbed,
+      long elapsedMillis) {
     long undisturbed = disturbed ? 0 : before.getUndisturbedMillis() + elapsedMillis;
     Map<Key, WriteStall> all = new LinkedHashMap<>();
     for (WriteStall stall : before.getStallsList()) {
@@ -81,9 +87,23 @@ public record StallHistory(List<WriteStall> stalls, long undisturbedMillis) {
             .filter(stall -> disturbed || !stall.getDisturbed())
             .filter(stall -> stall.getAgeMillis() < KEEP_MILLIS)
             .filter(stall -> stall.getKind() != Kind.UNRECOGNIZED)
+            .filter(stall -> !isDistance(stall, cluster, timing))
             .sorted(Comparator.comparingLong(WriteStall::getAgeMillis))
             .toList();
     return new StallHistory(newestOfEachKind(current), undisturbed);
+  }
+
+  /// A longer round trip makes every response late until it has been measured. Those gaps are dropped when the timeouts have followed the
+  /// distance, or they would keep the timeouts up after it has shrunk again.
+  private static boolean isDistance(WriteStall stall, ClusterTelemetry cluster, Timing timing) {
+    double nearest =
+        cluster.of(stall.getMemberId()).getLinksList().stream()
+            .mapToDouble(LinkTelemetry::getRoundTripMillis)
+            .min()
+            .orElse(0);
+    double covered = Math.min(nearest, (double) timing.heartbeatMillis());
+    return stall.getKind() == Kind.QUORUM_GAP
+        && stall.getMillis() <= HostEvidence.EXPLAINED_MARGIN * covered;
   }
 
   private static WriteStall.Builder older(WriteStall stall, long millis) {

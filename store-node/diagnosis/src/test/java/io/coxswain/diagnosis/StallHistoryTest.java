@@ -2,6 +2,7 @@ package io.coxswain.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coxswain.api.telemetry.LinkTelemetry.Path;
 import io.coxswain.api.telemetry.WriteStall;
 import io.coxswain.api.telemetry.WriteStall.Kind;
 import java.util.List;
@@ -47,6 +48,21 @@ class StallHistoryTest {
 
     patient.heal();
     patient.after(2);
+    assertThat(stalls()).isEmpty();
+  }
+
+  @Test
+  void gapsThatALongerRoundTripCausedAreDroppedOnceTheTimeoutsFollowIt() {
+    patient.stalls(Kind.QUORUM_GAP, 180);
+    patient.after(10);
+    assertThat(stalls()).isNotEmpty();
+
+    patient.heal();
+    patient.link(1, 2).setRoundTripMillis(160).setPath(Path.DIRECT);
+    patient.link(1, 3).setRoundTripMillis(160).setPath(Path.DIRECT);
+    patient.after(20);
+
+    assertThat(patient.timing.electionMillis()).isEqualTo(1600);
     assertThat(stalls()).isEmpty();
   }
 
