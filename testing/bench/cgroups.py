@@ -1,7 +1,6 @@
 """CPU control groups of version 1 or 2, which are removed on exit. Needs root."""
 
 import contextlib
-import os
 import pathlib
 import subprocess
 from collections.abc import Iterator
@@ -38,24 +37,27 @@ class Group:
         return ["sh", "-c", 'echo $$ >"$0" && exec "$@"', str(self.path / "cgroup.procs")]
 
     @contextlib.contextmanager
-    def entered(self) -> Iterator[None]:
-        """Moves this process into the group, and back on exit."""
-        entries = [line.split(":", 2) for line in pathlib.Path("/proc/self/cgroup").read_text().splitlines()]
+    def holding(self, pid: int) -> Iterator[None]:
+        """Moves a process into the group, and back on exit."""
+        entries = [line.split(":", 2) for line in pathlib.Path(f"/proc/{pid}/cgroup").read_text().splitlines()]
         before = next(path for _, controllers, path in entries if ("cpu" if VERSION_1 else "") in controllers.split(","))
-        self.write("cgroup.procs", os.getpid())
+        self.write("cgroup.procs", pid)
         try:
             yield
         finally:
-            Group(ROOT / before.lstrip("/")).write("cgroup.procs", os.getpid())
+            Group(ROOT / before.lstrip("/")).write("cgroup.procs", pid)
 
-    @contextlib.contextmanager
-    def limited(self, cores: float, period_millis: int) -> Iterator[None]:
+    def limit(self, cores: float, period_millis: int) -> None:
         period = 1000 * period_millis
         if VERSION_1:
             self.write("cpu.cfs_period_us", period)
             self.write("cpu.cfs_quota_us", round(cores * period))
         else:
             self.write("cpu.max", f"{round(cores * period)} {period}")
+
+    @contextlib.contextmanager
+    def limited(self, cores: float, period_millis: int) -> Iterator[None]:
+        self.limit(cores, period_millis)
         try:
             yield
         finally:

@@ -2,13 +2,14 @@
 
 import asyncio
 import contextlib
-import pathlib
+import itertools
 import random
 import signal
 import subprocess
 import threading
 import time
 
+from cgroups import Group
 from servers import free_port
 
 
@@ -85,28 +86,14 @@ def every_second_sync(cluster, clock):
 
 def quota(cluster, clock):
     """The leader shares 50 %, later 20 % and less, with ever more neighbours that spin; the period grows from 100 ms to the kernel's second."""
-    version_1 = pathlib.Path("/sys/fs/cgroup/cpu/cpu.cfs_quota_us").exists()
-    root = pathlib.Path("/sys/fs/cgroup/cpu" if version_1 else "/sys/fs/cgroup")
-    group = root / f"coxswain-{cluster.folder.name}"
-    group.mkdir()
-    neighbours = []
-    try:
-        while True:
-            neighbours.append(subprocess.Popen(["sh", "-c", f"echo $$ >{group}/cgroup.procs; while :; do :; done"]))
-            share, period = 0.5 if clock() < 10 else max(0.05, 0.2 / harder(clock() - 20)), round(min(1e6, 1e5 * harder(2 * clock())))
-            allowed = max(1000, round(share * period))
-            for name, value in ({"cpu.cfs_period_us": period, "cpu.cfs_quota_us": allowed} if version_1 else {"cpu.max": f"{allowed} {period}"}).items():
-                (group / name).write_text(str(value))
-            (group / "cgroup.procs").write_text(leader := str(cluster.leader().process.pid))
-            time.sleep(5)
-            (root / "cgroup.procs").write_text(leader)
-            yield f"{share:.0%} of {period // 1000} ms, {len(neighbours)} neighbours"
-    finally:
-        for neighbour in neighbours:
-            neighbour.kill()
-        for neighbour in neighbours:
-            neighbour.wait()
-        group.rmdir()
+    with Group().child(f"coxswain-{cluster.folder.name}") as group, contextlib.ExitStack() as neighbours:
+        for count in itertools.count(1):
+            neighbours.enter_context(group.busy_loops(1))
+            share, period_millis = 0.5 if clock() < 10 else max(0.05, 0.2 / harder(clock() - 20)), round(min(1000, 100 * harder(2 * clock())))
+            group.limit(share, period_millis)
+            with group.holding(cluster.leader().process.pid):
+                time.sleep(5)
+            yield f"{share:.0%} of {period_millis} ms, {count} neighbours"
 
 
 def loss(cluster, clock):
@@ -145,6 +132,7 @@ class Relays:
     def __init__(self, members):
         self.seconds = self.jitter = 0.0
         self.loop = asyncio.new_event_loop()
+        self.tasks = set()  # The loop holds its tasks only weakly.
         for member in members:
             member.relay_port = free_port()
             self.loop.run_until_complete(
@@ -152,6 +140,7 @@ class Relays:
         threading.Thread(target=self.loop.run_forever, daemon=True).start()
 
     async def serve(self, port, reader, writer):
+        self.tasks.add(asyncio.current_task())
         try:
             onward = await asyncio.open_connection("127.0.0.1", port)
         except OSError:
