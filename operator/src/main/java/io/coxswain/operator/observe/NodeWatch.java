@@ -89,7 +89,7 @@ public final class NodeWatch implements AutoCloseable {
       return places.computeIfAbsent(
           claim.getMetadata().getUid() + " " + volume, _ -> read(claim, volume));
     } catch (KubernetesClientException failed) {
-      LOG.debug("cannot read a PersistentVolume; the next reconcile tries again", failed);
+      LOG.debug("cannot read a PersistentVolume until the next reconcile", failed);
       return Optional.empty();
     }
   }
