@@ -169,9 +169,8 @@ spec:
                     properties:
                       age:
                         description: "How far back the cluster must be restorable,\
-                          \ such as 36h or 14d."
+                          \ such as 36h, 14d or 2w."
                         maxLength: 6
-                        pattern: "^[1-9][0-9]{0,4}[hd]$"
                         type: "string"
                       count:
                         description: "Number of snapshots to keep."
@@ -179,12 +178,15 @@ spec:
                         minimum: 1.0
                         type: "integer"
                     type: "object"
+                    x-kubernetes-validations:
+                    - message: "retention.age must be a whole number of hours, days\
+                        \ or weeks, such as 36h, 14d or 2w"
+                      rule: "!has(self.age) || self.age.matches('^([1-9][0-9]{0,4}[hd]|[1-9][0-9]{0,3}w)$')"
                   schedule:
                     description: "Snapshot schedule as a five-field cron expression,\
                       \ in UTC. The first snapshot is taken immediately. Default:\
                       \ 0 */6 * * *."
                     maxLength: 128
-                    pattern: "^(@(hourly|daily|weekly|monthly)|[-*/,0-9A-Za-z]+( [-*/,0-9A-Za-z]+){4})$"
                     type: "string"
                   scratch:
                     description: "A generic ephemeral volume for the working files\
@@ -299,6 +301,12 @@ spec:
                 required:
                 - "storage"
                 type: "object"
+                x-kubernetes-validations:
+                - message: "schedule must be five cron fields in UTC, such as '30\
+                    \ 3 * * MON-FRI' or '0 */6 * * *', or @hourly, @daily, @weekly\
+                    \ or @monthly; seconds, time zones, ? and @every are not supported"
+                  rule: "!has(self.schedule) || self.schedule.matches('^(@(hourly|daily|weekly|monthly)|[-*/,0-9A-Za-z]+(\
+                    \ [-*/,0-9A-Za-z]+){4})$')"
               clientService:
                 description: "The Service that clients connect to. Changes apply without\
                   \ a restart."
@@ -698,12 +706,15 @@ spec:
                         description: "Restores the writes made up to this time, such\
                           \ as 2026-12-25T04:00:00Z."
                         maxLength: 40
-                        pattern: "^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9:.]{8,}(Z|[-+][0-9]{2}:[0-9]{2})$"
                         type: "string"
                     type: "object"
                     x-kubernetes-validations:
                     - message: "set exactly one of time and revision"
                       rule: "has(self.time) != has(self.revision)"
+                    - message: "time must be a date and a time with a time zone, such\
+                        \ as 2026-12-25T04:00:00Z or 2026-12-25 05:00 +01:00"
+                      rule: "!has(self.time) || self.time.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}[Tt\
+                        \ ][0-9:.]{5,} ?([Zz]|UTC|[-+][0-9]{2}(:?[0-9]{2})?)$')"
                   bumpRevision:
                     description: "Amount to add to the restored revision. Earlier\
                       \ revisions are marked compacted, so that no client sees a revision\
@@ -1869,12 +1880,15 @@ spec:
                         description: "Restores the writes made up to this time, such\
                           \ as 2026-12-25T04:00:00Z."
                         maxLength: 40
-                        pattern: "^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9:.]{8,}(Z|[-+][0-9]{2}:[0-9]{2})$"
                         type: "string"
                     type: "object"
                     x-kubernetes-validations:
                     - message: "set exactly one of time and revision"
                       rule: "has(self.time) != has(self.revision)"
+                    - message: "time must be a date and a time with a time zone, such\
+                        \ as 2026-12-25T04:00:00Z or 2026-12-25 05:00 +01:00"
+                      rule: "!has(self.time) || self.time.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}[Tt\
+                        \ ][0-9:.]{5,} ?([Zz]|UTC|[-+][0-9]{2}(:?[0-9]{2})?)$')"
                   bumpRevision:
                     description: "Amount to add to the restored revision. Earlier\
                       \ revisions are marked compacted, so that no client sees a revision\
