@@ -86,7 +86,7 @@ public final class KubernetesCluster implements Cluster {
   }
 
   public static Optional<Condition> condition(StoreCluster resource, String type) {
-    return Stream.ofNullable(status(resource).conditions())
+    return Optional.ofNullable(status(resource).conditions()).stream()
         .flatMap(List::stream)
         .filter(condition -> condition.type().equals(type))
         .findFirst();

@@ -100,9 +100,11 @@ class KubernetesCommandsIT {
           - {type: Ready, status: "False", reason: QuorumLost, message: 1 of 3 voters respond}
         """);
     cluster.api.apply(
-        "kind: StoreCluster\n"
-            + "metadata: {name: odd, namespace: web, generation: 1}\n"
-            + "spec: {replicas: many}");
+        """
+        kind: StoreCluster
+        metadata: {name: odd, namespace: web, generation: 1}
+        spec: {replicas: many}
+        """);
 
     assertThat(cli.run("status", "-A").ok())
         .isEqualTo(
