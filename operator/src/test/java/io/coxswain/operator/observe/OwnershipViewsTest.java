@@ -66,4 +66,12 @@ class OwnershipViewsTest {
     metadata.setDeletionTimestamp("2026-01-01T10:00:00Z");
     assertThat(claim(metadata).deletedAt()).hasValue(Instant.parse("2026-01-01T10:00:00Z"));
   }
+
+  @Test
+  void aPvcListsTheSucceededTasksOnePerLine() {
+    ObjectMeta metadata = metadata("data-config-0", CONFIG.selector());
+    assertThat(claim(metadata).succeededTasks()).isEmpty();
+    metadata.setAnnotations(Map.of("coxswain.dev/succeeded-tasks", "t2 b 1 2\nt1 a 3 4"));
+    assertThat(claim(metadata).succeededTasks()).containsExactly("t2 b 1 2", "t1 a 3 4");
+  }
 }

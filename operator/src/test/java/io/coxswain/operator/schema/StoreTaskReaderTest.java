@@ -73,4 +73,13 @@ class StoreTaskReaderTest {
     assertThat(task.deadline()).isEqualTo("2026-01-01T00:01:00Z");
     assertThat(task.status().phase()).isEqualTo(Phase.RUNNING);
   }
+
+  @Test
+  void theRepeatAnnotationIsRead() {
+    UntypedStoreTask task =
+        Serialization.unmarshal(
+            "metadata: {name: a, annotations: {coxswain.dev/repeat: '2'}}", UntypedStoreTask.class);
+    assertThat(StoreTaskReader.view(task).repeat()).isEqualTo("2");
+    assertThat(read("spec:").repeat()).isEmpty();
+  }
 }
