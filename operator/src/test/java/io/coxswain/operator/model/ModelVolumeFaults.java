@@ -5,11 +5,12 @@ import java.util.List;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /// Random faults of PVCs and their storage provider. They have a random source of their own, so they leave the other faults of a seed as
 /// they are.
 final class ModelVolumeFaults {
-  private static final int SECONDS_BETWEEN = 30;
+  private static final int SECONDS_BETWEEN = 20;
   private static final List<String> SIZES = List.of("1Gi", "2Gi", "4Gi");
 
   private final Random random;
@@ -19,7 +20,11 @@ final class ModelVolumeFaults {
   ModelVolumeFaults(long seed, ModelCluster cluster) {
     this.random = new Random(new SplittableRandom(seed).nextLong());
     this.cluster = cluster;
-    this.faults = all().stream().filter(_ -> random.nextInt(3) == 0).toList();
+    this.faults =
+        Stream.<Supplier<String>>concat(
+                Stream.of(this::deleteWithSecrets),
+                all().stream().filter(_ -> random.nextInt(3) == 0))
+            .toList();
   }
 
   /// In some histories another program has a PVC with the name of a member's.
@@ -29,7 +34,9 @@ final class ModelVolumeFaults {
     }
     VolumeView foreign =
         cluster.disks.volume(
-            cluster.names.pod(random.nextInt(5)), null, random.nextInt(2) * (1L << 30));
+            cluster.names.pod(random.nextBoolean() ? cluster.replicas : random.nextInt(5)),
+            null,
+            random.nextInt(2) * (1L << 30));
     cluster.volumes.put(foreign.name(), foreign);
     cluster.adoptExisting = random.nextBoolean();
     return "another program has the PVC " + foreign.name();
@@ -46,7 +53,7 @@ final class ModelVolumeFaults {
 
   /// What happens in a second, in words; empty if nothing does.
   String next() {
-    return faults.isEmpty() || random.nextInt(SECONDS_BETWEEN) > 0
+    return random.nextInt(SECONDS_BETWEEN) > 0
         ? ""
         : faults.get(random.nextInt(faults.size())).get();
   }
@@ -100,5 +107,19 @@ final class ModelVolumeFaults {
     cluster.deletePod(pod);
     cluster.disks.release();
     return "somebody deletes the PVC and the pod of " + pod;
+  }
+
+  /// Few histories have Secrets, so each of those may see the StoreCluster deleted.
+  private String deleteWithSecrets() {
+    boolean calm =
+        Boolean.TRUE.equals(cluster.status.bootstrapped())
+            && cluster.status.operation() == null
+            && !cluster.disks.isAnyTerminating();
+    if (cluster.tls == null || !calm || random.nextInt(3) > 0) {
+      return "";
+    }
+    cluster.adoptExisting = true;
+    cluster.deleteAndApplyAgain();
+    return "the StoreCluster with TLS is deleted and applied again";
   }
 }
