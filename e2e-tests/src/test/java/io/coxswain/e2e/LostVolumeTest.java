@@ -46,6 +46,26 @@ class LostVolumeTest {
     }
   }
 
+  @Test
+  void theOnlyMemberMovesOffADeletedPvcBeforeItRestarts() {
+    try (KubernetesClient kubernetes = TestBed.connect();
+        StoreUnderTest store =
+            StoreUnderTest.create(
+                kubernetes, TestBed.NAMESPACE, NAME, "replicas: 1\nstorage: {size: 1Gi}")) {
+      store.awaitSettled(1);
+      store.etcdctl("put", "kept", "yes").ok();
+      TestBed.type("kubectl delete pvc data-%s-0 --wait=false".formatted(NAME));
+      store.awaitReason("VolumesReady", "VolumeTerminating");
+
+      TestBed.type("kubectl annotate stc %s coxswain.dev/restart=now".formatted(NAME));
+      TestBed.type("kubectl wait stc/%s --for=condition=VolumesReady --timeout=3m".formatted(NAME));
+      store.await(
+          "one member on a new PVC",
+          status -> status.operation() == null && StoreUnderTest.is(status, "Ready", "True"));
+      assertThat(store.etcdctl("get", "kept", "--print-value-only").ok().strip()).isEqualTo("yes");
+    }
+  }
+
   private static String memberId(StoreClusterStatus status) {
     return Objects.requireNonNullElse(status.members(), List.<MemberStatus>of()).stream()
         .filter(member -> member.name().equals(VICTIM))

@@ -210,7 +210,7 @@ final class StoreUnderTest implements AutoCloseable {
     removeLeftovers();
   }
 
-  /// Deletes it with its volumes.
+  /// Deletes it with its volumes and Secrets.
   void removeLeftovers() {
     resource().delete();
     Await.until("deletion of " + name, PATIENCE, this::leftPods, List::isEmpty);
@@ -219,6 +219,12 @@ final class StoreUnderTest implements AutoCloseable {
         .inNamespace(namespace)
         .resources()
         .filter(claim -> claim.item().getMetadata().getName().startsWith("data-" + name + "-"))
+        .forEach(Resource::delete);
+    kubernetes
+        .secrets()
+        .inNamespace(namespace)
+        .withLabel("coxswain.dev/cluster", name)
+        .resources()
         .forEach(Resource::delete);
     Await.until("deletion of the volumes of " + name, PATIENCE, this::volumes, List::isEmpty);
   }

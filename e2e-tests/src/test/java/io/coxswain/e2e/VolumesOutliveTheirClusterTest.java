@@ -7,6 +7,7 @@ import io.coxswain.crd.v1alpha1.StoreClusterStatus;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -46,6 +47,30 @@ class VolumesOutliveTheirClusterTest {
       assertThat(memberIds(after)).isEqualTo(memberIds(before));
       assertThat(store.etcdctl("get", "written", "--print-value-only").ok().strip())
           .isEqualTo("before");
+    }
+  }
+
+  @Test
+  void aTlsClusterComesBackWithItsCaAndWithoutPlaintext() {
+    String spec = "replicas: 1\ntls: {}\nstorage: {size: 1Gi, adoptExisting: true}";
+    try (KubernetesClient kubernetes = TestBed.connect();
+        StoreUnderTest store = StoreUnderTest.create(kubernetes, TestBed.NAMESPACE, NAME, spec)) {
+      store.awaitSettled(1);
+      var secret =
+          kubernetes.secrets().inNamespace(TestBed.NAMESPACE).withName(NAME + "-client-tls");
+      Map<String, String> before = secret.get().getData();
+      store.resource().delete();
+      Await.until(
+          "the end of everything but the Secrets",
+          StoreUnderTest.PATIENCE,
+          () -> objects(kubernetes),
+          left -> left.stream().allMatch(object -> object.startsWith("Secret ")));
+
+      store.createAgain(spec);
+      store.await("the adopted member", status -> StoreUnderTest.is(status, "Available", "True"));
+      assertThat(store.pod(NAME + "-0").getMetadata().getAnnotations())
+          .containsEntry("coxswain.dev/transport", "TLS");
+      assertThat(secret.get().getData()).isEqualTo(before);
     }
   }
 
