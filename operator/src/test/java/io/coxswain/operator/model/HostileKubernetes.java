@@ -18,6 +18,7 @@ import java.util.function.LongConsumer;
 public final class HostileKubernetes implements LongConsumer {
   private static final int TICKS = 250;
   private static final List<Break> BREAKS = List.of(Break.values());
+  private static final List<ModelSidecar> SIDECARS = List.of(ModelSidecar.values());
   private static final int[] FIRST_SIZES = {1, 3, 5};
 
   @Override
@@ -49,8 +50,7 @@ public final class HostileKubernetes implements LongConsumer {
       this.restores = new ModelRestoreFaults(seed, world);
       this.volumeFaults = new ModelVolumeFaults(seed, cluster);
       cluster.startMillis = 1000L * random.nextInt(4);
-      cluster.nodes.sidecar =
-          ModelSidecar.values()[new Random(~seed).nextInt(ModelSidecar.values().length)];
+      cluster.nodes.sidecar = SIDECARS.get(new Random(~seed).nextInt(SIDECARS.size()));
     }
 
     void run() {
