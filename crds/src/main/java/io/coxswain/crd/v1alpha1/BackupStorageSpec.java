@@ -20,16 +20,12 @@ public record BackupStorageSpec(
         @Nullable S3 s3,
     @JsonPropertyDescription(
             "An existing PersistentVolumeClaim in this namespace. Set either s3 or claimName.")
-        @Size(max = 253)
-        @Pattern(CertificateSourceSpec.OBJECT_NAME)
-        @Nullable String claimName,
+        @Size(max = 253) @Pattern(CertificateSourceSpec.OBJECT_NAME) @Nullable String claimName,
     @JsonPropertyDescription(
             "A Secret whose entry named key holds at least 32 random bytes. Backups are encrypted"
                 + " with this key and cannot be restored without it, so keep a copy outside"
                 + " Kubernetes.")
-        @Size(max = 253)
-        @Pattern(CertificateSourceSpec.OBJECT_NAME)
-        @Nullable String encryptionSecretName) {
+        @Size(max = 253) @Pattern(CertificateSourceSpec.OBJECT_NAME) @Nullable String encryptionSecretName) {
   static final String URL = "^https?://[^\\s,$]+$";
   static final String PATH = "^[-_./:=+A-Za-z0-9]*$";
 
@@ -38,22 +34,15 @@ public record BackupStorageSpec(
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record S3(
       @JsonPropertyDescription("Name of an existing bucket, without s3://.")
-          @Size(min = 3, max = 63)
-          @Pattern("^[-_.A-Za-z0-9]+$")
-          String bucket,
+          @Size(min = 3, max = 63) @Pattern("^[-_.A-Za-z0-9]+$") String bucket,
       @JsonPropertyDescription(
               "Key prefix in the bucket. Each cluster writes under PREFIX/CLUSTER_ID, so clusters"
                   + " can share a prefix.")
-          @Size(max = 253)
-          @Pattern(BackupStorageSpec.PATH)
-          @Nullable String prefix,
+          @Size(max = 253) @Pattern(BackupStorageSpec.PATH) @Nullable String prefix,
       @JsonPropertyDescription(
               "URL of the S3 service, such as https://minio.storage.svc:9000. Default: AWS S3.")
-          @Size(max = 253)
-          @Pattern(BackupStorageSpec.URL)
-          @Nullable String endpoint,
-      @JsonPropertyDescription("Region. Default: AWS_REGION or us-east-1.") @Size(max = 63)
-          @Nullable String region,
+          @Size(max = 253) @Pattern(BackupStorageSpec.URL) @Nullable String endpoint,
+      @JsonPropertyDescription("Region. Default: AWS_REGION or us-east-1.") @Size(max = 63) @Nullable String region,
       @JsonPropertyDescription(
               "Whether to use path-style addressing, with the bucket in the path instead of the"
                   + " host name. Default: true if endpoint is set.")
@@ -61,25 +50,16 @@ public record BackupStorageSpec(
       @JsonPropertyDescription(
               "A Secret with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. Default: the pod's"
                   + " workload identity.")
-          @Size(max = 253)
-          @Pattern(CertificateSourceSpec.OBJECT_NAME)
-          @Nullable String credentialsSecretName,
+          @Size(max = 253) @Pattern(CertificateSourceSpec.OBJECT_NAME) @Nullable String credentialsSecretName,
       @JsonPropertyDescription(
               "An existing ServiceAccount whose workload identity has access to the bucket.")
-          @Size(max = 253)
-          @Pattern(CertificateSourceSpec.OBJECT_NAME)
-          @Nullable String serviceAccountName,
+          @Size(max = 253) @Pattern(CertificateSourceSpec.OBJECT_NAME) @Nullable String serviceAccountName,
       @JsonPropertyDescription(
               "A Secret whose ca.crt is the CA of the endpoint's certificate. Default: the public"
                   + " CAs.")
-          @Size(max = 253)
-          @Pattern(CertificateSourceSpec.OBJECT_NAME)
-          @Nullable String caSecretName,
+          @Size(max = 253) @Pattern(CertificateSourceSpec.OBJECT_NAME) @Nullable String caSecretName,
       @JsonPropertyDescription(
               "Server-side encryption: AES256 or aws:kms. Default: the bucket's setting.")
-          @Size(max = 16)
-          @Pattern("^(AES256|aws:kms)$")
-          @Nullable String serverSideEncryption,
-      @JsonPropertyDescription("ID of the KMS key to use with aws:kms.") @Size(max = 2048)
-          @Nullable String kmsKeyId) {}
+          @Size(max = 16) @Pattern("^(AES256|aws:kms)$") @Nullable String serverSideEncryption,
+      @JsonPropertyDescription("ID of the KMS key to use with aws:kms.") @Size(max = 2048) @Nullable String kmsKeyId) {}
 }

@@ -12,15 +12,12 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record MemberStatus(
     @JsonPropertyDescription("Name of the member's pod.") @Size(min = 1, max = 64) String name,
-    @JsonPropertyDescription("Member ID, as etcdctl prints it.") @Size(max = 16)
-        @Nullable String memberId,
+    @JsonPropertyDescription("Member ID, as etcdctl prints it.") @Size(max = 16) @Nullable String memberId,
     @JsonPropertyDescription("UID of the member's pod.") @Size(max = 64) @Nullable String podUid,
-    @JsonPropertyDescription("The node that the pod runs on.") @Size(max = 253)
-        @Nullable String node,
+    @JsonPropertyDescription("The node that the pod runs on.") @Size(max = 253) @Nullable String node,
     @JsonPropertyDescription(
             "The node's zone. Absent if the operator lacks permission to read nodes.")
-        @Size(max = 63)
-        @Nullable String zone,
+        @Size(max = 63) @Nullable String zone,
     @JsonPropertyDescription("The member's Raft role. Absent if it is not in the member list.")
         @Nullable Role role,
     @JsonPropertyDescription(
@@ -28,14 +25,11 @@ public record MemberStatus(
                 + " it is ready. Failing: it exited and will be restarted. Leaving: the pod is"
                 + " being deleted.")
         Phase phase,
-    @JsonPropertyDescription("The version that the member reports.") @Size(max = 64)
-        @Nullable String version,
+    @JsonPropertyDescription("The version that the member reports.") @Size(max = 64) @Nullable String version,
     @JsonPropertyDescription("Restart count of the member's container.") @Nullable Integer restarts,
-    @JsonPropertyDescription("The container's last termination message.") @Size(max = 512)
-        @Nullable String lastError,
+    @JsonPropertyDescription("The container's last termination message.") @Size(max = 512) @Nullable String lastError,
     @JsonPropertyDescription("When the member entered this phase.") @Size(max = 32) String since,
-    @JsonPropertyDescription("UID of the PVC that holds the member's data.") @Size(max = 64)
-        @Nullable String volumeUid) {
+    @JsonPropertyDescription("UID of the PVC that holds the member's data.") @Size(max = 64) @Nullable String volumeUid) {
 
   /// A member whose PVC is not known.
   public MemberStatus(

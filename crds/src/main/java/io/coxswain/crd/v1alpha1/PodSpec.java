@@ -41,22 +41,18 @@ public record PodSpec(
         @Nullable Map<String, String> annotations,
     @JsonPropertyDescription(
             "Additional environment variables for the store container, such as JAVA_TOOL_OPTIONS.")
-        @Size(max = 100)
-        @Nullable List<Variable> env,
+        @Size(max = 100) @Nullable List<Variable> env,
     @JsonPropertyDescription("Node labels required to schedule a member, as in a pod spec.")
         @Nullable Map<String, String> nodeSelector,
-    @JsonPropertyDescription("Tolerations for node taints, as in a pod spec.") @Size(max = 50)
-        @Nullable List<Toleration> tolerations,
+    @JsonPropertyDescription("Tolerations for node taints, as in a pod spec.") @Size(max = 50) @Nullable List<Toleration> tolerations,
     @JsonPropertyDescription("Node affinity, pod affinity and pod anti-affinity, as in a pod spec.")
         @Nullable Affinity affinity,
     @JsonPropertyDescription(
             "Topology spread constraints, as in a pod spec. A constraint without a labelSelector"
                 + " selects this cluster's members. Default: best-effort spreading across zones and"
                 + " nodes.")
-        @Size(max = 10)
-        @Nullable List<TopologySpreadConstraint> topologySpreadConstraints,
-    @JsonPropertyDescription("PriorityClass of the member pods.") @Size(max = 253)
-        @Nullable String priorityClassName,
+        @Size(max = 10) @Nullable List<TopologySpreadConstraint> topologySpreadConstraints,
+    @JsonPropertyDescription("PriorityClass of the member pods.") @Size(max = 253) @Nullable String priorityClassName,
     @JsonPropertyDescription(
             "Security context of member and helper pods, as in a pod spec. Each field overrides its"
                 + " default: runAsNonRoot, the RuntimeDefault seccomp profile, runAsUser 65532, and"
@@ -108,8 +104,7 @@ public record PodSpec(
       message = Messages.RESERVED_VARIABLE)
   @SchemaCustomizer(value = AsInPods.class, input = "valueFrom")
   public record Variable(
-      @JsonPropertyDescription("Name of the variable.") @Required @Size(min = 1, max = 253)
-          String name,
+      @JsonPropertyDescription("Name of the variable.") @Required @Size(min = 1, max = 253) String name,
       @JsonPropertyDescription("Value of the variable.") @Size(max = 32_768) @Nullable String value,
       @JsonPropertyDescription("Source of the value, as in a pod spec.")
           @Nullable EnvVarSource valueFrom) {}

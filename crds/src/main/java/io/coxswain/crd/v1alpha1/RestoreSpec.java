@@ -24,9 +24,7 @@ public record RestoreSpec(
             "Amount to add to the restored revision. Earlier revisions are marked compacted, so"
                 + " that no client sees a revision twice. 0 keeps revisions and history. Default:"
                 + " 1000000000.")
-        @Min(0)
-        @Max(1e15)
-        @Nullable Long bumpRevision) {
+        @Min(0) @Max(1e15) @Nullable Long bumpRevision) {
   /// Whose backups.
   @JsonIgnoreProperties(ignoreUnknown = true)
   @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -35,9 +33,7 @@ public record RestoreSpec(
       message = Messages.RESTORE_FROM)
   public record From(
       @JsonPropertyDescription("Name of a StoreBackup in this namespace.")
-          @Size(max = 253)
-          @Pattern(CertificateSourceSpec.OBJECT_NAME)
-          @Nullable String backup,
+          @Size(max = 253) @Pattern(CertificateSourceSpec.OBJECT_NAME) @Nullable String backup,
       @JsonPropertyDescription(
               "The backup storage, as in spec.backup.storage of the source cluster. Cannot be"
                   + " combined with backup.")
@@ -46,14 +42,10 @@ public record RestoreSpec(
               "ID of the source cluster. Required if the storage holds backups of several clusters;"
                   + " the status then lists them. Default in a StoreTask: the current cluster's"
                   + " ID.")
-          @Size(max = 16)
-          @Pattern("^[0-9a-f]{1,16}$")
-          @Nullable String clusterId,
+          @Size(max = 16) @Pattern("^[0-9a-f]{1,16}$") @Nullable String clusterId,
       @JsonPropertyDescription(
               "Path of a file written by etcdctl snapshot save, relative to the storage prefix.")
-          @Size(max = 253)
-          @Pattern(BackupStorageSpec.PATH)
-          @Nullable String file) {}
+          @Size(max = 253) @Pattern(BackupStorageSpec.PATH) @Nullable String file) {}
 
   /// Which moment.
   @JsonIgnoreProperties(ignoreUnknown = true)
@@ -67,8 +59,6 @@ public record RestoreSpec(
   public record At(
       @JsonPropertyDescription(
               "Restores the writes made up to this time, such as 2026-12-25T04:00:00Z.")
-          @Size(max = 40)
-          @Nullable String time,
-      @JsonPropertyDescription("Restores exactly this revision.") @Min(1)
-          @Nullable Long revision) {}
+          @Size(max = 40) @Nullable String time,
+      @JsonPropertyDescription("Restores exactly this revision.") @Min(1) @Nullable Long revision) {}
 }

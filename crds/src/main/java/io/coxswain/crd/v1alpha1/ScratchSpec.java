@@ -27,5 +27,4 @@ public record ScratchSpec(
     @JsonPropertyDescription(
             "StorageClass of the volume, which must provision dynamically. Default:"
                 + " storage.storageClassName.")
-        @Size(max = 253)
-        @Nullable String storageClassName) {}
+        @Size(max = 253) @Nullable String storageClassName) {}
