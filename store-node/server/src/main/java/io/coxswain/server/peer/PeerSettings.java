@@ -34,7 +34,8 @@ public record PeerSettings(
       int requestBytesMax, long snapshotBytesPerSecond, Deadlines deadlines) {
     int overhead = 512 << 10;
     return new PeerSettings(
-        Math.max(OTHERS_REQUEST_BYTES_MAX, requestBytesMax) + overhead,
+        Math.clamp(requestBytesMax, OTHERS_REQUEST_BYTES_MAX, Integer.MAX_VALUE - overhead)
+            + overhead,
         4096,
         72L << 20,
         Duration.ofMillis(500),
