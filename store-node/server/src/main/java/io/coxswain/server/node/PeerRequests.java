@@ -17,6 +17,7 @@ import io.coxswain.server.state.IncomingSnapshots;
 import io.coxswain.server.world.Network.Purpose;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// Hands what comes from the other members to who deals with it: messages to the consensus lane, forwarded requests to [ForwardHandler],
@@ -27,6 +28,7 @@ public final class PeerRequests implements PeerHandler {
   private final Runnable onRemoved;
   private volatile @Nullable ForwardHandler forwarded;
   private volatile @Nullable Mailbox<ConsensusEvent> consensus;
+  private volatile LongSupplier appliedIndex = () -> 0;
 
   /// @param onRemoved told, perhaps several times, that a peer says that this member was removed
   public PeerRequests(BootstrapAnswers bootstrap, IncomingSnapshots snapshots, Runnable onRemoved) {
@@ -51,6 +53,7 @@ public final class PeerRequests implements PeerHandler {
   public void open(MemberCore.Running core) {
     answerForwarded(core);
     bootstrap.open(() -> core.consensus().view().term(), core.state()::standing);
+    appliedIndex = () -> core.state().standing().index();
     consensus = core.consensusBox();
   }
 
@@ -119,6 +122,7 @@ public final class PeerRequests implements PeerHandler {
       snapshots.take(
           message,
           directory,
+          appliedIndex.getAsLong(),
           complete -> lane.offer(new ConsensusEvent.Feed(new Input.Receive(complete))));
       return CompletableFuture.completedFuture(null);
     } catch (IOException refused) {

@@ -21,16 +21,23 @@ public final class IncomingSnapshots {
 
   /// Takes over a snapshot that lies complete and on disk in `directory`, then passes its message on.
   ///
+  /// @param appliedIndex the last entry that this member has applied
   /// @param consensus takes the message, or answers false
   /// @throws IOException why it is refused: [SnapshotDamaged] if the files are not what was once written
   public void take(
       Message.InstallSnapshot message,
       String directory,
+      long appliedIndex,
       Predicate<Message.InstallSnapshot> consensus)
       throws IOException {
     try {
-      verify(directory);
-      home.adopt(directory, message.meta().index());
+      if (message.meta().index() <= appliedIndex) {
+        // The log has overtaken the transfer, so consensus only acknowledges the message.
+        home.discard(directory);
+      } else {
+        verify(directory);
+        home.adopt(directory, message.meta().index());
+      }
       if (!consensus.test(message)) {
         throw new IOException("this member is overloaded or stopping");
       }

@@ -78,6 +78,11 @@ public final class StateDirectory {
     }
   }
 
+  /// Deletes a received snapshot that is not needed.
+  void discard(String directory) throws IOException {
+    disk.delete(directory);
+  }
+
   /// Deletes what older snapshots left.
   void deleteBefore(long index) throws IOException {
     String first = nameOf(index);

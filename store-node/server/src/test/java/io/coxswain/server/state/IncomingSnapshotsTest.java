@@ -1,0 +1,43 @@
+package io.coxswain.server.state;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coxswain.raft.ConfState;
+import io.coxswain.raft.Message;
+import io.coxswain.raft.SnapshotMeta;
+import io.coxswain.raft.Timing;
+import io.coxswain.raft.TimingHistory;
+import io.coxswain.server.disk.DataLayout;
+import io.coxswain.server.platform.FileDisk;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class IncomingSnapshotsTest {
+  private static final String RECEIVED = "received";
+  private static final TimingHistory TIMING = TimingHistory.of(new Timing(1, 100, 1000, 10));
+  private static final Message.InstallSnapshot AT_100 =
+      new Message.InstallSnapshot(
+          1, 2, 5, new SnapshotMeta(100, 4, ConfState.ofVoters(1L, 2L), TIMING));
+
+  @ParameterizedTest
+  @CsvSource({"99, true", "100, false", "101, false"})
+  void aSnapshotIsKeptOnlyIfItIsAheadOfTheState(long applied, boolean kept, @TempDir Path root)
+      throws IOException {
+    FileDisk disk = new FileDisk(root);
+    disk.createDirectories(DataLayout.STATE);
+    disk.createDirectories(RECEIVED);
+    StateDirectory home = new StateDirectory(disk);
+    List<Message> passedOn = new ArrayList<>();
+
+    new IncomingSnapshots(home, _ -> {}).take(AT_100, RECEIVED, applied, passedOn::add);
+
+    assertThat(disk.exists(home.directoryOf(100))).isEqualTo(kept);
+    assertThat(disk.exists(RECEIVED)).isFalse();
+    assertThat(passedOn).containsExactly(AT_100);
+  }
+}
