@@ -78,7 +78,9 @@ class NodesTest {
       MemberStatus first = leader(store.awaitSettled(3));
       store.etcdctl("put", "before", "the loss").ok();
       TestBed.kubectl("cordon", Objects.requireNonNull(first.node())).ok();
-      store.await("another leader", status -> !leader(status).name().equals(first.name()));
+      store.await(
+          "another leader",
+          status -> status.leader() != null && !leader(status).name().equals(first.name()));
       TestBed.kubectl("uncordon", first.node()).ok();
 
       String lost = first.node();

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
@@ -105,8 +106,15 @@ class OperatorKilledTest {
 
   private static void change(
       StoreUnderTest store, String spec, Predicate<StoreClusterStatus> halfWay) {
-    store.patch("{\"spec\":%s}".formatted(spec));
-    store.await("half-way to " + spec, halfWay);
+    // Some of these states last for a single reconcile, which polling could miss.
+    try (StatusDiary diary = StatusDiary.of(store.resource())) {
+      store.patch("{\"spec\":%s}".formatted(spec));
+      Await.until(
+          "half-way to " + spec,
+          StoreUnderTest.PATIENCE,
+          () -> diary.firstSeen(halfWay),
+          Optional::isPresent);
+    }
     TestBed.kubectl(
             "--namespace=" + TestBed.OPERATOR_NAMESPACE,
             "delete",

@@ -57,7 +57,8 @@ class PluginTest {
     try (kubernetes) {
       store.close();
       TestBed.type("kubectl delete storebackups,storetasks --all");
-      kubernetes.resource(CLAIM).inNamespace(TestBed.NAMESPACE).delete();
+      // kubectl waits, so the next test does not apply its PVC to one that is terminating.
+      TestBed.type("kubectl delete pvc plugin-backups --ignore-not-found");
     }
   }
 
