@@ -55,7 +55,9 @@ import org.slf4j.LoggerFactory;
     initialInterval = 500,
     intervalMultiplier = 2,
     maxInterval = 30_000)
-@RateLimited(maxReconciliations = 20, within = 5)
+// A reconcile over the limit waits for the end of the period, so a long period would stall a
+// restore or a failover.
+@RateLimited(maxReconciliations = 8, within = 1)
 final class StoreClusterReconciler implements Reconciler<UntypedStoreCluster> {
   static final String NAME = "storecluster";
 

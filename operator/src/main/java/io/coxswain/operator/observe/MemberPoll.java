@@ -98,6 +98,13 @@ public final class MemberPoll {
     return known;
   }
 
+  /// The answers of members that are not asked.
+  static SortedMap<String, Answer<MemberReport>> skip(Collection<String> pods, String why) {
+    SortedMap<String, Answer<MemberReport>> answers = new TreeMap<>();
+    pods.forEach(pod -> answers.put(pod, new Answer.NotAsked<>(why)));
+    return answers;
+  }
+
   /// The member that leads in the newest term, and whether a read proves that it still does. An older
   /// leader may not know yet that it was deposed; the read would find out.
   ///

@@ -1,5 +1,6 @@
 package io.coxswain.operator.observe;
 
+import io.coxswain.crd.v1alpha1.RestoreStatus;
 import io.coxswain.crd.v1alpha1.StoreClusterStatus;
 import io.coxswain.crd.v1alpha1.TimingStatus;
 import io.coxswain.operator.schema.StoreClusterReader;
@@ -228,8 +229,10 @@ public final class Observer {
     StoreAccess access = StoreAccess.of(names, belongings.secrets());
     TimingStatus timing = cluster.status().timing();
     SortedMap<String, Answer<MemberReport>> answers =
-        members.ask(
-            belongings.pods().values(), access, timing == null ? 0 : timing.electionMillis());
+        stopsForRestore(found)
+            ? MemberPoll.skip(belongings.pods().keySet(), "it is stopping for a restore")
+            : members.ask(
+                belongings.pods().values(), access, timing == null ? 0 : timing.electionMillis());
     Optional<String> clusterId =
         cluster
             .annotations()
@@ -263,6 +266,14 @@ public final class Observer {
             answers, belongings.pods(), new MemberPoll.Known(clusterId, memory.auth()), access),
         memory,
         AuxiliaryReader.withReports(belongings.helpers()));
+  }
+
+  /// A request to a pod that has just lost its network waits for its whole deadline, and would prolong the outage.
+  private static boolean stopsForRestore(RecentReads.Found found) {
+    RestoreStatus restore = found.cluster().status().restore();
+    return restore != null
+        && restore.phase() == RestoreStatus.Phase.RUNNING
+        && found.belongings().statefulSet().filter(set -> set.replicas() == 0).isPresent();
   }
 
   /// Complains once of what is not understood: it may stay there, if somebody else has written it.

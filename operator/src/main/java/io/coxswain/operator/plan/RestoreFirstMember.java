@@ -41,10 +41,11 @@ final class RestoreFirstMember implements Rule {
     Optional<RestoreStatus> running = Restores.running(view);
     return Restores.atBirth(view)
         .flatMap(id -> begin(situation, id))
-        .or(() -> removeSurplusPod(view, running))
-        .or(() -> running.map(restore -> goOn(view, restore)))
         .or(() -> stopPreviousCluster(view))
-        .or(() -> startFirstMember(view));
+        // Clients are waiting, so the first member starts before the restore pod is cleaned up.
+        .or(() -> startFirstMember(view))
+        .or(() -> removeSurplusPod(view, running))
+        .or(() -> running.map(restore -> goOn(view, restore)));
   }
 
   private static Optional<Decision> begin(Situation situation, String id) {
@@ -168,7 +169,8 @@ final class RestoreFirstMember implements Rule {
       return Optional.of(hold(volume.name() + " is still being deleted"));
     }
     boolean corrected =
-        !volume.bound() && !volume.madeFrom().equals(Optional.of(MadeFrom.volumes(view.spec())));
+        !volume.mayHoldData()
+            && !volume.madeFrom().equals(Optional.of(MadeFrom.volumes(view.spec())));
     return corrected
         ? Optional.of(
             act(

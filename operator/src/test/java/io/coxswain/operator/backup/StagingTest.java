@@ -105,7 +105,7 @@ class StagingTest {
       withoutService += cluster.leader.isEmpty() ? 1 : 0;
     }
     assertThat(task().phase()).isEqualTo(Phase.SUCCEEDED);
-    assertThat(withoutService).as("reconciles without a leader").isBetween(1, 4);
+    assertThat(withoutService).as("reconciles without a leader").isBetween(1, 2);
   }
 
   @ParameterizedTest

@@ -26,6 +26,7 @@ import io.coxswain.operator.resource.AuxiliaryObjects;
 import io.coxswain.operator.resource.DesiredObjects;
 import io.coxswain.operator.resource.StatefulSets;
 import io.coxswain.operator.resource.VolumeMark;
+import io.coxswain.operator.storeclient.Answer;
 import io.coxswain.operator.storeclient.GrpcStoreAdmin;
 import io.coxswain.operator.storeclient.MemberDeadlines;
 import io.coxswain.operator.storeclient.MemberId;
@@ -194,6 +195,33 @@ class AccessTest {
       assertThat(readEverything(client).objects())
           .extracting(ObjectView::name)
           .containsOnly("config");
+    }
+  }
+
+  @Test
+  void membersThatStopForARestoreAreNotCalled() throws IOException {
+    try (RecordingApiServer server = new RecordingApiServer();
+        KubernetesClient client = server.client()) {
+      server
+          .clusters()
+          .add(
+              "config",
+              OPEN
+                  + """
+                  ,"status":{"restore":{"id":"a","taskUid":"t","startedAt":"2026-01-01T00:00:00Z","phase":"Running","message":""}}\
+                  """);
+      server.answer(
+          "statefulsets", "{\"metadata\":{\"name\":\"config\"},\"spec\":{\"replicas\":0}}");
+      server.answer(
+          "pods",
+          """
+          {"metadata":{"name":"config-0","uid":"u"},"spec":{"containers":[{"name":"store"}]},
+           "status":{"containerStatuses":[{"name":"store","restartCount":0,"state":{"running":{}}}]}}\
+          """);
+
+      assertThat(readEverything(client).answers())
+          .containsExactly(
+              Map.entry("config-0", new Answer.NotAsked<>("it is stopping for a restore")));
     }
   }
 
