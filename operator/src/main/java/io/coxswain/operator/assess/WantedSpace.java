@@ -33,15 +33,26 @@ public final class WantedSpace {
   /// The quota that fits on the smallest volume of a member: one that is still to grow has no room for more yet. If the data is too large
   /// for that quota, the one in force stays, because a single small volume must not stop the writes of all members.
   public static long quotaBytes(ClusterView view) {
-    long wanted = isTooSmall(view) ? Long.MAX_VALUE : ByteSize.parse(view.spec().storage().size());
+    long wanted = plannedVolumeBytes(view);
     long fitting =
         quotaBytes(
             view,
             volumes(view).stream().mapToLong(VolumeView::capacityBytes).reduce(wanted, Math::min));
     long inForce = largest(view, space -> space.settings().quotaBytes());
-    return isNearlyFull(view, fitting)
-        ? Math.clamp(inForce, fitting, quotaBytes(view, wanted))
-        : fitting;
+    // Only an explicit quota may be lower than the data, or a volume that cannot hold them.
+    long ceiling = Math.min(explicitQuota(view).orElse(Long.MAX_VALUE), wanted / 2);
+    return isNearlyFull(view, fitting) ? Math.max(fitting, Math.min(inForce, ceiling)) : fitting;
+  }
+
+  /// The quota in a member's flags. It applies from the member's start until the operator sets the exact one, and the pod template outlasts
+  /// an expansion, so it allows for the size in the spec.
+  public static long startQuotaBytes(ClusterView view) {
+    return Math.max(
+        quotaBytes(view), quotaBytes(view, ByteSize.parse(view.spec().storage().size())));
+  }
+
+  private static long plannedVolumeBytes(ClusterView view) {
+    return isTooSmall(view) ? Long.MAX_VALUE : ByteSize.parse(view.spec().storage().size());
   }
 
   /// Whether the spec asks for smaller volumes than there are, and the data would soon be too large for them.
@@ -74,10 +85,13 @@ public final class WantedSpace {
   }
 
   private static long quotaBytes(ClusterView view, long volume) {
-    return Optional.ofNullable(view.spec().store())
-        .map(StoreSpec::quota)
-        .map(quota -> Math.min(ByteSize.parse(quota), volume / 2))
+    return explicitQuota(view)
+        .map(quota -> Math.min(quota, volume / 2))
         .orElseGet(() -> Math.min(QUOTA_BYTES_MAX, volume / 100 * QUOTA_PERCENT));
+  }
+
+  private static Optional<Long> explicitQuota(ClusterView view) {
+    return Optional.ofNullable(view.spec().store()).map(StoreSpec::quota).map(ByteSize::parse);
   }
 
   /// How long old revisions are kept; zero: until a client compacts.

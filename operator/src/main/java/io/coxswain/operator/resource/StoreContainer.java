@@ -105,7 +105,7 @@ final class StoreContainer {
     arguments.add("--data-dir=" + DATA_DIR);
     arguments.addAll(ports.arguments(view.names().host("$(POD_NAME)")));
     arguments.add("--initial-cluster-token=" + view.uid());
-    arguments.add("--quota-backend-bytes=" + WantedSpace.quotaBytes(view));
+    arguments.add("--quota-backend-bytes=" + WantedSpace.startQuotaBytes(view));
     arguments.add("--auto-compaction-mode=periodic");
     arguments.add("--auto-compaction-retention=" + WantedSpace.retention(view).toSeconds() + "s");
     arguments.addAll(StoreFlags.of(view));

@@ -3,14 +3,18 @@ package io.coxswain.operator.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coxswain.crd.v1alpha1.RetentionSpec;
+import io.coxswain.crd.v1alpha1.StoreSpec;
 import io.coxswain.crd.v1alpha1.UpdateSpec;
 import io.coxswain.operator.assess.ByteSize;
 import io.coxswain.operator.model.ModelCluster;
 import io.coxswain.operator.model.ModelPod;
 import io.coxswain.operator.model.ModelResizer;
+import io.coxswain.operator.model.ModelViews;
+import io.coxswain.operator.resource.StatefulSets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 /// Volume expansion with providers that are slow, need a restart or fail, and the members that join afterwards.
@@ -155,5 +159,32 @@ class GrowVolumesTest {
     cluster.storage = "2Gi";
     scenario.stepsUntilRest();
     assertThat(requests()).containsExactly(2L, 2L, 2L);
+  }
+
+  @Test
+  void theDefaultQuotaDoesNotFallBelowTheData() {
+    cluster.store = new StoreSpec("500Mi", null);
+    scenario.stepsUntilRest();
+    cluster.usedBytes = 450 << 20;
+
+    cluster.store = null;
+    scenario.run(10);
+
+    assertThat(cluster.members).allMatch(member -> member.space.quotaBytes() == 500 << 20);
+  }
+
+  /// A member that starts with other flags than before goes by them, and the template is written before the volumes grow.
+  @Test
+  void thePodTemplateHasTheQuotaOfTheNewSize() {
+    grow(ModelResizer.Mode.NEVER);
+
+    assertThat(
+            StatefulSets.template(
+                    ModelViews.of(cluster), Objects.requireNonNull(cluster.status.version()), "")
+                .getSpec()
+                .getContainers()
+                .getFirst()
+                .getArgs())
+        .contains("--quota-backend-bytes=" + 8 * GIB / 100 * 40);
   }
 }
