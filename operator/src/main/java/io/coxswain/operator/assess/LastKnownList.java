@@ -25,7 +25,7 @@ public final class LastKnownList {
   private static List<String> withVolumes(ClusterView view) {
     List<VolumeView> ours =
         view.volumes().values().stream()
-            .filter(volume -> view.owns(volume) && volume.bound())
+            .filter(volume -> view.owns(volume) && volume.mayHoldData())
             .toList();
     return ours.stream().anyMatch(volume -> volume.memberId().isPresent())
         ? ours.stream().map(VolumeView::pod).toList()

@@ -19,15 +19,13 @@ public final class TerminatingVolumes {
 
   /// The Terminating PVCs of members, in the order of their names.
   public static List<VolumeView> all(ClusterView view) {
-    return view.volumes().values().stream()
-        .filter(volume -> volume.deleting() && volume.bound() && view.owns(volume))
-        .filter(volume -> isInUse(view, volume.pod()) && isMember(view, volume.pod()))
-        .toList();
+    return view.volumes().values().stream().filter(volume -> isOne(view, volume)).toList();
   }
 
   /// Whether the member of a pod runs on a Terminating PVC.
   public static boolean has(ClusterView view, String pod) {
-    return all(view).stream().anyMatch(volume -> volume.pod().equals(pod));
+    VolumeView volume = view.volumes().get(view.names().volume(pod));
+    return volume != null && isOne(view, volume);
   }
 
   /// Whether a PVC was deleted so recently that its pod may be deleted next.
@@ -54,6 +52,14 @@ public final class TerminatingVolumes {
   public static String danger(ClusterView view, String pod) {
     return "PVC %s is Terminating, so stopping %s would destroy its data"
         .formatted(view.names().volume(pod), pod);
+  }
+
+  /// Its labels do not matter, because a member has its data there.
+  private static boolean isOne(ClusterView view, VolumeView volume) {
+    return volume.deleting()
+        && volume.bound()
+        && isInUse(view, volume.pod())
+        && isMember(view, volume.pod());
   }
 
   private static boolean isInUse(ClusterView view, String pod) {

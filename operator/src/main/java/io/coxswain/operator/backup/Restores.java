@@ -31,7 +31,7 @@ public final class Restores {
     return Optional.ofNullable(view.status().restore()).filter(restore -> restore.phase() == phase);
   }
 
-  /// The one that has succeeded, until its cluster has been seen to serve.
+  /// The restore that has succeeded, until its cluster has been seen to serve.
   public static Optional<RestoreStatus> toStartFrom(ClusterView view) {
     return in(view, Phase.SUCCEEDED)
         .filter(restore ->
@@ -49,7 +49,7 @@ public final class Restores {
         .isPresent();
   }
 
-  /// The id of the one that the birth waits for: another with each correction of the spec. Empty: it waits for none.
+  /// The ID of the restore that the bootstrap waits for, which changes with each correction of the spec; empty if there is none.
   public static Optional<String> atBirth(ClusterView view) {
     StoreClusterSpec spec = view.spec();
     boolean waits =
@@ -69,7 +69,7 @@ public final class Restores {
         : Optional.empty();
   }
 
-  /// Names the restore that something asks for.
+  /// Derives the ID of a restore from its StoreTask or spec.
   public static String id(Object cause) {
     return Fingerprint.of(cause).substring(0, ID_LETTERS);
   }
@@ -105,12 +105,12 @@ public final class Restores {
     return AuxiliaryPod.RESTORE.objectName(view.names()) + "-" + id;
   }
 
-  /// That of the first member; empty: there is none.
+  /// The first member's PVC; empty if there is none.
   public static Optional<VolumeView> volume(ClusterView view) {
     return Optional.ofNullable(view.volumes().get(view.names().volume(view.names().pod(0))));
   }
 
-  /// What a restore pod is doing, or why it is not running.
+  /// The progress of a restore pod, or the reason why it is not running.
   public static String progress(AuxiliaryPodView pod) {
     return pod.pod().name()
         + ": "

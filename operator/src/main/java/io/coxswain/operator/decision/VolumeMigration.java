@@ -28,15 +28,15 @@ public final class VolumeMigration {
   /// The pods whose volumes have to be exchanged, the lowest ordinal first.
   public static List<String> pods(ClusterView view) {
     return view.names().pods(view.spec().wantedReplicas()).stream()
-        .filter(pod ->
-            Optional.ofNullable(view.volumes().get(view.names().volume(pod)))
-                .filter(volume -> view.owns(volume) && volume.bound())
-                .filter(volume ->
-                    volume.deleting()
-                        ? TerminatingVolumes.has(view, pod)
-                        : !suits(view, volume) || isLeftBehind(view, pod))
-                .isPresent())
+        .filter(pod -> TerminatingVolumes.has(view, pod) || isUnsuitable(view, pod))
         .toList();
+  }
+
+  private static boolean isUnsuitable(ClusterView view, String pod) {
+    return Optional.ofNullable(view.volumes().get(view.names().volume(pod)))
+        .filter(volume -> view.owns(volume) && volume.bound() && !volume.deleting())
+        .filter(volume -> !suits(view, volume) || isLeftBehind(view, pod))
+        .isPresent();
   }
 
   /// How many members there should be now: `replicas`, or one more until the last of them votes from its new volume.
@@ -47,7 +47,11 @@ public final class VolumeMigration {
       return replicas;
     }
     boolean spare = members.containsKey(view.names().pod(replicas));
-    return (spare && !vote(members, view.names().pods(replicas))) || isDue(view)
+    List<String> wanted = view.names().pods(replicas);
+    // A Terminating PVC needs the extra copy even while a size that is too small blocks the
+    // migration.
+    boolean terminating = wanted.stream().anyMatch(pod -> TerminatingVolumes.has(view, pod));
+    return (spare && !vote(members, wanted)) || terminating || isDue(view)
         ? replicas + 1
         : replicas;
   }

@@ -4,6 +4,7 @@ import io.coxswain.crd.v1alpha1.OperationStatus;
 import io.coxswain.operator.assess.Health;
 import io.coxswain.operator.assess.TerminatingVolumes;
 import io.coxswain.operator.decision.Decision;
+import io.coxswain.operator.decision.Refusals;
 import io.coxswain.operator.decision.Situation;
 import io.coxswain.operator.decision.Step;
 import io.coxswain.operator.event.Reason;
@@ -23,6 +24,9 @@ final class Additions {
   private static final Duration HEALTHY_FOR = Duration.ofSeconds(5);
 
   private static final Duration PAUSE_RECHECK = Duration.ofSeconds(10);
+
+  /// From this restart on, the kubelet's back-off is longer than recreating the pod takes.
+  private static final int SLOW_FROM_RESTARTS = 2;
 
   private Additions() {}
 
@@ -50,13 +54,31 @@ final class Additions {
             .or(() -> afterFailure(view, pod))
             .orElseGet(() ->
                 Joins.of(view, pod).isPresent()
-                    ? ScaleByOne.act(
-                        new Step.AddLearner(pod, ScaleByOne.index(view)),
-                        Reason.SCALING_OUT,
-                        "adding %s as a learner".formatted(pod))
+                    ? endCrashLoop(view, pod).orElseGet(() -> addLearner(view, pod))
                     : ScaleByOne.begin(
                         Operations.begin(view, OperationStatus.Type.ADD_MEMBER, pod, null),
                         Reason.SCALING_OUT)));
+  }
+
+  private static Decision addLearner(ClusterView view, String pod) {
+    return ScaleByOne.act(
+        new Step.AddLearner(pod, ScaleByOne.index(view)),
+        Reason.SCALING_OUT,
+        "adding %s as a learner".formatted(pod));
+  }
+
+  /// A pod without a member stays if a higher ordinal has one, and exits at every start. The kubelet then waits up to five minutes between
+  /// restarts, but starts a new pod at once.
+  private static Optional<Decision> endCrashLoop(ClusterView view, String pod) {
+    return Optional.ofNullable(view.pods().get(pod))
+        .filter(found -> !found.deleting() && found.restarts() >= SLOW_FROM_RESTARTS)
+        .map(Step.DeletePod::new)
+        .filter(step -> Refusals.last(view, step).isEmpty())
+        .map(step ->
+            ScaleByOne.act(
+                step,
+                Reason.SCALING_OUT,
+                "recreating pod %s so that it joins without a restart back-off".formatted(pod)));
   }
 
   private static Optional<Decision> afterFailure(ClusterView view, String pod) {
@@ -80,8 +102,13 @@ final class Additions {
   }
 
   private static Optional<Decision> standingInTheWay(ClusterView view, VolumeView leftover) {
+    if (leftover.deleting()) {
+      // Somebody has deleted it, and it stays until its pod, which runs no member, is gone.
+      return Optional.of(
+          FreshVolume.next(view, leftover, Reason.SCALING_OUT, "its member was removed"));
+    }
     if (leftover.foreign()) {
-      return Optional.of(Adoption.nameTaken(leftover));
+      return Optional.of(Adoption.nameTaken(view, leftover));
     }
     if (!view.owns(leftover)) {
       return Optional.of(
@@ -89,11 +116,6 @@ final class Additions {
               Reason.FOREIGN_VOLUME,
               "PVC %s belongs to an earlier StoreCluster with the same name, so a new member cannot use it; delete the PVC if its data is not needed"
                   .formatted(leftover.name())));
-    }
-    if (leftover.deleting()) {
-      // Somebody has deleted it, and it stays until its pod, which runs no member, is gone.
-      return Optional.of(
-          FreshVolume.next(view, leftover, Reason.SCALING_OUT, "its member was removed"));
     }
     return leftover.memberId().map(member -> kept(view, leftover, member));
   }

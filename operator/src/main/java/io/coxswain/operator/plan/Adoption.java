@@ -22,7 +22,7 @@ final class Adoption {
 
   private Adoption() {}
 
-  /// What to do about them before any member starts; empty: there are none.
+  /// The next decision about such PVCs, before any member starts; empty if there are none.
   static Optional<Decision> next(ClusterView view) {
     return foreign(view).or(() -> withoutTls(view)).or(() -> adopt(view));
   }
@@ -38,15 +38,22 @@ final class Adoption {
     return view.volumes().values().stream()
         .filter(volume -> volume.foreign() && view.names().pods(needed).contains(volume.pod()))
         .findFirst()
-        .map(Adoption::nameTaken);
+        .map(volume -> nameTaken(view, volume));
   }
 
-  /// What to say of another program's PVC. It never suggests deleting it.
-  static Decision nameTaken(VolumeView volume) {
+  /// Reports another program's PVC. It never suggests deleting it.
+  static Decision nameTaken(ClusterView view, VolumeView volume) {
     return new Decision.Blocked(
         Reason.NAME_TAKEN,
-        "%s needs the PVC name %s, but that PVC lacks the label %s and may hold another program's data; the operator leaves it alone. Use another cluster name or namespace"
-            .formatted(volume.pod(), volume.name(), ClusterNames.CLUSTER_LABEL));
+        "%s needs the PVC name %s, but that PVC lacks the label %s and may hold another program's data; the operator leaves it alone. Use another cluster name or namespace. If you created the PVC for this cluster, run: kubectl -n %s label pvc %s %s=%s"
+            .formatted(
+                volume.pod(),
+                volume.name(),
+                ClusterNames.CLUSTER_LABEL,
+                view.names().namespace(),
+                volume.name(),
+                ClusterNames.CLUSTER_LABEL,
+                view.names().name()));
   }
 
   /// The members would serve the data in plaintext, and could not reach each other.
@@ -86,7 +93,7 @@ final class Adoption {
                   .formatted(going.get().name()),
               RECHECK));
     }
-    boolean empty = left.stream().noneMatch(VolumeView::bound);
+    boolean empty = left.stream().noneMatch(VolumeView::mayHoldData);
     if (!empty && !view.spec().storage().adopts()) {
       return Optional.of(blocked(ask(view, left)));
     }
@@ -100,10 +107,10 @@ final class Adoption {
             "adopting PVC %s of an earlier StoreCluster".formatted(left.getFirst().name())));
   }
 
-  /// With how many pods the cluster begins that was there before; 0: nothing was.
+  /// The number of pods that the earlier cluster needs; 0 if there was none.
   static int pods(ClusterView view) {
     return view.names()
-        .podsWith(ofCoxswain(view).filter(VolumeView::bound).map(VolumeView::pod).toList());
+        .podsWith(ofCoxswain(view).filter(VolumeView::mayHoldData).map(VolumeView::pod).toList());
   }
 
   private static long clusters(ClusterView view) {
@@ -123,7 +130,7 @@ final class Adoption {
         .formatted(names, command(view), view.names().namespace(), names);
   }
 
-  /// What the user types to have what an earlier StoreCluster has left.
+  /// The command that adopts the objects of an earlier StoreCluster.
   static String command(ClusterView view) {
     return "kubectl -n %s patch stc %s --type=merge --patch='{\"spec\":{\"storage\":{\"adoptExisting\":true}}}'"
         .formatted(view.names().namespace(), view.names().name());

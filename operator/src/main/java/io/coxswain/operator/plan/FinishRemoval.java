@@ -47,7 +47,7 @@ final class FinishRemoval implements Rule {
   /// A claim that nothing could be found for, such as one of a storage class that does not exist, would stop the next member of its ordinal.
   private static Optional<Decision> neverBound(ClusterView view, StatefulSetView set) {
     return view.volumes().values().stream()
-        .filter(volume -> view.owns(volume) && !volume.bound() && !volume.deleting())
+        .filter(volume -> view.owns(volume) && !volume.mayHoldData() && !volume.deleting())
         .filter(volume -> view.names().ordinal(volume.pod()).orElse(0) >= set.replicas())
         .filter(volume -> !view.pods().containsKey(volume.pod()))
         .map(FinishRemoval::delete)

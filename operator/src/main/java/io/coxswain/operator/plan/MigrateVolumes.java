@@ -50,7 +50,8 @@ final class MigrateVolumes implements Rule {
       return Optional.of(hold("recreating the StatefulSet; its pods keep running"));
     }
     return VolumeMigration.isOutdated(view, set)
-        ? Optional.of(orphan(situation, set))
+        // A PVC that is not ours would block the creation of the next StatefulSet.
+        ? Adoption.next(view).or(() -> Optional.of(orphan(situation, set)))
         : claimAnew(view, set).or(() -> exchange(situation));
   }
 
@@ -65,7 +66,7 @@ final class MigrateVolumes implements Rule {
   /// A claim that was never bound, such as one of a storage class that does not exist, is made anew once the StatefulSet makes others.
   private static Optional<Decision> claimAnew(ClusterView view, StatefulSetView set) {
     return view.volumes().values().stream()
-        .filter(volume -> view.owns(volume) && !volume.bound())
+        .filter(volume -> view.owns(volume) && !volume.mayHoldData())
         .filter(volume -> !volume.madeFrom().equals(set.volumesFrom()))
         .findFirst()
         .map(volume ->
@@ -76,7 +77,8 @@ final class MigrateVolumes implements Rule {
                 "PVC %s was never bound; recreating it".formatted(volume.name())));
   }
 
-  /// The one member more comes first if its own volume is older than the spec: so it is known that new ones can be had.
+  /// The one member more comes first if its own volume is older than the spec: so it is known that new ones can be had. But
+  /// its copy is not discarded while another member's PVC is Terminating.
   private static Optional<Decision> exchange(Situation situation) {
     ClusterView view = situation.view();
     int replicas = view.spec().wantedReplicas();
@@ -91,7 +93,10 @@ final class MigrateVolumes implements Rule {
             .isPresent();
     List<String> due = VolumeMigration.pods(view);
     List<String> urgent = due.stream().filter(pod -> TerminatingVolumes.has(view, pod)).toList();
-    List<String> pods = proven ? (urgent.isEmpty() ? due : urgent) : List.of(spare);
+    List<String> pods =
+        urgent.isEmpty() || TerminatingVolumes.has(view, spare)
+            ? (proven ? due : List.of(spare))
+            : urgent;
     String what = "the next volume is migrated";
     return Optional.of(
         (urgent.isEmpty()

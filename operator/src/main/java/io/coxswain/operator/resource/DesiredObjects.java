@@ -164,7 +164,7 @@ public record DesiredObjects(
       ClusterView view, MemberId clusterId, MemberReport.Listed member) {
     return view.podOf(member)
         .flatMap(pod -> Optional.ofNullable(view.volumes().get(view.names().volume(pod))))
-        .filter(view::owns)
+        .filter(volume -> view.owns(volume) && volume.bound())
         .filter(volume -> !volume.deleting() && !RecreatedVolumes.isEmpty(view, volume.pod()))
         .map(volume ->
             new VolumeMark(

@@ -3,7 +3,7 @@ package io.coxswain.operator.view;
 import java.util.List;
 import java.util.Optional;
 
-/// What becomes of a Secret that an earlier StoreCluster of the same name left behind. Its CA or password belongs to that cluster's data,
+/// The fate of a Secret that an earlier StoreCluster of the same name left behind. Its CA or password belongs to that cluster's data,
 /// so it follows that cluster's volumes.
 public enum RetainedSecret {
   /// Its volumes were adopted.
@@ -30,7 +30,7 @@ public enum RetainedSecret {
   private static RetainedSecret fate(ClusterView view, ObjectView secret) {
     List<VolumeView> earlier =
         view.volumes().values().stream()
-            .filter(volume -> volume.bound() && !volume.foreign())
+            .filter(volume -> volume.mayHoldData() && !volume.foreign())
             .filter(volume -> !view.owns(volume) || !volume.previousOwnerUids().isEmpty())
             .toList();
     if (earlier.isEmpty()) {

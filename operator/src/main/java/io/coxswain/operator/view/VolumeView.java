@@ -52,6 +52,11 @@ public record VolumeView(
     return capacityBytes > 0;
   }
 
+  /// Whether it is bound, or names a member. A PVC that a backup tool has restored stays unbound until its volume is filled or a pod uses it.
+  public boolean mayHoldData() {
+    return bound() || memberId.isPresent();
+  }
+
   /// Whether the PVC is Terminating.
   public boolean deleting() {
     return deletedAt.isPresent();
@@ -62,9 +67,9 @@ public record VolumeView(
     return ownerUid.equals(Optional.of(clusterUid)) || previousOwnerUids.contains(clusterUid);
   }
 
-  /// Its previous owners once another StoreCluster has adopted it. A PVC without a volume carries nothing over.
+  /// Its previous owners once another StoreCluster has adopted it. An empty PVC carries nothing over.
   public List<String> ownersAfterAdoption() {
-    return bound()
+    return mayHoldData()
         ? Stream.concat(previousOwnerUids.stream(), Stream.of(ownerUid.orElse("unknown"))).toList()
         : List.of();
   }

@@ -414,6 +414,9 @@ public final class ModelActs {
               "left %d full copies of %d while volumes were exchanged",
               voters - 1,
               cluster.replicas);
+          if (fresh) {
+            volumes.demandAnotherSoundCopy(pod);
+          }
           cluster.members.removeIf(m -> m.id.equals(id) && m.pod.equals(pod));
           if (fresh) {
             volumes.retire(pod);

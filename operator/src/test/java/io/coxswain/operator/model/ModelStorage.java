@@ -95,6 +95,21 @@ public final class ModelStorage {
     return cluster.members.stream().anyMatch(member -> isTerminating(member.pod));
   }
 
+  /// A backup tool has recreated every PVC with its metadata, and is still filling the volumes.
+  public void unbind() {
+    changeAll(volume -> volume.capacityBytes = 0);
+  }
+
+  /// Removes the operator's labels from a pod's PVC.
+  public void unlabel(String pod) {
+    change(
+        of(pod).orElseThrow(),
+        volume -> {
+          volume.ownerUid = Optional.empty();
+          volume.foreign = true;
+        });
+  }
+
   /// Binds every PVC.
   public void provision() {
     provisionsLate = false;

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 /// What an observer would see of a [ModelCluster].
 public final class ModelViews {
   private static final long NANOS_PER_MILLI = 1_000_000;
+  private static final long RESTART_MILLIS = 10_000;
 
   private ModelViews() {}
 
@@ -102,9 +103,18 @@ public final class ModelViews {
         cluster.runs(name) || cluster.lost.isAttempting(name),
         ready,
         cluster.stuck.contains(made.uid()),
-        ending.isPresent() ? cluster.lost.restartsOf(name, made.uid()) : 0,
+        restarts(cluster, name, made, ending.isPresent()),
         ending,
         made.template());
+  }
+
+  /// A store that is not in the member list exits at every start.
+  private static int restarts(ModelCluster cluster, String name, ModelPod made, boolean ends) {
+    if (cluster.member(name).isEmpty() && !cluster.members.isEmpty()) {
+      long attempts = (cluster.upMillis - made.startsAtMillis()) / RESTART_MILLIS;
+      return Math.clamp(attempts, 0, cluster.lost.restarts);
+    }
+    return ends ? cluster.lost.restartsOf(name, made.uid()) : 0;
   }
 
   private static Answer<MemberReport> answer(ModelCluster cluster, String pod) {

@@ -72,6 +72,18 @@ final class ModelVolumeActs {
         givenUp || !isHealthyVoter(pod), "stopped the healthy voter %s on a Terminating PVC", pod);
   }
 
+  /// A removal may not leave the data on Terminating PVCs alone.
+  void demandAnotherSoundCopy(String pod) {
+    boolean sound = isHealthyVoter(pod) && !cluster.disks.isTerminating(pod);
+    demand(
+        !sound
+            || cluster.voters().stream()
+                .anyMatch(
+                    other -> !other.pod.equals(pod) && !cluster.disks.isTerminating(other.pod)),
+        "removed %s, which had the only PVC that is not Terminating",
+        pod);
+  }
+
   /// A new member must get a volume of the size in the spec.
   void demandCurrentSize(String pod) {
     demand(

@@ -172,4 +172,15 @@ class AdoptionTest {
     assertThat(cluster.members).allMatch(member -> member.tls);
     assertThat(world.acts.crimes()).isEmpty();
   }
+
+  @Test
+  void theStatefulSetIsNotDeletedWhileAnUnlabelledPvcWouldBlockTheNextOne() {
+    VolumeScenario scenario = new VolumeScenario(3);
+    scenario.cluster.disks.unlabel("config-1");
+    scenario.cluster.storageClass = "fast";
+
+    assertThat(scenario.run(20).getLast().text())
+        .contains("kubectl -n demo label pvc data-config-1 coxswain.dev/cluster=config");
+    assertThat(scenario.cluster.setReplicas).isPresent();
+  }
 }

@@ -51,4 +51,27 @@ class RecreatedVolumeTest {
         .extracting(MemberStatus::volumeUid)
         .contains(restored.uid());
   }
+
+  /// The StatefulSet keeps the pods below the survivor's ordinal, and the kubelet waits up to five minutes between their restarts.
+  @Test
+  void podsInACrashLoopAreRecreatedBeforeTheyJoin() {
+    recreate("config-0");
+    recreate("config-1");
+    cluster.tasks.ask(
+        "recover",
+        new StoreTaskSpec(
+            "config", null, null, null, new StoreTaskSpec.RecoverQuorum(null), null, null, null));
+
+    assertThat(scenario.run(300))
+        .filteredOn(Decision.Act.class::isInstance)
+        .map(act -> ((Decision.Act) act).step().key())
+        .containsSubsequence(
+            "BeginRecovery config-2",
+            "DeletePod config-0",
+            "AddLearner config-0",
+            "DeletePod config-1",
+            "AddLearner config-1")
+        .containsOnlyOnce("DeletePod config-0", "DeletePod config-1");
+    assertThat(cluster.healthyVoters()).isEqualTo(3);
+  }
 }

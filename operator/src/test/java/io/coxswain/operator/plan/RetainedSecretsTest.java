@@ -17,6 +17,7 @@ import io.coxswain.operator.view.ClusterNames;
 import io.coxswain.operator.view.ObjectView;
 import io.coxswain.operator.view.SecretView;
 import io.coxswain.operator.view.Transport;
+import io.coxswain.operator.view.VolumeView;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -138,5 +139,23 @@ class RetainedSecretsTest {
         .extracting(Decision::text)
         .asString()
         .contains("spec.tls is not set");
+  }
+
+  @Test
+  void pvcsThatABackupToolIsStillFillingKeepTheirSecrets() {
+    List<String> volumes = cluster.volumes.values().stream().map(VolumeView::uid).toList();
+    cluster.deleteAndApplyAgain();
+    cluster.disks.unbind();
+    assertThat(world.pass().text()).contains("data-config-0", "adoptExisting");
+
+    cluster.adoptExisting = true;
+    for (int i = 0; i < 20; i++) {
+      world.pass();
+    }
+    cluster.disks.provision();
+    settle();
+
+    assertThat(cluster.secrets).isEqualTo(before);
+    assertThat(cluster.volumes.values()).map(VolumeView::uid).isEqualTo(volumes);
   }
 }

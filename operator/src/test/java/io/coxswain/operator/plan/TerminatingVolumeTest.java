@@ -148,4 +148,66 @@ class TerminatingVolumeTest {
         .containsSubsequence("DeletePod config-1", "AddLearner config-1");
     assertThat(scenario.cluster.voters()).hasSize(3);
   }
+
+  @Test
+  void theExtraMemberStaysAlthoughItsVolumeIsOlderThanTheSpec() {
+    VolumeScenario scenario = new VolumeScenario(3);
+    scenario.cluster.storage = "2Gi";
+    scenario.stepsUntilRest();
+    scenario.cluster.disks.deleteByHand("config-0");
+    scenario.cluster.replicas = 1;
+
+    scenario.stepsUntilRest();
+
+    assertThat(scenario.cluster.volumes.values()).hasSize(1).noneMatch(VolumeView::deleting);
+  }
+
+  @Test
+  void aScaleDownKeepsASoundCopyWhileTheMigrationIsBlocked() {
+    VolumeScenario scenario = new VolumeScenario(3);
+    scenario.cluster.usedBytes = 300 << 20;
+    scenario.cluster.storage = "500Mi";
+    scenario.cluster.disks.deleteByHand("config-0");
+    scenario.cluster.replicas = 1;
+
+    scenario.run(60);
+
+    assertThat(scenario.cluster.voters()).hasSize(2);
+  }
+
+  @Test
+  void aReplacementThatHasBegunKeepsTheLastSoundCopy() {
+    VolumeScenario scenario = new VolumeScenario(3);
+    scenario.cluster.tasks.ask(
+        "replace",
+        new StoreTaskSpec(
+            "config",
+            null,
+            null,
+            new StoreTaskSpec.ReplaceMember("config-2"),
+            null,
+            null,
+            null,
+            null));
+    scenario.run(2);
+    assertThat(scenario.cluster.status.operation()).isNotNull();
+    scenario.cluster.disks.deleteByHand("config-0");
+    scenario.cluster.disks.deleteByHand("config-1");
+
+    scenario.stepsUntilRest();
+
+    assertThat(scenario.cluster.volumes.values()).hasSize(3).noneMatch(VolumeView::deleting);
+  }
+
+  @Test
+  void aMembersPvcWithoutLabelsIsProtectedToo() {
+    VolumeScenario scenario = new VolumeScenario(1);
+    scenario.cluster.disks.unlabel("config-0");
+    scenario.cluster.disks.deleteByHand("config-0");
+    scenario.cluster.restart = Optional.of("now");
+
+    assertThat(scenario.stepsUntilRest()).doesNotContain("EvictPod config-0");
+
+    assertThat(scenario.cluster.volumes.values()).hasSize(1).noneMatch(VolumeView::deleting);
+  }
 }
