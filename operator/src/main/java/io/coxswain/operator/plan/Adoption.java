@@ -104,7 +104,20 @@ final class Adoption {
         new Decision.Act(
             new Step.AdoptVolume(left.getFirst()),
             Reason.BOOTSTRAPPING,
-            "adopting PVC %s of an earlier StoreCluster".formatted(left.getFirst().name())));
+            "adopting PVC %s of an earlier StoreCluster%s"
+                .formatted(left.getFirst().name(), empty ? "" : lostSecrets(view))));
+  }
+
+  /// A warning to append if the data of a TLS cluster has outlived its Secrets; otherwise empty.
+  private static String lostSecrets(ClusterView view) {
+    boolean lost =
+        view.spec().tls() != null
+            && Encryption.recorded(view).filter(before -> !before.takesTls()).isEmpty()
+            && view.secrets().isEmpty()
+            && view.unreadable().isEmpty();
+    return lost
+        ? " (the earlier cluster's Secrets are gone, so clients will need the new CA and passwords)"
+        : "";
   }
 
   /// The number of pods that the earlier cluster needs; 0 if there was none.
@@ -126,8 +139,8 @@ final class Adoption {
 
   private static String ask(ClusterView view, List<VolumeView> left) {
     String names = left.stream().map(VolumeView::name).collect(Collectors.joining(" "));
-    return "an earlier StoreCluster with the same name left data in the PVCs %s. To start from that data, run: %s. To discard it, run: kubectl -n %s delete pvc %s"
-        .formatted(names, command(view), view.names().namespace(), names);
+    return "an earlier StoreCluster with the same name left data in the PVCs %s%s. To start from that data, run: %s. To discard it, run: kubectl -n %s delete pvc %s"
+        .formatted(names, lostSecrets(view), command(view), view.names().namespace(), names);
   }
 
   /// The command that adopts the objects of an earlier StoreCluster.

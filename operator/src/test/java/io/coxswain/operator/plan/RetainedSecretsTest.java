@@ -158,4 +158,16 @@ class RetainedSecretsTest {
     assertThat(cluster.secrets).isEqualTo(before);
     assertThat(cluster.volumes.values()).map(VolumeView::uid).isEqualTo(volumes);
   }
+
+  @Test
+  void theAdoptionWarnsIfTheSecretsAreGone() {
+    cluster.deleteAndApplyAgain();
+    assertThat(world.pass().text()).doesNotContain("new CA");
+    cluster.objects.clear();
+    cluster.secrets.clear();
+
+    assertThat(world.pass().text()).contains("adoptExisting", "new CA and passwords");
+    cluster.adoptExisting = true;
+    assertThat(world.pass().text()).contains("adopting PVC", "new CA and passwords");
+  }
 }
