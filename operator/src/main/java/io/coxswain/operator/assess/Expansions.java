@@ -20,14 +20,14 @@ public final class Expansions {
 
   /// Whether an expansion was requested, is still needed, and has not completed.
   public static boolean isPending(ClusterView view, VolumeView volume) {
-    long wanted = wantedBytes(view);
+    long wanted = WantedSpace.volumeBytes(view);
     return volume.bound() && volume.capacityBytes() < wanted && wanted <= volume.requestedBytes();
   }
 
   /// Whether the storage provider has granted the size in the spec, at least for the block device.
   public static boolean isGranted(ClusterView view, VolumeView volume) {
     return volume.bound()
-        && volume.requestedBytes() == wantedBytes(view)
+        && volume.requestedBytes() == WantedSpace.volumeBytes(view)
         && (!isPending(view, volume) || volume.expansion().fileSystemPendingSince().isPresent());
   }
 
@@ -46,7 +46,7 @@ public final class Expansions {
       return Optional.empty();
     }
     VolumeExpansion expansion = volume.expansion();
-    if (volume.requestedBytes() > wantedBytes(view)) {
+    if (volume.requestedBytes() > WantedSpace.volumeBytes(view)) {
       return Optional.of(
           "its earlier request for %s was never granted"
               .formatted(ByteSize.format(volume.requestedBytes())));
@@ -73,9 +73,5 @@ public final class Expansions {
 
   private static boolean hasPassed(ClusterView view, Optional<Instant> since, Duration time) {
     return since.filter(start -> !view.now().isBefore(start.plus(time))).isPresent();
-  }
-
-  private static long wantedBytes(ClusterView view) {
-    return ByteSize.parse(view.spec().storage().size());
   }
 }

@@ -43,8 +43,12 @@ public final class LostData {
   /// Whether a member has found its volume empty, but not yet often enough for [#isVolumeEmpty], or is looking again at this moment. A
   /// quorum recovery deletes a running pod, and its restart count and termination message with it.
   public static boolean isVolumeEmptyUnconfirmed(PodView pod) {
-    return (pod.restarts() < ATTEMPTS_MIN || pod.running())
-        && reported(pod).filter(loss -> loss.code().equals(NOTHING_THERE)).isPresent();
+    return (pod.restarts() < ATTEMPTS_MIN || pod.running()) && reportsEmptyVolume(pod);
+  }
+
+  /// Whether the member's last termination message says that it found no data.
+  static boolean reportsEmptyVolume(PodView pod) {
+    return reported(pod).filter(loss -> loss.code().equals(NOTHING_THERE)).isPresent();
   }
 
   private static Optional<Loss> lastWords(PodView pod) {

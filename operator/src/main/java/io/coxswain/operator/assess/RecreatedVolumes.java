@@ -2,7 +2,6 @@ package io.coxswain.operator.assess;
 
 import io.coxswain.crd.v1alpha1.MemberStatus;
 import io.coxswain.operator.view.ClusterView;
-import io.coxswain.operator.view.PodView;
 import io.coxswain.operator.view.VolumeView;
 import java.util.List;
 import java.util.Optional;
@@ -40,8 +39,7 @@ public final class RecreatedVolumes {
             .isPresent();
     return recreated
         && Optional.ofNullable(view.pods().get(pod))
-            .flatMap(PodView::lastError)
-            .filter(error -> !error.contains("[DATA_MISSING]"))
+            .filter(found -> found.lastError().isPresent() && !LostData.reportsEmptyVolume(found))
             .isEmpty();
   }
 

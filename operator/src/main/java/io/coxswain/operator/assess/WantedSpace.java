@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
 
-/// The quota and the compaction that the spec asks for.
+/// The volume size, the quota and the compaction that the spec asks for.
 public final class WantedSpace {
   /// Default quota: 40 % of the volume, at most 8 GiB; log, snapshots and compaction need the rest.
   private static final int QUOTA_PERCENT = 40;
@@ -25,7 +25,12 @@ public final class WantedSpace {
 
   private WantedSpace() {}
 
-  /// What every member should go by.
+  /// `spec.storage.size` in bytes.
+  public static long volumeBytes(ClusterView view) {
+    return ByteSize.parse(view.spec().storage().size());
+  }
+
+  /// The settings for every member.
   public static SpaceSettings of(ClusterView view) {
     return new SpaceSettings(quotaBytes(view), Optional.of(retention(view)));
   }
@@ -47,17 +52,16 @@ public final class WantedSpace {
   /// The quota in a member's flags. It applies from the member's start until the operator sets the exact one, and the pod template outlasts
   /// an expansion, so it allows for the size in the spec.
   public static long startQuotaBytes(ClusterView view) {
-    return Math.max(
-        quotaBytes(view), quotaBytes(view, ByteSize.parse(view.spec().storage().size())));
+    return Math.max(quotaBytes(view), quotaBytes(view, volumeBytes(view)));
   }
 
   private static long plannedVolumeBytes(ClusterView view) {
-    return isTooSmall(view) ? Long.MAX_VALUE : ByteSize.parse(view.spec().storage().size());
+    return isTooSmall(view) ? Long.MAX_VALUE : volumeBytes(view);
   }
 
   /// Whether the spec asks for smaller volumes than there are, and the data would soon be too large for them.
   public static boolean isTooSmall(ClusterView view) {
-    long wanted = ByteSize.parse(view.spec().storage().size());
+    long wanted = volumeBytes(view);
     return volumes(view).stream()
             .anyMatch(volume -> Math.min(volume.requestedBytes(), volume.capacityBytes()) > wanted)
         && isNearlyFull(view, quotaBytes(view, wanted));

@@ -1,7 +1,6 @@
 package io.coxswain.operator.decision;
 
 import io.coxswain.crd.v1alpha1.OperationStatus;
-import io.coxswain.operator.assess.ByteSize;
 import io.coxswain.operator.assess.Expansions;
 import io.coxswain.operator.assess.MadeFrom;
 import io.coxswain.operator.assess.OutOfReach;
@@ -75,7 +74,7 @@ public final class VolumeMigration {
       return true;
     }
     Optional<String> wantedClass = Optional.ofNullable(view.spec().storage().storageClassName());
-    long wanted = ByteSize.parse(view.spec().storage().size());
+    long wanted = WantedSpace.volumeBytes(view);
     boolean ofAnotherClass =
         wantedClass.isPresent()
             && volume.storageClass().isPresent()
@@ -122,7 +121,7 @@ public final class VolumeMigration {
   public static boolean isOutdated(ClusterView view, StatefulSetView set) {
     boolean ofAnotherClass =
         !Objects.equals(set.storageClass().orElse(null), view.spec().storage().storageClassName());
-    boolean tooLarge = set.volumeBytes() > ByteSize.parse(view.spec().storage().size());
+    boolean tooLarge = set.volumeBytes() > WantedSpace.volumeBytes(view);
     return !isNew(view, set.volumesFrom()) && (ofAnotherClass || tooLarge || isDue(view));
   }
 }

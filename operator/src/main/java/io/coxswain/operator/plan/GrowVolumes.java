@@ -1,7 +1,7 @@
 package io.coxswain.operator.plan;
 
-import io.coxswain.operator.assess.ByteSize;
 import io.coxswain.operator.assess.Expansions;
+import io.coxswain.operator.assess.WantedSpace;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.decision.Refusals;
 import io.coxswain.operator.decision.Rule;
@@ -44,7 +44,7 @@ final class GrowVolumes implements Rule {
 
   /// The volumes that are to grow.
   static Stream<VolumeView> tooSmall(Situation situation) {
-    long wanted = ByteSize.parse(situation.view().spec().storage().size());
+    long wanted = WantedSpace.volumeBytes(situation.view());
     return inPlace(situation).filter(volume -> volume.requestedBytes() < wanted);
   }
 

@@ -1,6 +1,6 @@
 package io.coxswain.operator.plan;
 
-import io.coxswain.operator.assess.ByteSize;
+import io.coxswain.operator.assess.WantedSpace;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.decision.Rule;
 import io.coxswain.operator.decision.Situation;
@@ -32,7 +32,7 @@ final class RenewClaimTemplate implements Rule {
 
   /// A template that was made from the present spec stays, whatever a webhook has done to it.
   private static boolean isTooSmall(ClusterView view, StatefulSetView set) {
-    return set.volumeBytes() < ByteSize.parse(view.spec().storage().size())
+    return set.volumeBytes() < WantedSpace.volumeBytes(view)
         && !VolumeMigration.isNew(view, set.volumesFrom());
   }
 }

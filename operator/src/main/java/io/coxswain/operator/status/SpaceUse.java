@@ -77,7 +77,7 @@ final class SpaceUse {
   /// The fields to raise, with values that the API server accepts: a quota is at most half of the volume. Writes resume below 80 % of a
   /// larger quota, so less than a quarter more does not help.
   private static String whatHelps(ClusterView view) {
-    long size = ByteSize.parse(view.spec().storage().size());
+    long size = WantedSpace.volumeBytes(view);
     StoreSpec store = view.spec().store();
     String set = store == null ? null : store.quota();
     long quota = set == null ? WantedSpace.quotaBytes(view) : ByteSize.parse(set);

@@ -3,6 +3,7 @@ package io.coxswain.operator.status;
 import io.coxswain.operator.assess.ByteSize;
 import io.coxswain.operator.assess.Expansions;
 import io.coxswain.operator.assess.TerminatingVolumes;
+import io.coxswain.operator.assess.WantedSpace;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.decision.Refusals;
 import io.coxswain.operator.decision.Step;
@@ -74,7 +75,7 @@ final class VolumesReadyCheck implements ConditionCheck {
   }
 
   private static Optional<Finding> resizing(ClusterView view, List<VolumeView> ours) {
-    long wanted = ByteSize.parse(view.spec().storage().size());
+    long wanted = WantedSpace.volumeBytes(view);
     Optional<Finding> refused =
         ours.stream()
             .filter(volume -> volume.requestedBytes() < wanted)
