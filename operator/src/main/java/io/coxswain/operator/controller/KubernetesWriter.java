@@ -5,10 +5,8 @@ import io.coxswain.crd.v1alpha1.StoreBackupStatus;
 import io.coxswain.crd.v1alpha1.StoreClusterStatus;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus;
 import io.coxswain.operator.decision.RefusedObjects;
-import io.coxswain.operator.decision.Step;
 import io.coxswain.operator.observe.ApiErrors;
 import io.coxswain.operator.observe.ReadLimiter;
-import io.coxswain.operator.operation.Operations;
 import io.coxswain.operator.resource.ConfigMaps;
 import io.coxswain.operator.resource.DesiredObjects;
 import io.coxswain.operator.resource.Ownership;
@@ -28,7 +26,6 @@ import io.coxswain.operator.view.ObjectView;
 import io.coxswain.operator.view.PodView;
 import io.coxswain.operator.view.StatefulSetView;
 import io.coxswain.operator.view.TaskView;
-import io.coxswain.operator.view.VolumeView;
 import io.fabric8.kubernetes.api.model.DeleteOptions;
 import io.fabric8.kubernetes.api.model.DeleteOptionsBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -37,7 +34,6 @@ import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.Secret;
-import io.fabric8.kubernetes.api.model.ServiceAccount;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.policy.v1.EvictionBuilder;
 import io.fabric8.kubernetes.client.CustomResource;
@@ -45,7 +41,6 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
-import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -77,7 +72,7 @@ final class KubernetesWriter {
           .withForce(true)
           .build();
 
-  private static final PatchContext JSON_PATCH =
+  static final PatchContext JSON_PATCH =
       new PatchContext.Builder()
           .withPatchType(PatchType.JSON)
           .withFieldManager(FIELD_MANAGER)
@@ -88,10 +83,12 @@ final class KubernetesWriter {
 
   private final ReadLimiter turns = new ReadLimiter(APPLIED_AT_ONCE);
   private final KubernetesClient client;
+  private final VolumeWriter volumes;
   private final OlderDefinition definition = new OlderDefinition();
 
   KubernetesWriter(KubernetesClient client) {
     this.client = client;
+    this.volumes = new VolumeWriter(client);
   }
 
   /// Brings everything but the StatefulSet to what it should be. Applying what is so already changes
@@ -118,7 +115,7 @@ final class KubernetesWriter {
     }
     for (VolumeMark mark : desired.marks()) {
       ObjectView.Key key = new ObjectView.Key("PersistentVolumeClaim", mark.volume().name());
-      writes.add(begin(key, () -> mark(view, mark), refused));
+      writes.add(begin(key, () -> volumes.mark(view, mark), refused));
     }
     CompletableFuture.allOf(writes.toArray(CompletableFuture[]::new)).join();
     return new Applied(versions, new RefusedObjects(refused));
@@ -152,15 +149,15 @@ final class KubernetesWriter {
     annotations.put(Ownership.APPLIED_HASH_ANNOTATION, Fingerprint.of(object));
     object.getMetadata().setAnnotations(annotations);
     PatchContext how = ConfigMaps.isTaken(object) ? TAKE_OVER : APPLY;
-    return client.resource(merged(object)).patch(how).getMetadata().getResourceVersion();
+    HasMetadata merged =
+        ServiceAccounts.merged(
+            object, account -> Optional.ofNullable(client.resource(account).get()));
+    return client.resource(merged).patch(how).getMetadata().getResourceVersion();
   }
 
-  private HasMetadata merged(HasMetadata object) {
-    if (object instanceof ServiceAccount account && !account.getImagePullSecrets().isEmpty()) {
-      ServiceAccount present = client.resource(account).get();
-      return present == null ? account : ServiceAccounts.keepingOthers(account, present);
-    }
-    return object;
+  /// The writes to PVCs.
+  VolumeWriter volumes() {
+    return volumes;
   }
 
   void create(StatefulSet set) {
@@ -278,40 +275,6 @@ final class KubernetesWriter {
         options);
   }
 
-  /// From then on it is no longer as it was made. A bound claim has annotations.
-  void grow(ClusterView view, VolumeView volume, String size) {
-    ClusterNames names = view.names();
-    String patch =
-        """
-        [{"op":"test","path":"/metadata/uid","value":"%s"},
-         {"op":"add","path":"/metadata/annotations/%s","value":""},
-         {"op":"add","path":"/metadata/annotations/%s","value":"%s"},
-         {"op":"add","path":"/metadata/annotations/%s","value":"%s"},
-         {"op":"replace","path":"/spec/resources/requests/storage","value":"%s"}]
-        """
-            .formatted(
-                volume.uid(),
-                ClusterNames.VOLUMES_ANNOTATION.replace("/", "~1"),
-                ClusterNames.EXPANDED_AT_ANNOTATION.replace("/", "~1"),
-                Operations.timestamp(view.now()),
-                ClusterNames.EXPANDED_POD_ANNOTATION.replace("/", "~1"),
-                Optional.ofNullable(view.pods().get(volume.pod())).map(PodView::uid).orElse(""),
-                size);
-    client
-        .persistentVolumeClaims()
-        .inNamespace(names.namespace())
-        .withName(volume.name())
-        .patch(JSON_PATCH, patch);
-  }
-
-  void delete(ClusterNames names, VolumeView volume) {
-    client.raw(
-        "/api/v1/namespaces/%s/persistentvolumeclaims/%s"
-            .formatted(names.namespace(), volume.name()),
-        "DELETE",
-        onlyIf(volume.uid()));
-  }
-
   private void delete(ClusterNames names, ObjectView surplus) {
     String path =
         switch (surplus.kind()) {
@@ -349,50 +312,6 @@ final class KubernetesWriter {
           "DELETE",
           onlyIf(present.getMetadata().getUid()));
     }
-  }
-
-  /// Writes on the claim whose it is from now on.
-  void adopt(ClusterView view, VolumeView volume) {
-    merge(
-        view.names(),
-        volume,
-        "\"labels\":{\"%s\":\"%s\"},\"annotations\":%s"
-            .formatted(
-                ClusterNames.OWNER_UID_LABEL,
-                view.uid(),
-                Serialization.asJson(
-                    Map.of(
-                        ClusterNames.PREVIOUS_OWNERS_ANNOTATION,
-                        String.join(",", volume.ownersAfterAdoption())))));
-  }
-
-  void record(ClusterNames names, Step.RecordTasks step) {
-    Map<String, String> annotation =
-        Map.of(ClusterNames.SUCCEEDED_TASKS_ANNOTATION, String.join("\n", step.lines()));
-    merge(names, step.volume(), "\"annotations\":" + Serialization.asJson(annotation));
-  }
-
-  private void mark(ClusterView view, VolumeMark mark) {
-    // The StatefulSet is what makes the claim; a second controller would puzzle it.
-    List<OwnerReference> owners =
-        mark.goesWithTheCluster()
-            ? List.of(Ownership.owner(view).edit().withController(null).build())
-            : List.of();
-    merge(
-        view.names(),
-        mark.volume(),
-        "\"annotations\":%s,\"ownerReferences\":%s"
-            .formatted(Serialization.asJson(mark.annotations()), Serialization.asJson(owners)));
-  }
-
-  private void merge(ClusterNames names, VolumeView volume, String metadata) {
-    client
-        .persistentVolumeClaims()
-        .inNamespace(names.namespace())
-        .withName(volume.name())
-        .patch(
-            PatchContext.of(PatchType.JSON_MERGE),
-            "{\"metadata\":{\"uid\":\"%s\",%s}}".formatted(volume.uid(), metadata));
   }
 
   /// Writes the status, if the StoreCluster is still the one that was read: a second operator, or an
@@ -465,7 +384,7 @@ final class KubernetesWriter {
     return client.resource(patch).subresource("status").patch(APPLY);
   }
 
-  private static DeleteOptions onlyIf(String uid) {
+  static DeleteOptions onlyIf(String uid) {
     return new DeleteOptionsBuilder()
         .withNewPreconditions()
         .withUid(uid)

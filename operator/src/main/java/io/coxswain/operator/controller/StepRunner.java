@@ -57,7 +57,8 @@ final class StepRunner {
                 : new Outcome.NotDone("the importer did not respond");
         case Step.BeginTask(TaskAnswer answer) ->
             done(() -> kubernetes.writeStatus(answer.task(), TaskStatuses.of(answer, view.now())));
-        case Step.RecordTasks record -> done(() -> kubernetes.record(view.names(), record));
+        case Step.RecordTasks record ->
+            done(() -> kubernetes.volumes().record(view.names(), record));
         case Step.CreateStatefulSet(int replicas) -> create(view, replicas);
         case Step.DeleteStatefulSet(var present) ->
             done(() -> kubernetes.delete(view.names(), present, "Foreground"));
@@ -69,10 +70,11 @@ final class StepRunner {
         case Step.UpdateTemplate(var present) -> retemplate(view, present);
         case Step.EvictPod(var pod) -> done(() -> kubernetes.evict(view.names(), pod));
         case Step.DeletePod(var pod) -> done(() -> kubernetes.delete(view.names(), pod));
-        case Step.DeleteVolume(var volume) -> done(() -> kubernetes.delete(view.names(), volume));
-        case Step.AdoptVolume(var volume) -> done(() -> kubernetes.adopt(view, volume));
+        case Step.DeleteVolume(var volume) ->
+            done(() -> kubernetes.volumes().delete(view.names(), volume));
+        case Step.AdoptVolume(var volume) -> done(() -> kubernetes.volumes().adopt(view, volume));
         case Step.GrowVolume(var volume, String size) ->
-            done(() -> kubernetes.grow(view, volume, size));
+            done(() -> kubernetes.volumes().grow(view, volume, size));
         case Step.AddLearner(String pod, long index) ->
             change(view, index, new MembershipChange.AddLearner(Encryption.peerUrl(view, pod)));
         case Step.Promote(String _, var id, long index) ->

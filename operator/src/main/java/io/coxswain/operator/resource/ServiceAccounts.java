@@ -2,12 +2,14 @@ package io.coxswain.operator.resource;
 
 import io.coxswain.operator.assess.PlanSettings;
 import io.coxswain.operator.view.ClusterView;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.fabric8.kubernetes.api.model.ServiceAccount;
 import io.fabric8.kubernetes.api.model.ServiceAccountBuilder;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// The members' identity: without a token, they need nothing from Kubernetes. Pods that name no pull secrets have those that stand here.
@@ -30,6 +32,14 @@ public final class ServiceAccounts {
         .withImagePullSecrets(
             settings.storePullSecrets().stream().map(LocalObjectReference::new).toList())
         .build();
+  }
+
+  /// The object to apply. Only a ServiceAccount with pull secrets depends on the existing object, which is then read.
+  public static HasMetadata merged(
+      HasMetadata wanted, Function<ServiceAccount, Optional<ServiceAccount>> read) {
+    return wanted instanceof ServiceAccount account && !account.getImagePullSecrets().isEmpty()
+        ? read.apply(account).map(present -> keepingOthers(account, present)).orElse(account)
+        : wanted;
   }
 
   /// Keeps the pull secrets that others have added, as OpenShift does for its registry. The list is atomic, so server-side apply would

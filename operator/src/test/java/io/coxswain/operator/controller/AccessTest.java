@@ -285,8 +285,8 @@ class AccessTest {
     writer.evict(view.names(), pod);
     writer.delete(view.names(), pod);
     writer.delete(view.names(), set, "Foreground");
-    writer.grow(view, volume, "2Gi");
-    writer.delete(view.names(), volume);
+    writer.volumes().grow(view, volume, "2Gi");
+    writer.volumes().delete(view.names(), volume);
     writer.deleteSecret(view, "config-user-a");
     writer.writeStatus(view, view.status());
     cluster.tasks.ask(

@@ -1,0 +1,106 @@
+package io.coxswain.operator.controller;
+
+import io.coxswain.operator.decision.Step;
+import io.coxswain.operator.operation.Operations;
+import io.coxswain.operator.resource.Ownership;
+import io.coxswain.operator.resource.VolumeMark;
+import io.coxswain.operator.view.ClusterNames;
+import io.coxswain.operator.view.ClusterView;
+import io.coxswain.operator.view.PodView;
+import io.coxswain.operator.view.VolumeView;
+import io.fabric8.kubernetes.api.model.OwnerReference;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Writes to the members' PVCs. Each write has the PVC's UID as its precondition.
+final class VolumeWriter {
+  private final KubernetesClient client;
+
+  VolumeWriter(KubernetesClient client) {
+    this.client = client;
+  }
+
+  /// Requests a larger size, and clears the fingerprint of the spec that created the PVC. A bound PVC always has an annotation map to patch.
+  void grow(ClusterView view, VolumeView volume, String size) {
+    ClusterNames names = view.names();
+    String patch =
+        """
+        [{"op":"test","path":"/metadata/uid","value":"%s"},
+         {"op":"add","path":"/metadata/annotations/%s","value":""},
+         {"op":"add","path":"/metadata/annotations/%s","value":"%s"},
+         {"op":"add","path":"/metadata/annotations/%s","value":"%s"},
+         {"op":"replace","path":"/spec/resources/requests/storage","value":"%s"}]
+        """
+            .formatted(
+                volume.uid(),
+                ClusterNames.VOLUMES_ANNOTATION.replace("/", "~1"),
+                ClusterNames.EXPANDED_AT_ANNOTATION.replace("/", "~1"),
+                Operations.timestamp(view.now()),
+                ClusterNames.EXPANDED_POD_ANNOTATION.replace("/", "~1"),
+                Optional.ofNullable(view.pods().get(volume.pod())).map(PodView::uid).orElse(""),
+                size);
+    client
+        .persistentVolumeClaims()
+        .inNamespace(names.namespace())
+        .withName(volume.name())
+        .patch(KubernetesWriter.JSON_PATCH, patch);
+  }
+
+  void delete(ClusterNames names, VolumeView volume) {
+    client.raw(
+        "/api/v1/namespaces/%s/persistentvolumeclaims/%s"
+            .formatted(names.namespace(), volume.name()),
+        "DELETE",
+        KubernetesWriter.onlyIf(volume.uid()));
+  }
+
+  /// Labels a PVC with its new StoreCluster, and records the previous one.
+  void adopt(ClusterView view, VolumeView volume) {
+    merge(
+        view.names(),
+        volume,
+        "\"labels\":{\"%s\":\"%s\"},\"annotations\":%s"
+            .formatted(
+                ClusterNames.OWNER_UID_LABEL,
+                view.uid(),
+                Serialization.asJson(
+                    Map.of(
+                        ClusterNames.PREVIOUS_OWNERS_ANNOTATION,
+                        String.join(",", volume.ownersAfterAdoption())))));
+  }
+
+  void record(ClusterNames names, Step.RecordTasks step) {
+    Map<String, String> annotation =
+        Map.of(ClusterNames.SUCCEEDED_TASKS_ANNOTATION, String.join("\n", step.lines()));
+    merge(names, step.volume(), "\"annotations\":" + Serialization.asJson(annotation));
+  }
+
+  /// Annotates a PVC with its member, and sets or removes its owner.
+  void mark(ClusterView view, VolumeMark mark) {
+    // The StatefulSet is what makes the claim; a second controller would puzzle it.
+    List<OwnerReference> owners =
+        mark.goesWithTheCluster()
+            ? List.of(Ownership.owner(view).edit().withController(null).build())
+            : List.of();
+    merge(
+        view.names(),
+        mark.volume(),
+        "\"annotations\":%s,\"ownerReferences\":%s"
+            .formatted(Serialization.asJson(mark.annotations()), Serialization.asJson(owners)));
+  }
+
+  private void merge(ClusterNames names, VolumeView volume, String metadata) {
+    client
+        .persistentVolumeClaims()
+        .inNamespace(names.namespace())
+        .withName(volume.name())
+        .patch(
+            PatchContext.of(PatchType.JSON_MERGE),
+            "{\"metadata\":{\"uid\":\"%s\",%s}}".formatted(volume.uid(), metadata));
+  }
+}
