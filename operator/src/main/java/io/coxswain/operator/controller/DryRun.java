@@ -11,6 +11,7 @@ import io.coxswain.operator.storeclient.Endpoint;
 import io.coxswain.operator.storeclient.GrpcStoreAdmin;
 import io.coxswain.operator.storeclient.MemberDeadlines;
 import io.coxswain.operator.storeclient.StoreAdmin;
+import io.coxswain.operator.view.Platform;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Clock;
 import java.util.List;
@@ -40,7 +41,8 @@ public final class DryRun {
               new MemberPoll(store, Thread::startVirtualThread, route),
               Ownership.WORDS,
               Clock.systemUTC(),
-              () -> 0);
+              () -> 0,
+              Platform.UPSTREAM);
       return Forecast.of(observer.suppose(cluster), settings);
     }
   }

@@ -59,17 +59,6 @@ public final class Observer {
   /// @param genesis reads a genesis ConfigMap
   public record Words(String hashAnnotation, Function<ConfigMap, GenesisView> genesis) {}
 
-  /// For a reader that builds no pods, to which the platform does not matter.
-  public Observer(
-      KubernetesClient client,
-      NodeWatch nodeWatch,
-      MemberPoll members,
-      Words words,
-      Clock clock,
-      LongSupplier upMillis) {
-    this(client, nodeWatch, members, words, clock, upMillis, Platform.UPSTREAM);
-  }
-
   /// @param upMillis a clock that never jumps, in milliseconds
   public Observer(
       KubernetesClient client,

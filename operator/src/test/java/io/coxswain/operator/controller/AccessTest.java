@@ -36,6 +36,7 @@ import io.coxswain.operator.view.ClusterView;
 import io.coxswain.operator.view.GenesisView;
 import io.coxswain.operator.view.NodeView;
 import io.coxswain.operator.view.ObjectView;
+import io.coxswain.operator.view.Platform;
 import io.coxswain.operator.view.PodView;
 import io.coxswain.operator.view.StatefulSetView;
 import io.coxswain.operator.view.VolumeView;
@@ -240,7 +241,8 @@ class AccessTest {
               new MemberPoll(store, Runnable::run),
               new Observer.Words("hash", _ -> new GenesisView(List.of(), false, false)),
               Clock.systemUTC(),
-              () -> 0);
+              () -> 0,
+              Platform.UPSTREAM);
       return observer
           .observe(ModelCluster.applied(3).names, _ -> ClusterMemory.EMPTY)
           .orElseThrow();

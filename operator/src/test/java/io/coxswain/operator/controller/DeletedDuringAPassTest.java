@@ -13,6 +13,7 @@ import io.coxswain.operator.resource.Ownership;
 import io.coxswain.operator.storeclient.GrpcStoreAdmin;
 import io.coxswain.operator.storeclient.MemberDeadlines;
 import io.coxswain.operator.view.ClusterNames;
+import io.coxswain.operator.view.Platform;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.processing.event.source.inbound.SimpleInboundEventSource;
 import java.io.IOException;
@@ -52,7 +53,8 @@ class DeletedDuringAPassTest {
                     new MemberPoll(store, Runnable::run),
                     Ownership.WORDS,
                     Clock.systemUTC(),
-                    () -> 0),
+                    () -> 0,
+                    Platform.UPSTREAM),
                 new Planner(ModelWorld.SETTINGS),
                 writer,
                 new StepRunner(writer, store),

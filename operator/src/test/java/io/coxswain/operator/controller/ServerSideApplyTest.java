@@ -31,6 +31,7 @@ import io.coxswain.operator.view.ClusterMemory;
 import io.coxswain.operator.view.ClusterNames;
 import io.coxswain.operator.view.ClusterView;
 import io.coxswain.operator.view.ObjectView;
+import io.coxswain.operator.view.Platform;
 import io.coxswain.operator.view.StatefulSetView;
 import io.coxswain.operator.view.UserAnnotations;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -394,7 +395,8 @@ class ServerSideApplyTest {
             new MemberPoll(store, Runnable::run),
             Ownership.WORDS,
             Clock.systemUTC(),
-            () -> 0);
+            () -> 0,
+            Platform.UPSTREAM);
     ClusterView seen = observer.observe(NAMES, _ -> memory).orElseThrow();
     StoreClusterStatus born =
         StatusAssembler.assemble(

@@ -10,6 +10,7 @@ import io.coxswain.operator.storeclient.GrpcStoreAdmin;
 import io.coxswain.operator.storeclient.MemberDeadlines;
 import io.coxswain.operator.view.ClusterMemory;
 import io.coxswain.operator.view.ClusterNames;
+import io.coxswain.operator.view.Platform;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.time.Clock;
@@ -38,7 +39,8 @@ class StoreTaskWatchTest {
           new MemberPoll(store, Runnable::run),
           new Observer.Words("hash", ConfigMaps::genesisOf),
           Clock.systemUTC(),
-          () -> 0);
+          () -> 0,
+          Platform.UPSTREAM);
   private final BlockingQueue<ClusterNames> woken = new LinkedBlockingQueue<>();
   private final StoreTaskWatch watch =
       new StoreTaskWatch(client, observer, woken::add, Clock.systemUTC(), () -> 0);
