@@ -29,16 +29,12 @@ public final class RestoreCommand {
   /// @throws StoreFault if it can't, with the way out
   public static String run(RestoreConfig config) {
     Path root = Path.of(config.member().dataDir()).toAbsolutePath();
-    Path dataDir =
-        config.stage().isEmpty() ? root : root.resolve(DataLayout.STAGED, config.stage());
-    try (Disk.File source = FileDisk.openReadOnly(Path.of(config.file()));
-        Directories directories =
-            config.stage().isEmpty()
-                ? Directories.open(root, config.member().walDir())
-                : Directories.openForStaging(root)) {
-      return config.stage().isEmpty()
-          ? restore(source, directories.disk(), dataDir, config)
-          : stage(source, directories.disk(), dataDir, config);
+    boolean staged = !config.stage().isEmpty();
+    Path dataDir = staged ? root.resolve(DataLayout.STAGED, config.stage()) : root;
+    try (Disk.File source = FileDisk.openReadOnly(Path.of(config.file()))) {
+      return staged
+          ? describeStaged(stage(source, root, dataDir, config))
+          : describe(restoreInto(source, root, config), root);
     } catch (MalformedFile malformed) {
       throw refused(
           config,
@@ -66,27 +62,37 @@ public final class RestoreCommand {
     }
   }
 
-  private static String stage(Disk.File source, Disk root, Path dataDir, RestoreConfig config)
+  private static Restore.Restored restoreInto(Disk.File source, Path root, RestoreConfig config)
       throws IOException {
-    StagedRestore.prepare(root, config.stage());
-    try {
-      Disk.File guarded = root.exists(DataLayout.MEMBER) ? new StagingSpace(source, root) : source;
-      return restore(guarded, new FileDisk(dataDir), dataDir, config);
-    } catch (IOException | RuntimeException failed) {
-      StagedRestore.prepare(root, config.stage()); // frees the space, and leaves it unfinished
-      throw failed;
+    try (Directories directories = Directories.open(root, config.member().walDir())) {
+      return restore(source, directories.disk(), root, config);
     }
   }
 
-  private static String restore(Disk.File source, Disk disk, Path dataDir, RestoreConfig config)
-      throws IOException {
+  private static Restore.Restored stage(
+      Disk.File source, Path root, Path dataDir, RestoreConfig config) throws IOException {
+    try (Directories directories = Directories.openForStaging(root)) {
+      Disk disk = directories.disk();
+      StagedRestore.prepare(disk, config.stage());
+      try {
+        Disk.File guarded =
+            disk.exists(DataLayout.MEMBER) ? new StagingSpace(source, disk) : source;
+        return restore(guarded, new FileDisk(dataDir), dataDir, config);
+      } catch (IOException | RuntimeException failed) {
+        StagedRestore.prepare(disk, config.stage()); // frees the space, and leaves it unfinished
+        throw failed;
+      }
+    }
+  }
+
+  private static Restore.Restored restore(
+      Disk.File source, Disk disk, Path dataDir, RestoreConfig config) throws IOException {
     MemoryPlan memory = ProcessWorld.planOfThisProcess();
     try (RocksStateStores stores =
         new RocksStateStores(dataDir, MemoryBudget.of(memory.rocksBytes()))) {
-      Restore restore =
-          new Restore(disk, stores, memory, MemberCore.configuredTiming(config.member().timing()));
-      Restore.Restored restored = restore.run(source, config);
-      return config.stage().isEmpty() ? describe(restored, dataDir) : describeStaged(restored);
+      return new Restore(
+              disk, stores, memory, MemberCore.configuredTiming(config.member().timing()))
+          .run(source, config);
     }
   }
 
