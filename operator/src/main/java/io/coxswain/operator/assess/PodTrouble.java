@@ -30,7 +30,8 @@ public final class PodTrouble {
         Optional.ofNullable(view.volumes().get(volume)).filter(VolumeView::bound).isPresent();
     return Optional.of(
         bound
-            ? "its container has not started; see kubectl describe pod " + pod
+            ? "its container has not started; see kubectl describe pod %s -n %s"
+                .formatted(pod, view.names().namespace())
             : "its PVC %s is not bound".formatted(volume));
   }
 

@@ -13,7 +13,7 @@ public enum Reason {
   HIBERNATING(
       Where.RESTING,
       "spec.replicas is 0. All members are stopped and their PVCs are kept.",
-      "To resume, run kubectl scale stc NAME --replicas=3."),
+      "To resume, restore spec.replicas. For three members: kubectl scale stc NAME --replicas=3."),
   BOOTSTRAPPING(
       Where.EARLY,
       "The initial members are starting.",
@@ -43,6 +43,10 @@ public enum Reason {
           + " of the new quota. Or delete keys, compact, and run etcdctl alarm disarm. If the"
           + " message says that the keys have filled their memory, add memory (see"
           + " [the runbook](runbooks/more-memory.md))."),
+  CORRUPT(
+      Where.AVAILABLE_AND_DEGRADED,
+      "The CORRUPT alarm is active: a member's data differs. Writes fail, and no pod is ready.",
+      "[Replace the member and disarm the alarm](monitoring.md#coxswaindatadamaged)."),
 
   RECONCILED(Where.PROGRESSING, "The cluster matches its spec.", "Nothing."),
   SCALING_OUT(

@@ -122,14 +122,16 @@ final class Additions {
 
   /// A claim that a pod uses stays until the pod is gone.
   private static Decision kept(ClusterView view, VolumeView leftover, String member) {
-    String delete = "kubectl -n %s delete".formatted(view.names().namespace());
-    String pod =
+    String namespace = view.names().namespace();
+    // The operator deletes the pod too, and may be first.
+    String command =
         view.pods().containsKey(leftover.pod())
-            ? " --wait=false && %s pod %s".formatted(delete, leftover.pod())
-            : "";
+            ? "kubectl -n %s delete pvc %s --wait=false && kubectl -n %s delete pod %s --ignore-not-found"
+                .formatted(namespace, leftover.name(), namespace, leftover.pod())
+            : "kubectl -n %s delete pvc %s".formatted(namespace, leftover.name());
     return new Decision.Blocked(
         Reason.VOLUME_KEPT,
-        "PVC %s still holds the data of the removed member %s, so %s cannot join; save any data that you need, then run: %s pvc %s%s"
-            .formatted(leftover.name(), member, leftover.pod(), delete, leftover.name(), pod));
+        "PVC %s still holds the data of the removed member %s, so %s cannot join; save any data that you need, then run: %s"
+            .formatted(leftover.name(), member, leftover.pod(), command));
   }
 }

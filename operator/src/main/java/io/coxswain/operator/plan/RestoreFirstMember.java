@@ -156,8 +156,12 @@ final class RestoreFirstMember implements Rule {
                 ? Optional.empty()
                 : Optional.of(
                     hold(
-                        "waiting for the pods %s to terminate; if a pod's node is permanently lost, run kubectl delete pod --force"
-                            .formatted(String.join(", ", left)))));
+                        "waiting for the pods %s to terminate; if the node of %s is permanently lost, run kubectl delete pod %s -n %s --force"
+                            .formatted(
+                                String.join(", ", left),
+                                left.getFirst(),
+                                left.getFirst(),
+                                view.names().namespace()))));
   }
 
   private static Optional<Decision> provideVolume(ClusterView view) {

@@ -1,5 +1,6 @@
 package io.coxswain.operator.status;
 
+import io.coxswain.operator.assess.CorruptAlarms;
 import io.coxswain.operator.assess.Health;
 import io.coxswain.operator.assess.QuorumMath;
 import io.coxswain.operator.backup.Imports;
@@ -43,6 +44,10 @@ final class AvailableCheck implements ConditionCheck {
     }
     Optional<LeaderView> leader = view.confirmedLeader();
     if (leader.isPresent()) {
+      Optional<String> corrupt = CorruptAlarms.describe(view);
+      if (corrupt.isPresent()) {
+        return Finding.no(Reason.CORRUPT, corrupt.get());
+      }
       Optional<String> full = SpaceUse.exceeded(view);
       if (full.isPresent()) {
         return Finding.no(Reason.SPACE_EXCEEDED, full.get());

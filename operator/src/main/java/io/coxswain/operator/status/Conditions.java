@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 final class Conditions {
   private static final int MESSAGE_CHARACTERS_MAX = 1024;
 
-  /// Chosen or planned states. A fault that follows one of them must not inherit its age.
+  /// Chosen or planned states, and warnings. A fault that follows one of them must not inherit its age.
   private static final Set<Reason> TIMED_APART =
       Set.of(
           Reason.NO_BACKUP,
@@ -29,7 +29,9 @@ final class Conditions {
           Reason.HIBERNATING,
           Reason.RESTORING,
           Reason.IMPORTING,
-          Reason.MEMBERS_STARTING);
+          Reason.MEMBERS_STARTING,
+          Reason.SPACE_RUNNING_OUT,
+          Reason.MEMBER_ELSEWHERE);
 
   private static final List<ConditionCheck> CHECKS =
       List.of(

@@ -26,7 +26,7 @@ final class CrashLoops {
     String loops =
         of(view).stream()
             .map(pod ->
-                "%s is in a crash loop (see kubectl logs %s -n %s --previous); its container terminated with %s"
+                "%s is in a crash loop (see kubectl logs %s -n %s -c store --previous); its container terminated with %s"
                     .formatted(
                         pod.name(),
                         pod.name(),

@@ -1,5 +1,6 @@
 package io.coxswain.operator.status;
 
+import io.coxswain.operator.assess.CorruptAlarms;
 import io.coxswain.operator.assess.Health;
 import io.coxswain.operator.assess.QuorumMath;
 import io.coxswain.operator.event.Reason;
@@ -27,7 +28,9 @@ final class DegradedCheck implements ConditionCheck {
     if (view.spec().hibernates()) {
       return Finding.hibernating();
     }
-    return CrashLoops.finding(view)
+    return CorruptAlarms.describe(view)
+        .map(alarm -> Finding.yes(Reason.CORRUPT, alarm))
+        .or(() -> CrashLoops.finding(view))
         .or(() -> input.health().map(health -> withLeader(view, health)))
         .or(() -> hindered(view))
         .orElseGet(() -> withoutLeader(view));

@@ -30,7 +30,12 @@ final class Summary {
           Reason.PODS_HINDERED);
 
   private static final Set<Reason> OUTAGES =
-      Set.of(Reason.QUORUM_LOST, Reason.NO_LEADER, Reason.UNREACHABLE, Reason.SPACE_EXCEEDED);
+      Set.of(
+          Reason.QUORUM_LOST,
+          Reason.NO_LEADER,
+          Reason.UNREACHABLE,
+          Reason.SPACE_EXCEEDED,
+          Reason.CORRUPT);
 
   /// The operator is repairing a fault, which says more than the fault itself.
   private static final Set<Reason> REPAIRS = Set.of(Reason.RECOVERING_QUORUM, Reason.REPLACING);
@@ -106,6 +111,7 @@ final class Summary {
     }
     return outage()
         .or(this::memberFault)
+        .or(this::memberElsewhere)
         .or(() -> unmet().map(this::notReady))
         .orElseGet(() -> new Verdict(ready(), false));
   }
@@ -118,6 +124,7 @@ final class Summary {
     Earlier earlier = Earlier.of(view, "Available");
     boolean permanent =
         available.reason() == Reason.SPACE_EXCEEDED
+            || available.reason() == Reason.CORRUPT
             || (available.reason() == Reason.QUORUM_LOST && CrashLoops.preventQuorum(view))
             || (earlier.isAnyOf(OUTAGES) && earlier.hasLasted(SELF_HEALING_MAX));
     return Optional.of(fault(available, permanent));
@@ -133,6 +140,14 @@ final class Summary {
         degraded.reason() == Reason.MEMBER_CRASH_LOOPING
             || (earlier.isAnyOf(MEMBER_FAULTS) && earlier.hasLasted(SELF_HEALING_MAX));
     return Optional.of(fault(degraded, permanent));
+  }
+
+  /// The operator never removes such a member, so the cluster cannot match its spec without a person.
+  private Optional<Verdict> memberElsewhere() {
+    return Optional.of(finding("Degraded"))
+        .filter(degraded ->
+            degraded.reason() == Reason.MEMBER_ELSEWHERE && decision instanceof Decision.Rest)
+        .map(degraded -> fault(degraded, true));
   }
 
   /// @param permanent whether it is unlikely to end by itself

@@ -43,8 +43,9 @@ final class VolumesReadyCheck implements ConditionCheck {
           Reason.VOLUMES_PENDING,
           pending.isEmpty()
               ? "no PVCs exist yet"
-              : "these PVCs are not bound: %s; see kubectl describe pvc"
-                  .formatted(String.join(", ", pending)));
+              : "these PVCs are not bound: %s; see kubectl describe pvc %s -n %s"
+                  .formatted(
+                      String.join(", ", pending), pending.getFirst(), view.names().namespace()));
     }
     return migrating(view)
         .or(() -> resizing(view, ours))

@@ -126,15 +126,18 @@ public record MemberReport(
   /// @param diskIsLow its disk is nearly full: it takes no writes
   /// @param keys what the keys take of the memory there is for them
   /// @param fullMembers in whose names the NOSPACE alarm stands, which stops the writes of all
+  /// @param corruptMembers the same for the CORRUPT alarm; the ID 0 means that no majority has equal data
   public record Space(
       SpaceSettings settings,
       long usedBytes,
       Optional<Long> growthBytesPerHour,
       boolean diskIsLow,
       Part keys,
-      List<MemberId> fullMembers) {
+      List<MemberId> fullMembers,
+      List<MemberId> corruptMembers) {
     public Space {
       fullMembers = List.copyOf(fullMembers);
+      corruptMembers = List.copyOf(corruptMembers);
     }
   }
 

@@ -74,10 +74,15 @@ final class Wire {
             : Optional.empty(),
         space.getDiskIsLow(),
         new MemberReport.Part(space.getKeysBytes(), space.getKeysBytesMax()),
-        space.getAlarmsList().stream()
-            .filter(alarm -> alarm.getAlarm() == AlarmType.NOSPACE)
-            .map(alarm -> new MemberId(alarm.getMemberID()))
-            .toList());
+        alarmed(space, AlarmType.NOSPACE),
+        alarmed(space, AlarmType.CORRUPT));
+  }
+
+  private static List<MemberId> alarmed(SpaceStatus space, AlarmType type) {
+    return space.getAlarmsList().stream()
+        .filter(alarm -> alarm.getAlarm() == type)
+        .map(alarm -> new MemberId(alarm.getMemberID()))
+        .toList();
   }
 
   static SpaceSettings settings(io.coxswain.api.admin.SpaceSettings settings) {

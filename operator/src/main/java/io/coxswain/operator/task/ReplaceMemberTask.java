@@ -4,6 +4,7 @@ import io.coxswain.crd.v1alpha1.OperationStatus;
 import io.coxswain.crd.v1alpha1.StoreTaskSpec.ReplaceMember;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus.Begun;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus.Phase;
+import io.coxswain.operator.assess.CorruptAlarms;
 import io.coxswain.operator.assess.Health;
 import io.coxswain.operator.assess.QuorumMath;
 import io.coxswain.operator.assess.TerminatingVolumes;
@@ -118,7 +119,8 @@ record ReplaceMemberTask(ReplaceMember asked) implements TaskAct {
               .formatted(
                   asked.member(), String.join(", ", health.unhealthyPods(situation.view()))));
     }
-    return isWell
+    // No pod is ready under the CORRUPT alarm, so waiting for stable members would never end.
+    return isWell && !CorruptAlarms.blames(situation.view(), id)
         ? safeCopyNeeded(situation.view())
             .or(() -> StabilityGate.of(situation, asked.member() + " is replaced"))
         : Optional.empty();

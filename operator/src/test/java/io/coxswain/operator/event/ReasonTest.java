@@ -84,15 +84,14 @@ class ReasonTest {
       - `Ready`, `Reconciling` and `Stalled` summarize the other conditions for [Flux and Argo CD](install.md#gitops). Exactly one of them is True.
         They share the reason of the worst thing that is true: an outage, then a failed member, then a blocked or unfinished change. A ready cluster
         shows a warning, such as `SpaceRunningOut` or `BackupFailing`, before `Reconciled`.
-      - `Stalled` is True at once for a blocked change, a crash loop or `SpaceExceeded`. Any other outage or failed member gets five minutes to
+      - `Stalled` is True at once for a blocked change, a crash loop, `SpaceExceeded`, `Corrupt` or `MemberElsewhere`. Any other outage or failed member gets five minutes to
         recover. While the operator replaces a member or recovers the quorum, `Reconciling` is True instead.
-      - `lastTransitionTime` also restarts when a chosen or planned state, such as `NoBackup` or `MembersStarting`, begins or ends.
+      - `lastTransitionTime` also restarts when a chosen state, a planned state or a warning, such as `NoBackup`, `MembersStarting` or `SpaceRunningOut`, begins or ends.
       - `kubectl wait --for=condition=Available stc/NAME` waits until clients can use the cluster. `--for=condition=Ready` also waits until a spec
         change is rolled out. Every condition has an `observedGeneration`.
       - `TopologyHealthy` checks zones only if the nodes span at least three zones and the operator may read nodes. It can therefore be True for a
         cluster in a single zone. It is also True for a one-member cluster.
       - `HeartbeatHealthy` shows the most harmful finding of the [diagnosis](diagnosis.md). `status.timing.findings` lists all findings.
-      - No condition reports data corruption.
 
       ## Reasons
 

@@ -198,6 +198,10 @@ public final class ModelCluster {
   public long term = 2;
   public long membershipIndex = 1;
   public boolean membershipChanging;
+
+  /// Whom the CORRUPT alarm names. It fails every readiness probe, and outlasts the member's removal.
+  public final List<MemberId> corruptAlarms = new ArrayList<>();
+
   public long lastIndex = 10_000;
   public long epoch = 1;
   public long heartbeatMillis = 100;

@@ -101,7 +101,7 @@ public final class ModelViews {
         cluster.nodes.of(name),
         Optional.of("10.0.0.1"),
         cluster.runs(name) || cluster.lost.isAttempting(name),
-        ready,
+        ready && cluster.corruptAlarms.isEmpty(),
         cluster.stuck.contains(made.uid()),
         restarts(cluster, name, made, ending.isPresent()),
         ending,
@@ -178,7 +178,8 @@ public final class ModelViews {
                 cluster.members.stream()
                     .filter(member -> member.full)
                     .map(member -> member.id)
-                    .toList())),
+                    .toList(),
+                cluster.corruptAlarms)),
         Optional.of(cluster.users.state().summary()),
         self.plaintextClients);
   }

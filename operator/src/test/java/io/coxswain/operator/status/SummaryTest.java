@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coxswain.crd.v1alpha1.BackupSpec;
 import io.coxswain.crd.v1alpha1.Condition;
+import io.coxswain.crd.v1alpha1.StoreTaskSpec;
 import io.coxswain.operator.model.ModelCluster;
 import io.coxswain.operator.model.ModelViews;
 import io.coxswain.operator.model.ModelWorld;
+import io.coxswain.operator.storeclient.MemberId;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.time.Duration;
 import java.util.LinkedHashSet;
@@ -166,6 +168,55 @@ class SummaryTest {
     assertThat(run(5)).containsExactly("Reconciling MembersStarting");
     cluster.require("config-3").up = false;
     assertThat(run(1)).containsExactly("Reconciling BelowQuorumMargin");
+  }
+
+  @Test
+  void aFaultDoesNotInheritTheAgeOfAWarning() {
+    cluster.usedBytes = 340L << 20;
+    assertThat(run(400)).containsExactly("Ready SpaceRunningOut");
+    cluster.crashing.add("config-2");
+    assertThat(run(5)).containsExactly("Reconciling BelowQuorumMargin");
+  }
+
+  @Test
+  void aMemberElsewhereIsNamedAndNeedsAPerson() {
+    cluster.addElsewhere();
+    run(5);
+    assertThat(summary()).isEqualTo("Stalled MemberElsewhere");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"config-0", "config-1", "config-2"})
+  void theCorruptAlarmIsAnOutageAndItsRemediesEndIt(String pod) {
+    MemberId corrupt = cluster.require(pod).id;
+    cluster.corruptAlarms.add(corrupt);
+    assertThat(run(30)).containsExactly("Stalled Corrupt");
+    assertThat(condition("Available").status()).isEqualTo("False");
+    assertThat(condition("Ready").message())
+        .contains("kubectl coxswain replace config %s -n demo".formatted(pod));
+
+    cluster.tasks.ask(
+        "replace",
+        new StoreTaskSpec(
+            "config", null, null, new StoreTaskSpec.ReplaceMember(pod), null, null, null, null));
+    run(30);
+    assertThat(cluster.member(corrupt)).isEmpty();
+    assertThat(summary()).isEqualTo("Stalled Corrupt");
+    assertThat(condition("Ready").message()).endsWith("etcdctl alarm disarm");
+
+    cluster.corruptAlarms.clear();
+    assertThat(world.settle()).isTrue();
+    assertThat(summary()).isEqualTo("Ready Reconciled");
+    assertThat(world.acts.crimes()).isEmpty();
+  }
+
+  @Test
+  void withoutAMajorityTheCorruptAlarmBlamesNoMember() {
+    cluster.corruptAlarms.add(new MemberId(0));
+    assertThat(run(2)).containsExactly("Stalled Corrupt");
+    assertThat(condition("Ready").message())
+        .contains("no majority")
+        .doesNotContain("replace", "disarm");
   }
 
   @Test

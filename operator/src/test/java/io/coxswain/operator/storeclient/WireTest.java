@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coxswain.api.admin.DescribeResponse;
 import io.coxswain.api.admin.Link;
+import io.coxswain.api.admin.SpaceStatus;
+import io.coxswain.api.etcd.AlarmMember;
+import io.coxswain.api.etcd.AlarmType;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
@@ -50,6 +53,19 @@ class WireTest {
     String words = "etcdserver: too many requests";
     StatusRuntimeException failure = code.toStatus().withDescription(words).asRuntimeException();
     assertThat(Wire.failure(failure).silence()).isEqualTo(words);
+  }
+
+  @Test
+  void theTwoAlarmsAreToldApart() {
+    SpaceStatus space =
+        SpaceStatus.newBuilder()
+            .addAlarms(AlarmMember.newBuilder().setMemberID(1).setAlarm(AlarmType.NOSPACE))
+            .addAlarms(AlarmMember.newBuilder().setMemberID(2).setAlarm(AlarmType.CORRUPT))
+            .build();
+    MemberReport.Space read =
+        Wire.report(DescribeResponse.newBuilder().setSpace(space).build()).space().orElseThrow();
+    assertThat(read.fullMembers()).containsExactly(new MemberId(1));
+    assertThat(read.corruptMembers()).containsExactly(new MemberId(2));
   }
 
   @Test

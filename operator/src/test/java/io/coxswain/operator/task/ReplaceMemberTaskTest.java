@@ -55,6 +55,19 @@ class ReplaceMemberTaskTest {
     return cluster.tasks.all.getLast().status();
   }
 
+  @Test
+  void underTheCorruptAlarmOnlyTheMemberThatItNamesIsRemoved() {
+    cluster.corruptAlarms.add(cluster.require("config-2").id);
+    cluster.tasks.ask("sound", replace("config-1"));
+    assertThat(acts(world, 30)).isEmpty();
+
+    cluster.tasks.all.clear();
+    cluster.tasks.ask("corrupt", replace("config-2"));
+    assertThat(acts(world, 30)).contains("RemoveMember");
+    cluster.corruptAlarms.clear();
+    assertThat(world.settle()).isTrue();
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"config-0", "config-1", "config-2"})
   void aFreshOneTakesThePlaceOfAHealthyOne(String pod) {
