@@ -12,7 +12,9 @@ import io.fabric8.kubernetes.api.model.DeleteOptionsBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
+import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -101,7 +103,7 @@ record Rejoin(KubernetesCluster cluster, Terminal terminal, boolean deleteOldVol
         Pod user = cluster.objects(Pod.class).withName(pod).get();
         delete(claim);
         // A PVC stays until the pod that uses it is gone.
-        Optional.ofNullable(user).ifPresent(this::delete);
+        Optional.ofNullable(user).ifPresent(this::deleteIfPresent);
         terminal.say("Deleted the PVC " + name);
       }
     }
@@ -128,6 +130,18 @@ record Rejoin(KubernetesCluster cluster, Terminal terminal, boolean deleteOldVol
           "the quorum is recovered, but %s cannot join because the PVC %s was kept. Save the data"
               + " that you need, then run: kubectl coxswain recover %s -n %s --delete-old-volumes",
           pod, claim, cluster.names().name(), cluster.names().namespace());
+    }
+  }
+
+  /// The operator deletes such a pod too, so it may be gone or replaced already.
+  private void deleteIfPresent(Pod pod) {
+    try {
+      delete(pod);
+    } catch (KubernetesClientException failed) {
+      if (failed.getCode() != HttpURLConnection.HTTP_NOT_FOUND
+          && failed.getCode() != HttpURLConnection.HTTP_CONFLICT) {
+        throw failed;
+      }
     }
   }
 

@@ -139,7 +139,7 @@ final class Problems {
         .resource()
         .map(StoreCluster::getMetadata)
         .map(cluster ->
-            "If it does not recover, run kubectl describe pod %2$s -n %1$s and kubectl logs %2$s -n %1$s --previous. %3$s"
+            "If it does not recover, run kubectl describe pod %2$s -n %1$s and kubectl logs %2$s -n %1$s -c store --previous. %3$s"
                 .formatted(
                     cluster.getNamespace(), member, lastResort(cluster, member, termination)))
         .orElse(
@@ -286,6 +286,7 @@ final class Problems {
         .map(StoreCluster::getMetadata)
         .map(cluster ->
             text.replace("recover NAME", "recover NAME -n " + cluster.getNamespace())
+                .replaceAll("kubectl (?!coxswain)", "$0-n %s ".formatted(cluster.getNamespace()))
                 .replaceAll("(?<!delete )NAME", cluster.getName()))
         .orElseGet(() -> text.replace("run kubectl coxswain recover NAME", "recover the quorum"));
   }

@@ -9,6 +9,8 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// `recover` against a played operator. `QuorumLostForGoodTest` runs it against the real one.
 @ExtendWith(SharedMembers.Resolver.class)
@@ -109,6 +111,20 @@ class RecoverCommandIT {
 
     assertThat(cli.typing("config\ndata-config-0").run("recover", "config").ok()).contains(DONE);
     assertThat(writes()).containsExactly(TASKS, CLAIM, POD);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {404, 409})
+  void theOperatorMayDeleteThePodFirst(int code) {
+    recovered(1, KEPT);
+    claim("coxswain.dev/member-id: a0");
+    cluster.api.onWrite(_ -> {
+      cluster.api.fail("pods", code);
+      recovered(3, "Reconciled, message: fine");
+    });
+
+    assertThat(cli.run("recover", "config", "--delete-old-volumes").ok()).contains(DONE);
+    assertThat(writes()).containsExactly(CLAIM);
   }
 
   @Test

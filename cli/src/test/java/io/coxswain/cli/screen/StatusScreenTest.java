@@ -68,6 +68,16 @@ class StatusScreenTest {
   }
 
   @Test
+  void aRemedyRunsInTheNamespaceOfTheCluster() {
+    String failing =
+        RESOURCE.replace("\"True\", reason: BackupCurrent", "\"False\", reason: BackupFailing");
+
+    assertThat(report(members.replies(), failing).problems())
+        .extracting(ClusterReport.Problem::remedy)
+        .containsExactly("See kubectl -n shop logs deployment/config-backup.");
+  }
+
+  @Test
   void theCulpritIsInTheFirstLineAndInThePicture() {
     members.findings.add(slowDisk("syncs take 840 ms"));
 
