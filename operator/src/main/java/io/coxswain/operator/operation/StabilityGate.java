@@ -54,17 +54,26 @@ public final class StabilityGate {
             "%s when all voters have been healthy for %d s".formatted(what, stable.toSeconds()));
   }
 
-  /// Empty: the voters that stay reach each other, so any of them can lead. The member's own links do not count, for a restart may fix them.
+  /// Empty: the healthy voters that stay reach each other, so any of them can lead. The member's own links do not count, for a restart or
+  /// a replacement may fix them.
   ///
   /// @param pod the member that is to stop
-  public static Optional<String> linksWithout(Situation situation, String pod) {
+  /// @param how such as `restarts`
+  public static Optional<String> linksWithout(Situation situation, String pod, String how) {
     Set<MemberId> staying =
-        situation.health().orElseThrow().voters().stream()
+        situation.health().orElseThrow().healthy().stream()
             .filter(voter -> !situation.podOf(voter).equals(pod))
             .collect(Collectors.toSet());
     return BrokenLink.among(situation.view(), staying)
         .map(link ->
-            "%s restarts when %s can connect to %s; if this lasts, check DNS and port 2380 between them, or restart one of the two"
-                .formatted(pod, situation.podOf(link.from()), situation.podOf(link.to())));
+            "%s %s when %s can connect to %s; if this lasts, check DNS and port 2380 between them, or restart one of the two"
+                .formatted(pod, how, situation.podOf(link.from()), situation.podOf(link.to())));
+  }
+
+  /// The same before a removal. Removing a learner or an unhealthy voter takes nothing from the quorum, so it does not wait.
+  public static Optional<String> linksAfterRemoval(Situation situation, MemberId member) {
+    return situation.health().orElseThrow().healthy().contains(member)
+        ? linksWithout(situation, situation.podOf(member), "is removed")
+        : Optional.empty();
   }
 }

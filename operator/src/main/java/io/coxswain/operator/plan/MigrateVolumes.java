@@ -124,6 +124,10 @@ final class MigrateVolumes implements Rule {
           "the volume of %s is migrated when the other members form a quorum without it"
               .formatted(pod));
     }
+    Optional<String> brokenLink = StabilityGate.linksAfterRemoval(situation, member.memberId());
+    if (brokenLink.isPresent()) {
+      return hold(brokenLink.get());
+    }
     return Removals.next(
         situation,
         Operations.begin(

@@ -13,6 +13,7 @@ import io.coxswain.operator.event.Reason;
 import io.coxswain.operator.operation.LeaderTransfer;
 import io.coxswain.operator.operation.Operations;
 import io.coxswain.operator.operation.Removals;
+import io.coxswain.operator.operation.StabilityGate;
 import io.coxswain.operator.storeclient.MemberId;
 import io.coxswain.operator.storeclient.MemberReport;
 import io.coxswain.operator.view.ClusterView;
@@ -78,6 +79,10 @@ final class ScaleByOne implements Rule {
       return hold(
           "%s is removed when the other members form a quorum; unhealthy: %s"
               .formatted(pod, String.join(", ", health.unhealthyPods(view))));
+    }
+    Optional<String> brokenLink = StabilityGate.linksAfterRemoval(situation, id);
+    if (brokenLink.isPresent()) {
+      return hold(brokenLink.get());
     }
     Leaving leaving =
         view.spec().storage().keepsRemoved()

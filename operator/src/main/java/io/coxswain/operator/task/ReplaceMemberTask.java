@@ -123,6 +123,7 @@ record ReplaceMemberTask(ReplaceMember asked) implements TaskAct {
     return isWell && !CorruptAlarms.blames(situation.view(), id)
         ? safeCopyNeeded(situation.view())
             .or(() -> StabilityGate.of(situation, asked.member() + " is replaced"))
+            .or(() -> StabilityGate.linksAfterRemoval(situation, id))
         : Optional.empty();
   }
 
