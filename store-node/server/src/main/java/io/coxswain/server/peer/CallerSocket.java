@@ -8,25 +8,47 @@ import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
 import java.util.Optional;
 
 /// Tells a stream that is being opened where it comes from.
 final class CallerSocket implements ServerInterceptor {
   private static final Context.Key<Origin> ORIGIN =
-      Context.keyWithDefault("caller", new Origin(0, Optional.empty()));
+      Context.keyWithDefault("caller", new Origin(0, Optional.empty(), Optional.empty()));
 
   /// The other end of an accepted connection.
   ///
   /// @param port 0 without TCP. The caller compares it with its own port to detect a proxy.
   /// @param address empty if dialing it could not reach the caller
-  record Origin(int port, Optional<InetAddress> address) {
-    /// A sidecar proxy connects from loopback or from the pod's own address. Dialing either would reach this member itself.
+  /// @param local the address at which this member accepted the connection; empty without TCP
+  record Origin(int port, Optional<InetAddress> address, Optional<InetAddress> local) {
     static Origin of(InetSocketAddress remote, InetSocketAddress local) {
-      InetAddress caller = remote.getAddress();
-      boolean thisHost =
-          caller.equals(local.getAddress())
-              || (caller.isLoopbackAddress() && !local.getAddress().isLoopbackAddress());
-      return new Origin(remote.getPort(), thisHost ? Optional.empty() : Optional.of(caller));
+      return new Origin(
+          remote.getPort(),
+          Optional.of(remote.getAddress())
+              .filter(caller -> isOtherHost(caller, local.getAddress())),
+          Optional.of(local.getAddress()));
+    }
+
+    /// The address that a caller states, if a sidecar hides the real one and it can be that of a member.
+    Optional<InetAddress> behindSidecar(byte[] stated) {
+      try {
+        InetAddress caller = InetAddress.getByAddress(stated);
+        boolean unicast =
+            !caller.isAnyLocalAddress()
+                && !caller.isMulticastAddress()
+                && !caller.isLinkLocalAddress();
+        return local
+            .filter(own -> address.isEmpty() && unicast && isOtherHost(caller, own))
+            .map(_ -> caller);
+      } catch (UnknownHostException wrongLength) {
+        return Optional.empty();
+      }
+    }
+
+    /// A sidecar proxy connects from loopback or from the pod's own address. Dialing either would reach this member itself.
+    private static boolean isOtherHost(InetAddress caller, InetAddress own) {
+      return !caller.equals(own) && (!caller.isLoopbackAddress() || own.isLoopbackAddress());
     }
   }
 

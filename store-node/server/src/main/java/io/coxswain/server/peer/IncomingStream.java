@@ -2,6 +2,7 @@ package io.coxswain.server.peer;
 
 import io.coxswain.api.peer.Envelope;
 import io.coxswain.api.peer.Probe;
+import io.coxswain.api.peer.Route;
 import io.coxswain.raft.MemberId;
 import io.coxswain.raft.Message;
 import io.coxswain.server.wire.UnreadableEntry;
@@ -25,6 +26,7 @@ final class IncomingStream implements StreamObserver<Envelope> {
   private final ServerCallStreamObserver<Envelope> replies;
   private final RateLimitedLog log;
   private final CallerSocket.Origin origin = CallerSocket.current();
+  private Route route = Route.getDefaultInstance();
   private long peer = MemberId.NONE;
   private boolean ended;
 
@@ -79,6 +81,14 @@ final class IncomingStream implements StreamObserver<Envelope> {
       return;
     }
     witness.received(peer, envelope.getSerializedSize());
+    if (purpose == Purpose.CONTROL && !envelope.getCallerAddress().isEmpty()) {
+      origin
+          .behindSidecar(envelope.getCallerAddress().toByteArray())
+          .ifPresent(address -> {
+            service.callers().opened(peer, this, address);
+            service.greeted(route);
+          });
+    }
     if (envelope.hasMessage()) {
       take(envelope);
     }
@@ -109,7 +119,8 @@ final class IncomingStream implements StreamObserver<Envelope> {
       turnAway(refusal.get());
       return false;
     }
-    peer = first.getRoute().getFromId();
+    route = first.getRoute();
+    peer = route.getFromId();
     replies.onNext(
         Checksums.sealed(
             Envelope.newBuilder()
@@ -117,7 +128,7 @@ final class IncomingStream implements StreamObserver<Envelope> {
     if (purpose == Purpose.CONTROL) {
       origin.address().ifPresent(address -> service.callers().opened(peer, this, address));
     }
-    service.greeted(first.getRoute());
+    service.greeted(route);
     return true;
   }
 

@@ -1,5 +1,6 @@
 package io.coxswain.server.peer;
 
+import com.google.protobuf.ByteString;
 import io.coxswain.api.peer.Envelope;
 import io.coxswain.api.peer.Route;
 import io.coxswain.raft.MemberId;
@@ -358,6 +359,9 @@ final class Link {
     up = true;
     if (purpose == Purpose.CONTROL) {
       meter.up(now, bootId);
+      from.hiddenAddress()
+          .map(own -> Envelope.newBuilder().setCallerAddress(ByteString.copyFrom(own.getAddress())))
+          .ifPresent(address -> send(from, address, false));
     }
     Map<String, Object> facts = new HashMap<>(Map.of("stream", purpose));
     from.pinnedTo().ifPresent(caller -> facts.put("address", caller.getHostAddress()));

@@ -169,6 +169,14 @@ final class LinkConnection implements ClientResponseObserver<Envelope, Envelope>
     lastHeardNanos = nowNanos;
   }
 
+  /// This end's IP address, if a proxy hides it from the other side.
+  Optional<InetAddress> hiddenAddress() {
+    Channel dialled = socket;
+    return !direct && dialled != null && dialled.localAddress() instanceof InetSocketAddress own
+        ? Optional.of(own.getAddress())
+        : Optional.empty();
+  }
+
   /// For how long the other side owes something: its first word, an answer, or room for what waits. The time that its distance takes does not count.
   long silentNanos(long nowNanos, boolean nothingWaits) {
     if (!heard) {

@@ -3,6 +3,9 @@ package io.coxswain.server.peer;
 import static io.coxswain.server.peer.PeerUnderTest.CLUSTER;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnknownFieldSet;
 import io.coxswain.api.peer.Envelope;
 import io.coxswain.api.peer.ForwardRequest;
 import io.coxswain.api.peer.PeerGrpc;
@@ -11,8 +14,11 @@ import io.coxswain.server.peer.PeerUnderTest.Happening;
 import io.grpc.Attributes;
 import io.grpc.EquivalentAddressGroup;
 import io.grpc.ManagedChannel;
+import io.grpc.Server;
 import io.grpc.netty.NettyChannelBuilder;
+import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.BlockingClientCall;
+import io.grpc.stub.StreamObserver;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -21,8 +27,10 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -70,7 +78,8 @@ class DialBackTest {
   }
 
   /// Opens member 2's control stream. A transport cannot choose its source address, and on loopback it is always 127.0.0.1.
-  private void callFrom(InetAddress source) throws Exception {
+  @CanIgnoreReturnValue
+  private BlockingClientCall<Envelope, Envelope> callFrom(InetAddress source) throws Exception {
     ManagedChannel channel =
         NettyChannelBuilder.forAddress(
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), one.port()))
@@ -90,6 +99,7 @@ class DialBackTest {
         Checksums.sealed(
             Envelope.newBuilder().setRoute(new PeerIdentity(CLUSTER, 2, 22).routeTo(1))));
     assertThat(stream.read().getRoute().getFromId()).isEqualTo(1);
+    return stream;
   }
 
   private void requireTwoIsReached() throws Exception {
@@ -150,6 +160,100 @@ class DialBackTest {
     open.add(silent.accept());
     two.listen(two.port());
     requireTwoIsReached();
+  }
+
+  @Test
+  void aCallerBehindASidecarIsDialedAtTheAddressThatItStates() throws Exception {
+    knowTwoAs(UNKNOWN_NAME);
+    callFrom(InetAddress.getLoopbackAddress())
+        .write(
+            Checksums.sealed(
+                Envelope.newBuilder()
+                    .setCallerAddress(ByteString.copyFrom(MOVED_TO.getAddress()))));
+    requireTwoIsReached();
+  }
+
+  @Test
+  void aMemberStatesItsAddressIfItsPeerSeesAnotherPort() throws Exception {
+    CompletableFuture<ByteString> stated = new CompletableFuture<>();
+    Server proxied =
+        NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+            .addService(new ProxiedPeer(stated))
+            .build()
+            .start();
+    open.add(proxied::shutdownNow);
+    one.transport.update(
+        0, Map.of(2L, List.of(URI.create("http://127.0.0.1:" + proxied.getPort()))));
+    assertThat(stated).succeedsWithin(PATIENCE).isEqualTo(ByteString.fromHex("7f000001"));
+  }
+
+  /// Member 2, which sees the port of a proxy.
+  private static final class ProxiedPeer extends PeerGrpc.PeerImplBase {
+    private final CompletableFuture<ByteString> stated;
+
+    ProxiedPeer(CompletableFuture<ByteString> stated) {
+      this.stated = stated;
+    }
+
+    @Override
+    public StreamObserver<Envelope> control(StreamObserver<Envelope> replies) {
+      replies.onNext(
+          Envelope.newBuilder()
+              .setRoute(new PeerIdentity(CLUSTER, 2, 22).routeTo(1).toBuilder().setCallerPort(1))
+              .build());
+      return new StreamObserver<>() {
+        @Override
+        public void onNext(Envelope envelope) {
+          if (!envelope.getCallerAddress().isEmpty()) {
+            stated.complete(envelope.getCallerAddress());
+          }
+        }
+
+        @Override
+        public void onError(Throwable failure) {}
+
+        @Override
+        public void onCompleted() {}
+      };
+    }
+  }
+
+  /// The field `crc32c` has a lower number, and an earlier release writes the fields that it does not know last.
+  @Test
+  void anEarlierReleaseFindsTheChecksumOfAStatedAddressIntact() {
+    ByteString address = ByteString.copyFrom(MOVED_TO.getAddress());
+    Envelope sent = Checksums.sealed(Envelope.newBuilder().setCallerAddress(address));
+    UnknownFieldSet unknown =
+        UnknownFieldSet.newBuilder()
+            .addField(
+                Envelope.CALLER_ADDRESS_FIELD_NUMBER,
+                UnknownFieldSet.Field.newBuilder().addLengthDelimited(address).build())
+            .build();
+    assertThat(
+            Checksums.isIntact(
+                sent.toBuilder().clearCallerAddress().setUnknownFields(unknown).build()))
+        .isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "127.0.0.6, 0a000002, true",
+    "10.0.0.1, fd000000000000000000000000000002, true",
+    "10.0.0.3, 0a000002, false",
+    "127.0.0.6, 0a000001, false",
+    "127.0.0.6, 7f000001, false",
+    "127.0.0.6, 00000000, false",
+    "127.0.0.6, e0000001, false",
+    "127.0.0.6, a9fe0001, false",
+    "127.0.0.6, 0a00, false"
+  })
+  void aStatedAddressCountsOnlyBehindASidecarAndIfAMemberCanHaveIt(
+      String remote, String stated, boolean counts) {
+    CallerSocket.Origin origin =
+        CallerSocket.Origin.of(
+            new InetSocketAddress(InetAddress.ofLiteral(remote), 40_000),
+            new InetSocketAddress(InetAddress.ofLiteral("10.0.0.1"), 2380));
+    assertThat(origin.behindSidecar(HexFormat.of().parseHex(stated)).isPresent()).isEqualTo(counts);
   }
 
   @ParameterizedTest
