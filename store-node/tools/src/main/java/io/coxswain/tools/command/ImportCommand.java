@@ -78,6 +78,8 @@ final class ImportCommand implements Callable<Integer> {
       description = "HTTP port for /status and /requests. Default: ${DEFAULT-VALUE}.")
   int port = StatusServer.PORT;
 
+  @Mixin ListenAddress listen = new ListenAddress();
+
   @Override
   public Integer call() throws IOException, InterruptedException {
     StatusServer.Token token = cluster.requestToken().orElse(null);
@@ -98,7 +100,7 @@ final class ImportCommand implements Callable<Integer> {
                 snapshot,
                 new LearnerFeed.Address(
                     learnerUrl,
-                    Objects.requireNonNullElse(learnerPort, learnerUrl.getPort()),
+                    listen.at(Objects.requireNonNullElse(learnerPort, learnerUrl.getPort())),
                     ClientCredentials.in(learnerCredentials)));
     Importer importer =
         new Importer(
@@ -107,7 +109,7 @@ final class ImportCommand implements Callable<Integer> {
             feed,
             snapshot,
             journal);
-    try (StatusServer server = new StatusServer(port, importer::report)) {
+    try (StatusServer server = new StatusServer(listen.at(port), importer::report)) {
       server.takeRequests(token, importer::requestSwitch);
       Runtime.getRuntime().addShutdownHook(new Thread(importer::stop));
       importer.start(Commands::die);

@@ -37,6 +37,8 @@ final class RestoreBackupCommand implements Callable<Integer> {
       description = "HTTP port for /status, which reports the progress. Default: none.")
   @Nullable Integer port;
 
+  @Mixin ListenAddress listen = new ListenAddress();
+
   @Option(
       names = "--result-file",
       description = "File to which the result or the error is written.")
@@ -53,7 +55,8 @@ final class RestoreBackupCommand implements Callable<Integer> {
             port == null
                 ? null
                 : new StatusServer(
-                    port, () -> AgentReport.newBuilder().setProgress(recovery.progress()))) {
+                    listen.at(port),
+                    () -> AgentReport.newBuilder().setProgress(recovery.progress()))) {
       Path file = scratch.file("snapshot");
       RecoveryOptions.Fetched fetched = recovery.fetch(scratch, file);
       List<String> arguments = new ArrayList<>(List.of("--from=" + file));

@@ -84,6 +84,8 @@ final class RunCommand implements Callable<Integer> {
           "HTTP port for /status, /metrics, /requests and /storage. Default: ${DEFAULT-VALUE}.")
   int port = StatusServer.PORT;
 
+  @Mixin ListenAddress listen = new ListenAddress();
+
   @Override
   public Integer call() throws IOException, InterruptedException {
     long known = clusterId == null ? 0 : Long.parseUnsignedLong(clusterId, 16);
@@ -107,7 +109,7 @@ final class RunCommand implements Callable<Integer> {
             policy);
     // Else half-sent requests could take all connections. The importer takes snapshots, and can't.
     System.setProperty("sun.net.httpserver.maxReqTime", "10");
-    try (StatusServer server = new StatusServer(port, agent::report)) {
+    try (StatusServer server = new StatusServer(listen.at(port), agent::report)) {
       server.show("/metrics", new AgentMetrics(agent, policy)::page);
       cluster.requestToken().ifPresent(token -> server.takeRequests(token, agent::request));
       if (store instanceof DirectoryStore directory) {

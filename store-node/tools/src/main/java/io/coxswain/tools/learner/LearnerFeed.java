@@ -20,6 +20,7 @@ import io.coxswain.tools.importer.Journal;
 import io.coxswain.tools.importer.Remote;
 import io.coxswain.tools.importer.Target;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
 import java.util.HashMap;
@@ -49,9 +50,9 @@ public final class LearnerFeed implements Feed {
 
   /// Where etcd's members reach the importer.
   ///
-  /// @param port that it listens on
+  /// @param socket where it listens
   /// @param certificates for an https URL
-  public record Address(URI url, int port, ClientCredentials certificates) {}
+  public record Address(URI url, InetSocketAddress socket, ClientCredentials certificates) {}
 
   /// @param etcd for the thread that receives
   public LearnerFeed(Remote etcd, Journal journal, FirstSnapshot snapshot, Address address)
@@ -63,7 +64,7 @@ public final class LearnerFeed implements Feed {
         url.startsWith("https:") ? Optional.of(address.certificates().context()) : Optional.empty();
     this.follower = new Follower(journal, System::nanoTime);
     this.self = LearnerIdentity.parseFrom(journal.get(IDENTITY));
-    this.port = new PeerPort(address.port(), tls, follower, journal, snapshot);
+    this.port = new PeerPort(address.socket(), tls, follower, journal, snapshot);
     port.open(self); // at once: if it was promoted, etcd may answer nothing without it
   }
 

@@ -57,7 +57,7 @@ final class PeerPort implements AutoCloseable {
 
   /// @param tls then every caller needs a certificate
   PeerPort(
-      int port,
+      InetSocketAddress address,
       Optional<SSLContext> tls,
       Follower follower,
       Journal journal,
@@ -67,7 +67,7 @@ final class PeerPort implements AutoCloseable {
     this.journal = journal;
     this.snapshot = snapshot;
     server = tls.isPresent() ? secured(tls.get()) : HttpServer.create();
-    server.bind(new InetSocketAddress(port), 0);
+    server.bind(address, 0);
     server.setExecutor(
         Executors.newCachedThreadPool(Thread.ofPlatform().name("peer").daemon().factory()));
     server.createContext("/", this::handle);

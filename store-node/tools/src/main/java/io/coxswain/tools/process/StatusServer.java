@@ -8,6 +8,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
+import java.net.BindException;
 import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
 import java.security.MessageDigest;
@@ -22,9 +23,16 @@ public final class StatusServer implements AutoCloseable {
 
   private final HttpServer server;
 
-  /// Listens on all addresses.
-  public StatusServer(int port, Supplier<? extends MessageOrBuilder> report) throws IOException {
-    server = HttpServer.create(new InetSocketAddress(port), 0);
+  public StatusServer(InetSocketAddress address, Supplier<? extends MessageOrBuilder> report)
+      throws IOException {
+    try {
+      server = HttpServer.create(address, 0);
+    } catch (BindException taken) {
+      throw new IOException(
+          "cannot listen on %s:%d: %s; check --listen-address and --port"
+              .formatted(address.getHostString(), address.getPort(), taken.getMessage()),
+          taken);
+    }
     server.setExecutor(Thread::startVirtualThread);
     server.createContext(
         "/status",

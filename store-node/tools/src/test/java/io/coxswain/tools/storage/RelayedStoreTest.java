@@ -8,6 +8,8 @@ import io.coxswain.api.backup.AgentReport;
 import io.coxswain.harness.FreePorts;
 import io.coxswain.tools.process.StatusServer;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +33,10 @@ class RelayedStoreTest {
     Path file = Files.write(directory.resolve("outside"), content);
     store.put("c1/snapshots/a+b=1:2.gz", file);
     store.put("c1/snapshots/c.gz", file);
-    server = new StatusServer(port, AgentReport::getDefaultInstance);
+    server =
+        new StatusServer(
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), port),
+            AgentReport::getDefaultInstance);
     server.serve(
         StorageRelay.PATH, () -> "token", new StorageRelay(store, () -> "secret".getBytes(UTF_8)));
   }
