@@ -2,28 +2,23 @@ package io.coxswain.cli.report;
 
 import io.coxswain.cli.report.ClusterReport.Problem;
 import io.coxswain.crd.v1alpha1.StoreCluster;
+import io.coxswain.operator.assess.PlaintextExposure;
 import java.util.Optional;
-import java.util.Set;
 
-/// Warns of a cluster that accepts plaintext clients from outside Kubernetes.
+/// Reports a cluster that accepts plaintext clients from outside Kubernetes.
 final class Exposure {
-  private static final Set<String> EXTERNAL = Set.of("LoadBalancer", "NodePort");
-
   private Exposure() {}
 
   static Optional<Problem> problem(StoreCluster cluster) {
     return Optional.ofNullable(cluster.getSpec())
-        .filter(spec -> spec.tls() == null)
-        .map(spec -> spec.wantedClientService().type())
-        .filter(EXTERNAL::contains)
-        .map(type ->
+        .flatMap(PlaintextExposure::of)
+        .map(exposure ->
             new Problem(
                 "ExposedWithoutTls",
                 "",
-                false,
+                exposure.unrestricted(),
                 null,
-                "spec.clientService.type is %s and spec.tls is not set: anyone who can reach the Service can read and write all keys"
-                    .formatted(type),
+                exposure.message(),
                 "",
                 "Enable TLS as docs/security.md describes, or set spec.clientService.type to"
                     + " ClusterIP."));

@@ -8,6 +8,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -17,13 +19,17 @@ class ExposureTest {
       delimiter = '|',
       textBlock =
           """
-          {clientService: {type: LoadBalancer}}          | true
-          {clientService: {type: NodePort}}              | true
-          {clientService: {type: LoadBalancer}, tls: {}} | false
-          {clientService: {}}                            | false
-          {}                                             | false
+          {clientService: {type: LoadBalancer}}                                         | true
+          {clientService: {type: LoadBalancer, annotations: {a/lb-internal: "false"}}}  | true
+          {clientService: {type: LoadBalancer, annotations: {a/lb-internal: "true"}}}   | false
+          {clientService: {type: LoadBalancer, annotations: {a/lb-type: Internal}}}     | false
+          {clientService: {type: LoadBalancer}, networkPolicy: {enabled: true}}         | false
+          {clientService: {type: NodePort}}                                             | false
+          {clientService: {type: LoadBalancer}, tls: {}}                                |
+          {clientService: {}}                                                           |
+          {}                                                                            |
           """)
-  void anExternalServiceWithoutTlsIsAProblem(String spec, boolean reported) {
+  void anExternalServiceWithoutTlsIsAProblem(String spec, @Nullable Boolean harmful) {
     StoreCluster cluster =
         new KubernetesSerialization()
             .unmarshal(
@@ -35,9 +41,9 @@ class ExposureTest {
                 StoreCluster.class);
     Facts facts =
         new Facts("config", Instant.EPOCH, List.of(), Optional.of(cluster), List.of(), Map.of());
-    assertThat(
-            Problems.of(facts, List.of(), null).stream()
-                .anyMatch(problem -> problem.reason().equals("ExposedWithoutTls")))
-        .isEqualTo(reported);
+    assertThat(Problems.of(facts, List.of(), null))
+        .filteredOn(problem -> problem.reason().equals("ExposedWithoutTls"))
+        .extracting(ClusterReport.Problem::harmful)
+        .isEqualTo(Stream.ofNullable(harmful).toList());
   }
 }

@@ -2,6 +2,7 @@ package io.coxswain.operator.status;
 
 import io.coxswain.crd.v1alpha1.CertificateSourceSpec;
 import io.coxswain.crd.v1alpha1.TlsSpec;
+import io.coxswain.operator.assess.PlaintextExposure;
 import io.coxswain.operator.certificate.Certificates;
 import io.coxswain.operator.certificate.ProvidedCertificates;
 import io.coxswain.operator.event.Reason;
@@ -31,8 +32,11 @@ final class CertificatesReadyCheck implements ConditionCheck {
     if (tls == null) {
       return Finding.no(
           Reason.NO_TLS,
-          "spec.tls is not set: traffic is not encrypted, and anyone who can reach port 2379 can"
-              + " connect");
+          PlaintextExposure.of(view.spec())
+              .map(PlaintextExposure::message)
+              .orElse(
+                  "spec.tls is not set: traffic is not encrypted, and anyone who can reach port"
+                      + " 2379 can connect"));
     }
     return ProvidedCertificates.problem(view)
         .map(problem ->

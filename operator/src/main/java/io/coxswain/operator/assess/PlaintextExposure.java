@@ -1,0 +1,47 @@
+package io.coxswain.operator.assess;
+
+import io.coxswain.crd.v1alpha1.ClientServiceSpec;
+import io.coxswain.crd.v1alpha1.StoreClusterSpec;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// A client Service that accepts plaintext connections from outside Kubernetes.
+///
+/// @param type `LoadBalancer` or `NodePort`
+/// @param unrestricted it is a load balancer, and the spec has nothing that keeps the internet out
+public record PlaintextExposure(String type, boolean unrestricted) {
+  private static final String LOAD_BALANCER = "LoadBalancer";
+
+  public static Optional<PlaintextExposure> of(StoreClusterSpec spec) {
+    ClientServiceSpec service = spec.wantedClientService();
+    String type = Objects.requireNonNullElse(service.type(), "ClusterIP");
+    if (spec.tls() != null || !(LOAD_BALANCER.equals(type) || "NodePort".equals(type))) {
+      return Optional.empty();
+    }
+    boolean restricted = spec.wantedNetworkPolicy().wanted() || isInternal(service);
+    return Optional.of(new PlaintextExposure(type, type.equals(LOAD_BALANCER) && !restricted));
+  }
+
+  /// Each provider has its own annotation for an internal load balancer, with the word in the key or as the value.
+  private static boolean isInternal(ClientServiceSpec service) {
+    return Stream.ofNullable(service.annotations())
+        .flatMap(annotations -> annotations.entrySet().stream())
+        .anyMatch(PlaintextExposure::restricts);
+  }
+
+  private static boolean restricts(Map.Entry<String, String> annotation) {
+    String key = annotation.getKey();
+    String value = annotation.getValue().toLowerCase(Locale.ROOT);
+    return value.equals("internal")
+        || (key.endsWith("internal") && !value.equals("false"))
+        || (key.endsWith("load-balancer-source-ranges") && !value.contains("/0"));
+  }
+
+  public String message() {
+    return "spec.clientService.type is %s and spec.tls is not set: anyone who can reach the Service can read and write all keys"
+        .formatted(type);
+  }
+}
