@@ -189,9 +189,7 @@ spec:
                     type: "string"
                   scratch:
                     description: "A generic ephemeral volume for the working files\
-                      \ of the backup agent and of restores. Default: an emptyDir,\
-                      \ which uses the node's disk and for which kubectl drain needs\
-                      \ --delete-emptydir-data."
+                      \ of the backup agent and of restores. Default: the node's disk."
                     properties:
                       size:
                         anyOf:

@@ -27,7 +27,8 @@ public record BackupSpec(
     @JsonPropertyDescription(
             "Snapshot schedule as a five-field cron expression, in UTC. The first snapshot is taken"
                 + " immediately. Default: 0 */6 * * *.")
-        @Size(max = 128) @Nullable String schedule,
+        @Size(max = 128)
+        @Nullable String schedule,
     @JsonPropertyDescription(
             "Which snapshots to keep. If both limits are set, the stricter one applies. The newest"
                 + " snapshot is always kept. Default: the last 28 snapshots.")
@@ -42,13 +43,12 @@ public record BackupSpec(
         @Nullable Boolean paused,
     @JsonPropertyDescription(
             "A generic ephemeral volume for the working files of the backup agent and of restores."
-                + " Default: an emptyDir, which uses the node's disk and for which kubectl drain"
-                + " needs --delete-emptydir-data.")
+                + " Default: the node's disk.")
         @Nullable ScratchSpec scratch) {
   /// The form of `retention.age`.
   public static final String AGE = "^([1-9][0-9]{0,4}[hd]|[1-9][0-9]{0,3}w)$";
 
-  /// Backups whose working files are in an `emptyDir`.
+  /// Backups whose working files are on the node's disk.
   public BackupSpec(
       BackupStorageSpec storage,
       @Nullable String schedule,
@@ -65,10 +65,12 @@ public record BackupSpec(
       value = "!has(self.age) || self.age.matches('" + BackupSpec.AGE + "')",
       message = Messages.BACKUP_AGE)
   public record Retention(
-      @JsonPropertyDescription("Number of snapshots to keep.") @Min(1) @Max(1000) @Nullable Integer count,
+      @JsonPropertyDescription("Number of snapshots to keep.") @Min(1) @Max(1000)
+          @Nullable Integer count,
       @JsonPropertyDescription(
               "How far back the cluster must be restorable, such as 36h, 14d or 2w.")
-          @Size(max = 6) @Nullable String age) {}
+          @Size(max = 6)
+          @Nullable String age) {}
 
   /// Whether the log is shipped, unless it rests.
   public boolean shipsLog() {

@@ -32,8 +32,10 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.OwnerReference;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.policy.v1.EvictionBuilder;
 import io.fabric8.kubernetes.client.CustomResource;
@@ -84,11 +86,13 @@ final class KubernetesWriter {
   private final ReadLimiter turns = new ReadLimiter(APPLIED_AT_ONCE);
   private final KubernetesClient client;
   private final VolumeWriter volumes;
+  private final HelperAdmission admission;
   private final OlderDefinition definition = new OlderDefinition();
 
   KubernetesWriter(KubernetesClient client) {
     this.client = client;
     this.volumes = new VolumeWriter(client);
+    this.admission = new HelperAdmission(client);
   }
 
   /// Brings everything but the StatefulSet to what it should be. Applying what is so already changes
@@ -150,8 +154,10 @@ final class KubernetesWriter {
     object.getMetadata().setAnnotations(annotations);
     PatchContext how = ConfigMaps.isTaken(object) ? TAKE_OVER : APPLY;
     HasMetadata merged =
-        ServiceAccounts.merged(
-            object, account -> Optional.ofNullable(client.resource(account).get()));
+        object instanceof Deployment helper
+            ? admission.fit(helper)
+            : ServiceAccounts.merged(
+                object, account -> Optional.ofNullable(client.resource(account).get()));
     return client.resource(merged).patch(how).getMetadata().getResourceVersion();
   }
 
@@ -166,7 +172,7 @@ final class KubernetesWriter {
 
   /// Fails if there is one.
   void createPlain(HasMetadata object) {
-    client.resource(object).create();
+    client.resource(object instanceof Pod helper ? admission.fit(helper) : object).create();
   }
 
   void delete(BackupView backup) {

@@ -116,6 +116,7 @@ public final class AuxiliaryObjects {
         .flags
         .add("directory", importer.claim("journal", name, "/import"))
         .add("etcd-endpoints", String.join(",", spec.endpoints()));
+    importer.container.addToVolumeMounts(ScratchVolumes.directoryOf("journal"));
     importer.secret("etcd-credentials", spec.credentialsSecretName(), "");
     ImportSpec.Learner learner = spec.learner();
     if (learner != null) {

@@ -96,8 +96,8 @@ final class AuxiliaryPodBuilder {
   }
 
   void storage(BackupStorageSpec storage) {
-    pod.addToVolumes(ScratchVolumes.of(view));
-    flags.add("scratch", mount(ScratchVolumes.NAME, "/scratch")).add("own-scratch", true);
+    ScratchVolumes.provide(view, pod, container);
+    flags.add("scratch", ScratchVolumes.PATH).add("own-scratch", true);
     secret("encryption-key", storage.encryptionSecretName(), "key");
     Optional.ofNullable(storage.claimName())
         .ifPresent(name -> flags.add("storage", claim("storage", name, "/claims/" + name)));
@@ -168,8 +168,7 @@ final class AuxiliaryPodBuilder {
     return new PodTemplateSpecBuilder()
         .withNewMetadata()
         .withLabels(PodSettings.of(view).helperLabels(kind.selector(view.names())))
-        .withAnnotations(ScratchVolumes.evictable(pod.buildVolumes()))
-        .addToAnnotations(
+        .withAnnotations(
             PodSettings.of(view).annotations(Map.of(ClusterNames.REVISION_ANNOTATION, revision)))
         .endMetadata()
         .withSpec(pod.withContainers(container.withArgs(flags.list()).build()).build())

@@ -4,33 +4,92 @@ import io.coxswain.crd.v1alpha1.BackupSpec;
 import io.coxswain.crd.v1alpha1.ScratchSpec;
 import io.coxswain.crd.v1alpha1.StorageSpec;
 import io.coxswain.operator.view.ClusterView;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.EmptyDirVolumeSource;
 import io.fabric8.kubernetes.api.model.EphemeralVolumeSource;
 import io.fabric8.kubernetes.api.model.EphemeralVolumeSourceBuilder;
+import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.PodSpecBuilder;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.Quantity;
-import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
-import java.util.List;
+import io.fabric8.kubernetes.api.model.VolumeMount;
+import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
 import java.util.Map;
 import java.util.Optional;
 
-/// The volume for the working files of the backup agent and of a restore.
-final class ScratchVolumes {
-  static final String NAME = "scratch";
+/// Makes `/tmp` writable without an `emptyDir`, for which `kubectl drain` needs a flag. The backup agent and restores keep their working files
+/// there, and `jcmd` reaches a JVM through a socket in it.
+public final class ScratchVolumes {
+  static final String PATH = "/tmp";
 
+  /// Marks Coxswain's container among those that a webhook adds.
+  private static final String FLAG = "--scratch=" + PATH;
+
+  private static final String NAME = "scratch";
   private static final String SAFE_TO_EVICT =
       "cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes";
 
   private ScratchVolumes() {}
 
-  /// An `emptyDir` unless the spec asks for a PVC, which a cluster with static volumes could not get.
-  static Volume of(ClusterView view) {
-    VolumeBuilder volume = new VolumeBuilder().withName(NAME);
-    return Optional.ofNullable(view.spec().backup())
-        .map(BackupSpec::scratch)
-        .map(scratch -> volume.withEphemeral(claim(scratch, view.spec().storage())))
-        .orElseGet(() -> volume.withEmptyDir(new EmptyDirVolumeSource()))
+  /// For a pod that has a PVC of its own and no working files: a directory on that volume.
+  static VolumeMount directoryOf(String volume) {
+    return new VolumeMountBuilder().withName(volume).withMountPath(PATH).withSubPath("tmp").build();
+  }
+
+  /// For a pod with working files: the volume of `spec.backup.scratch`, or else the container's writable layer. The image's other
+  /// directories belong to root, so the process can write only `/tmp`.
+  static void provide(ClusterView view, PodSpecBuilder pod, ContainerBuilder container) {
+    Optional<ScratchSpec> scratch =
+        Optional.ofNullable(view.spec().backup()).map(BackupSpec::scratch);
+    if (scratch.isEmpty()) {
+      container.editSecurityContext().withReadOnlyRootFilesystem(false).endSecurityContext();
+      return;
+    }
+    pod.addToVolumes(volume().withEphemeral(claim(scratch.get(), view.spec().storage())).build());
+    container.addToVolumeMounts(mount());
+  }
+
+  /// Whether the pod keeps working files in its container's writable layer.
+  public static boolean usesWritableLayer(PodSpec pod) {
+    return pod.getContainers().stream()
+        .filter(container -> container.getArgs().contains(FLAG))
+        .map(Container::getSecurityContext)
+        .anyMatch(context ->
+            context == null || !Boolean.TRUE.equals(context.getReadOnlyRootFilesystem()));
+  }
+
+  /// The same pod with a read-only root file system, and an `emptyDir` that does not hold up the cluster autoscaler.
+  public static PodTemplateSpec withEmptyDir(PodTemplateSpec pod) {
+    return pod.edit()
+        .editMetadata()
+        .addToAnnotations(SAFE_TO_EVICT, evictable(pod))
+        .endMetadata()
+        .editSpec()
+        .addToVolumes(volume().withEmptyDir(new EmptyDirVolumeSource()).build())
+        .editFirstContainer()
+        .addToVolumeMounts(mount())
+        .editSecurityContext()
+        .withReadOnlyRootFilesystem(true)
+        .endSecurityContext()
+        .endContainer()
+        .endSpec()
         .build();
+  }
+
+  /// Users list the volumes of their sidecars in the same annotation.
+  private static String evictable(PodTemplateSpec pod) {
+    String users = pod.getMetadata().getAnnotations().get(SAFE_TO_EVICT);
+    return users == null ? NAME : users + "," + NAME;
+  }
+
+  private static VolumeBuilder volume() {
+    return new VolumeBuilder().withName(NAME);
+  }
+
+  private static VolumeMount mount() {
+    return new VolumeMountBuilder().withName(NAME).withMountPath(PATH).build();
   }
 
   private static EphemeralVolumeSource claim(ScratchSpec scratch, StorageSpec members) {
@@ -46,12 +105,5 @@ final class ScratchVolumes {
         .endSpec()
         .endVolumeClaimTemplate()
         .build();
-  }
-
-  /// The annotation that lets the cluster autoscaler evict a pod with these volumes, if it needs one.
-  static Map<String, String> evictable(List<Volume> volumes) {
-    return volumes.stream().anyMatch(volume -> volume.getEmptyDir() != null)
-        ? Map.of(SAFE_TO_EVICT, NAME)
-        : Map.of();
   }
 }

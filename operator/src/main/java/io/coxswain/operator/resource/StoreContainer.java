@@ -64,6 +64,7 @@ final class StoreContainer {
         .withName(view.names().volumeClaimTemplate())
         .withMountPath(MOUNT)
         .endVolumeMount()
+        .addToVolumeMounts(ScratchVolumes.directoryOf(view.names().volumeClaimTemplate()))
         .addAllToVolumeMounts(ports.mounts())
         .build();
   }

@@ -13,6 +13,7 @@ import io.coxswain.operator.model.ModelViews;
 import io.coxswain.operator.model.ModelWorld;
 import io.coxswain.operator.view.ClusterView;
 import io.coxswain.operator.view.Platform;
+import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerPort;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
@@ -30,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// What admission, drains, autoscalers and service meshes see of member and helper pods.
+/// Member and helper pods as admission, drains, autoscalers and service meshes see them.
 class PodsOnPlatformsTest {
   private static final BackupStorageSpec STORAGE = new BackupStorageSpec(null, "backups", null);
 
@@ -117,21 +118,37 @@ class PodsOnPlatformsTest {
   }
 
   @Test
-  void onlyTheAgentHasAnEmptyDirAndTheAutoscalerMayEvictIt() {
+  void byDefaultNoPodStopsADrainOrNeedsAnotherPvc() {
     assertThat(all())
-        .filteredOn(PodsOnPlatformsTest::hasEmptyDir)
-        .singleElement()
-        .satisfies(agent ->
-            assertThat(agent.getMetadata().getAnnotations())
-                .containsEntry(
-                    "cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes", "scratch"));
+        .flatExtracting(pod -> pod.getSpec().getVolumes())
+        .noneMatch(volume -> volume.getEmptyDir() != null || volume.getEphemeral() != null);
+    Container agent = own(helpers().getFirst());
+    assertThat(agent.getArgs()).contains("--scratch=/tmp");
+    assertThat(agent.getSecurityContext().getReadOnlyRootFilesystem()).isFalse();
+  }
+
+  /// `jcmd` attaches through a socket in `/tmp`.
+  @Test
+  void membersAndTheImporterHaveAReadOnlyRootAndTmpOnTheirVolume() {
+    assertThat(List.of(own(member()), own(helpers().getLast())))
+        .allMatch(container -> container.getSecurityContext().getReadOnlyRootFilesystem())
+        .flatExtracting(Container::getVolumeMounts)
+        .filteredOn(mount -> mount.getMountPath().equals("/tmp"))
+        .extracting(mount -> mount.getName() + "/" + mount.getSubPath())
+        .containsExactly("data/tmp", "journal/tmp");
+  }
+
+  private static Container own(PodTemplateSpec pod) {
+    return pod.getSpec().getContainers().getFirst();
   }
 
   @Test
   void withAScratchVolumeNoPodStopsADrain() {
     cluster.helpers.backup =
         new BackupSpec(STORAGE, null, null, null, null, new ScratchSpec("4Gi", "cheap"));
-    assertThat(all()).noneMatch(PodsOnPlatformsTest::hasEmptyDir);
+    assertThat(all())
+        .noneMatch(PodsOnPlatformsTest::hasEmptyDir)
+        .allMatch(pod -> own(pod).getSecurityContext().getReadOnlyRootFilesystem());
     PersistentVolumeClaimSpec claim =
         helpers()
             .getFirst()

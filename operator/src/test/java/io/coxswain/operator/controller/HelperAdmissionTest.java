@@ -1,0 +1,192 @@
+package io.coxswain.operator.controller;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import io.coxswain.crd.v1alpha1.BackupSpec;
+import io.coxswain.crd.v1alpha1.BackupStorageSpec;
+import io.coxswain.operator.DirectClient;
+import io.coxswain.operator.model.ModelCluster;
+import io.coxswain.operator.model.ModelViews;
+import io.coxswain.operator.model.ModelWorld;
+import io.coxswain.operator.resource.DesiredObjects;
+import io.coxswain.operator.view.ClusterView;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.client.ConfigBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// The helper pods that the operator writes under different admission policies.
+class HelperAdmissionTest {
+  private static final String WRITABLE = "\"readOnlyRootFilesystem\":false";
+
+  private final ModelCluster cluster = ModelCluster.atRest(3);
+  private HttpServer server;
+  private KubernetesClient client;
+  private volatile Policy policy = pod -> new Response(201, pod);
+
+  /// The last object that was written without a dry run.
+  private volatile String stored = "";
+
+  private record Response(int code, String body) {
+    static Response failure(int code) {
+      return new Response(
+          code, "{\"kind\":\"Status\",\"apiVersion\":\"v1\",\"code\":%d}".formatted(code));
+    }
+  }
+
+  private interface Policy {
+    Response admit(String pod);
+
+    static Policy mutating(UnaryOperator<String> change) {
+      return pod -> new Response(201, change.apply(pod));
+    }
+
+    static Policy requiringReadOnlyRoot(int code) {
+      return pod -> pod.contains(WRITABLE) ? Response.failure(code) : new Response(201, pod);
+    }
+  }
+
+  @BeforeEach
+  void start() throws IOException {
+    server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    server.createContext("/", this::respond);
+    server.start();
+    client =
+        DirectClient.open(
+            new ConfigBuilder()
+                .withMasterUrl("http://127.0.0.1:" + server.getAddress().getPort())
+                .build());
+    cluster.helpers.backup =
+        new BackupSpec(new BackupStorageSpec(null, "backups", null), null, null, null, null);
+    new ModelWorld(cluster).pass();
+  }
+
+  @AfterEach
+  void stop() {
+    client.close();
+    server.stop(0);
+  }
+
+  private void respond(HttpExchange exchange) throws IOException {
+    try (exchange) {
+      String sent = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
+      Response response;
+      if (String.valueOf(exchange.getRequestURI().getQuery()).contains("dryRun=All")) {
+        response = policy.admit(sent);
+      } else {
+        stored = sent.isEmpty() ? stored : sent;
+        response =
+            stored.isEmpty() ? Response.failure(404) : new Response(200, withVersion(stored));
+      }
+      byte[] body = response.body().getBytes(UTF_8);
+      exchange.sendResponseHeaders(response.code(), body.length);
+      exchange.getResponseBody().write(body);
+    }
+  }
+
+  private static String withVersion(String object) {
+    return object.replaceFirst("\"metadata\":\\{", "$0\"resourceVersion\":\"1\",");
+  }
+
+  private Deployment wantedAgent() {
+    return DesiredObjects.of(ModelViews.of(cluster), ModelWorld.SETTINGS).apply().stream()
+        .filter(Deployment.class::isInstance)
+        .map(Deployment.class::cast)
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private PodTemplateSpec appliedAgent() {
+    ClusterView view = ModelViews.of(cluster);
+    KubernetesWriter.Applied applied =
+        new KubernetesWriter(client)
+            .apply(view, new DesiredObjects(List.of(wantedAgent()), List.of(), List.of()));
+    assertThat(applied.versions()).hasSize(1);
+    return Serialization.unmarshal(stored, Deployment.class).getSpec().getTemplate();
+  }
+
+  private static void requireWritableLayer(PodSpec pod) {
+    assertThat(pod.getVolumes()).noneMatch(volume -> volume.getEmptyDir() != null);
+    assertThat(pod.getContainers().getFirst().getSecurityContext().getReadOnlyRootFilesystem())
+        .isFalse();
+  }
+
+  private static void requireEmptyDir(PodSpec pod) {
+    assertThat(pod.getVolumes().getLast().getEmptyDir()).isNotNull();
+    Container container = pod.getContainers().getFirst();
+    assertThat(container.getSecurityContext().getReadOnlyRootFilesystem()).isTrue();
+    assertThat(container.getVolumeMounts().getLast().getMountPath()).isEqualTo("/tmp");
+  }
+
+  @Test
+  void aSidecarWithAReadOnlyRootIsNoPolicy() {
+    policy =
+        Policy.mutating(pod ->
+            pod.replace(
+                "\"containers\":[",
+                "\"containers\":[{\"name\":\"proxy\",\"securityContext\":{\"readOnlyRootFilesystem\":true}},"));
+    requireWritableLayer(appliedAgent().getSpec());
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {400, 403, 422})
+  void aValidatingPolicyGetsAnEmptyDirThatTheAutoscalerMayEvict(int code) {
+    policy = Policy.requiringReadOnlyRoot(code);
+    PodTemplateSpec agent = appliedAgent();
+    requireEmptyDir(agent.getSpec());
+    assertThat(agent.getMetadata().getAnnotations())
+        .containsEntry("cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes", "scratch");
+  }
+
+  @Test
+  void aMutatingPolicyGetsAnEmptyDir() {
+    policy = Policy.mutating(pod -> pod.replace(WRITABLE, "\"readOnlyRootFilesystem\":true"));
+    requireEmptyDir(appliedAgent().getSpec());
+  }
+
+  /// An exhausted quota is a 403, and a webhook that is down a 500.
+  @ParameterizedTest
+  @ValueSource(ints = {403, 500})
+  void anAgentStaysAsItIsWhileNoPodIsAdmitted(int code) {
+    policy = _ -> Response.failure(code);
+    requireWritableLayer(appliedAgent().getSpec());
+    requireWritableLayer(appliedAgent().getSpec());
+    policy = Policy.requiringReadOnlyRoot(403);
+    requireEmptyDir(appliedAgent().getSpec());
+    policy = _ -> Response.failure(code);
+    requireEmptyDir(appliedAgent().getSpec());
+  }
+
+  @Test
+  void aRestorePodFollowsThePolicyToo() {
+    Deployment agent = wantedAgent();
+    Pod pod =
+        new PodBuilder()
+            .withMetadata(agent.getMetadata())
+            .withSpec(agent.getSpec().getTemplate().getSpec())
+            .build();
+    new KubernetesWriter(client).createPlain(pod);
+    requireWritableLayer(Serialization.unmarshal(stored, Pod.class).getSpec());
+    policy = Policy.requiringReadOnlyRoot(403);
+    new KubernetesWriter(client).createPlain(pod);
+    requireEmptyDir(Serialization.unmarshal(stored, Pod.class).getSpec());
+  }
+}
