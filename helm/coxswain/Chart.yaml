@@ -6,6 +6,10 @@ version: 0.2.0-SNAPSHOT
 appVersion: 0.2.0-SNAPSHOT
 kubeVersion: ">=1.29.0-0"
 keywords: [etcd, raft, operator]
+dependencies:
+  - name: crds
+    version: 1.0.0
+    condition: crds.install
 annotations:
   artifacthub.io/license: Apache-2.0
   artifacthub.io/operator: "true"

@@ -25,8 +25,8 @@ imagePullSecrets: []
 watchNamespaces: []
 
 crds:
-  # Accepted for older values files, and has no effect: Helm installs missing CRDs before it reads
-  # any value. To leave the CRDs to someone else, pass --skip-crds.
+  # Install the CRDs if they are missing. Turn it off where someone else manages them.
+  # Helm never upgrades or deletes them: see docs/upgrade.md.
   install: true
 
 rbac:

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// `./mvnw -pl crds test -Dcoxswain.rewrite=true`, then review the diff like code.
 class CommittedDefinitionTest {
   @ParameterizedTest
-  @ValueSource(strings = {".", "../helm/coxswain/crds"})
+  @ValueSource(strings = {".", "../helm/coxswain/crds", "../helm/coxswain/charts/crds/crds"})
   void isWhatTheModelGenerates(String directory) throws IOException {
     compare(Path.of(directory, "coxswain.dev_storeclusters.yaml"), StoreCluster.class);
     compare(Path.of(directory, "coxswain.dev_storetasks.yaml"), StoreTask.class);

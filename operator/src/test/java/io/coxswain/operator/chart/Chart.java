@@ -18,12 +18,12 @@ import java.util.stream.Collectors;
 public final class Chart {
   static final Path DIRECTORY = Path.of("../helm/coxswain");
 
-  /// Helm installs what lies in `crds` if it is not there yet, and never touches it again.
+  /// Helm installs these CRDs if they are missing, and never touches them again.
   private static final List<Path> DEFINITIONS =
       List.of(
-          DIRECTORY.resolve("crds/coxswain.dev_storeclusters.yaml"),
-          DIRECTORY.resolve("crds/coxswain.dev_storetasks.yaml"),
-          DIRECTORY.resolve("crds/coxswain.dev_storebackups.yaml"));
+          DIRECTORY.resolve("charts/crds/crds/coxswain.dev_storeclusters.yaml"),
+          DIRECTORY.resolve("charts/crds/crds/coxswain.dev_storetasks.yaml"),
+          DIRECTORY.resolve("charts/crds/crds/coxswain.dev_storebackups.yaml"));
 
   private static final KubernetesSerialization SERIALIZATION = new KubernetesSerialization();
   static final String NAMESPACE = "coxswain-system";

@@ -141,10 +141,12 @@ class ChartTest {
     assertThat(pod(DEFAULTS).getVolumes()).isEmpty();
   }
 
+  /// This Helm library cannot render CRDs, so `deploy/release.d/test` checks the value's effect on them.
   @ParameterizedTest
   @CsvSource({"true", "false"})
-  void acceptsTheValuesOfEarlierReleases(boolean install) {
-    assertThat(Chart.text(Map.of("crds.install", install))).isEqualTo(Chart.text(DEFAULTS));
+  void crdsInstallChangesNoOtherObject(boolean install) {
+    assertThat(Chart.textWithoutCrds(Map.of("crds.install", install)))
+        .isEqualTo(Chart.textWithoutCrds(DEFAULTS));
   }
 
   @Test

@@ -1,0 +1,1743 @@
+---
+apiVersion: "apiextensions.k8s.io/v1"
+kind: "CustomResourceDefinition"
+metadata:
+  annotations:
+    helm.sh/resource-policy: "keep"
+  name: "storeclusters.coxswain.dev"
+spec:
+  group: "coxswain.dev"
+  names:
+    kind: "StoreCluster"
+    categories:
+    - "all"
+    plural: "storeclusters"
+    shortNames:
+    - "stc"
+    singular: "storecluster"
+  scope: "Namespaced"
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: ".status.ready"
+      name: "Ready"
+      priority: 0
+      type: "string"
+    - jsonPath: ".status.leader.name"
+      name: "Leader"
+      priority: 0
+      type: "string"
+    - jsonPath: ".status.timing.heartbeatMillis"
+      name: "Heartbeat"
+      priority: 0
+      type: "integer"
+    - jsonPath: ".status.timing.electionMillis"
+      name: "Election"
+      priority: 0
+      type: "integer"
+    - jsonPath: ".status.conditions[?(@.type==\"Available\")].status"
+      name: "Available"
+      priority: 0
+      type: "string"
+    - jsonPath: ".status.conditions[?(@.type==\"Ready\")].reason"
+      name: "Status"
+      priority: 0
+      type: "string"
+    - jsonPath: ".metadata.creationTimestamp"
+      name: "Age"
+      priority: 0
+      type: "date"
+    - jsonPath: ".status.timing.rtt.p99Micros"
+      name: "RTT-p99"
+      priority: 1
+      type: "integer"
+    - jsonPath: ".status.version.current"
+      name: "Version"
+      priority: 1
+      type: "string"
+    - jsonPath: ".status.leader.term"
+      name: "Term"
+      priority: 1
+      type: "integer"
+    name: "v1alpha1"
+    schema:
+      openAPIV3Schema:
+        properties:
+          spec:
+            properties:
+              auth:
+                description: "Authentication and per-user key permissions; {} creates\
+                  \ only root. Requires tls. Without auth, any client with a trusted\
+                  \ certificate can read and write all keys."
+                properties:
+                  enabled:
+                    default: true
+                    description: "Whether every request must be authenticated. If\
+                      \ false, the operator creates the users and their Secrets but\
+                      \ leaves authentication off. Default: true."
+                    type: "boolean"
+                  users:
+                    description: "The users to manage. Each gets a Secret NAME-user-USER\
+                      \ for clients to mount. Removing a user from the list deletes\
+                      \ the user and its Secret immediately. The Secret NAME-root\
+                      \ is for administrators."
+                    items:
+                      properties:
+                        login:
+                          default: "Certificate"
+                          description: "Authentication method. Certificate: the client\
+                            \ certificate in the user's Secret identifies the user.\
+                            \ Password: the Secret also holds username and password,\
+                            \ for clients that log in and for the JSON gateway."
+                          enum:
+                          - "Certificate"
+                          - "Password"
+                          type: "string"
+                        name:
+                          description: "User name."
+                          maxLength: 40
+                          minLength: 1
+                          pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?$"
+                          type: "string"
+                        permissions:
+                          description: "The keys that the user may read or write.\
+                            \ Default: none."
+                          items:
+                            properties:
+                              access:
+                                default: "ReadWrite"
+                                description: "The access to grant. Default: ReadWrite."
+                                enum:
+                                - "Read"
+                                - "ReadWrite"
+                                - "Write"
+                                type: "string"
+                              key:
+                                description: "Grants access to this single key."
+                                maxLength: 1024
+                                minLength: 1
+                                type: "string"
+                              prefix:
+                                description: "Grants access to all keys with this\
+                                  \ prefix. An empty prefix ('') matches all keys."
+                                maxLength: 1024
+                                type: "string"
+                            type: "object"
+                            x-kubernetes-validations:
+                            - message: "a permission must set exactly one of prefix\
+                                \ and key, such as prefix: app/ for all keys under\
+                                \ app/, prefix: '' for all keys, or key: leader for\
+                                \ a single key"
+                              rule: "has(self.prefix) != has(self.key)"
+                          maxItems: 32
+                          type: "array"
+                        root:
+                          description: "Whether the user has etcd's root role, which\
+                            \ grants full access."
+                          type: "boolean"
+                      required:
+                      - "name"
+                      type: "object"
+                      x-kubernetes-validations:
+                      - fieldPath: ".name"
+                        message: "the user name root is reserved (its Secret is NAME-root):\
+                          \ choose another name, and set root: true to grant full\
+                          \ access"
+                        rule: "self.name != 'root'"
+                    maxItems: 64
+                    type: "array"
+                    x-kubernetes-list-map-keys:
+                    - "name"
+                    x-kubernetes-list-type: "map"
+                type: "object"
+              backup:
+                description: "Scheduled snapshots and point-in-time recovery (PITR).\
+                  \ Changes apply without a member restart."
+                properties:
+                  paused:
+                    description: "Suspends scheduled snapshots, log uploads and retention.\
+                      \ Snapshots requested with a StoreBackup are still taken."
+                    type: "boolean"
+                  pointInTime:
+                    description: "Whether to upload the Raft log every few seconds\
+                      \ for point-in-time recovery (PITR). Default: true."
+                    type: "boolean"
+                  retention:
+                    description: "Which snapshots to keep. If both limits are set,\
+                      \ the stricter one applies. The newest snapshot is always kept.\
+                      \ Default: the last 28 snapshots."
+                    properties:
+                      age:
+                        description: "How far back the cluster must be restorable,\
+                          \ such as 36h, 14d or 2w."
+                        maxLength: 6
+                        type: "string"
+                      count:
+                        description: "Number of snapshots to keep."
+                        maximum: 1000.0
+                        minimum: 1.0
+                        type: "integer"
+                    type: "object"
+                    x-kubernetes-validations:
+                    - message: "retention.age must be a whole number of hours, days\
+                        \ or weeks, such as 36h, 14d or 2w"
+                      rule: "!has(self.age) || self.age.matches('^([1-9][0-9]{0,4}[hd]|[1-9][0-9]{0,3}w)$')"
+                  schedule:
+                    description: "Snapshot schedule as a five-field cron expression,\
+                      \ in UTC. The first snapshot is taken immediately. Default:\
+                      \ 0 */6 * * *."
+                    maxLength: 128
+                    type: "string"
+                  scratch:
+                    description: "A generic ephemeral volume for the working files\
+                      \ of the backup agent and of restores. Default: the node's disk."
+                    properties:
+                      size:
+                        anyOf:
+                        - type: "integer"
+                        - type: "string"
+                        description: "Size of the volume: three times the data, plus\
+                          \ 1Gi."
+                        x-kubernetes-int-or-string: true
+                      storageClassName:
+                        description: "StorageClass of the volume, which must provision\
+                          \ dynamically. Default: storage.storageClassName."
+                        maxLength: 253
+                        type: "string"
+                    required:
+                    - "size"
+                    type: "object"
+                    x-kubernetes-validations:
+                    - fieldPath: ".size"
+                      message: "backup.scratch.size must be a quantity above 0, such\
+                        \ as 8Gi"
+                      rule: "type(self.size) == int ? self.size >= 1 : isQuantity(self.size)\
+                        \ && quantity(self.size).isGreaterThan(quantity('0'))"
+                  storage:
+                    description: "Where backups are stored. Deleting the cluster does\
+                      \ not delete its backups."
+                    properties:
+                      claimName:
+                        description: "An existing PersistentVolumeClaim in this namespace.\
+                          \ Set either s3 or claimName."
+                        maxLength: 253
+                        pattern: "^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$"
+                        type: "string"
+                      encryptionSecretName:
+                        description: "A Secret whose entry named key holds at least\
+                          \ 32 random bytes. Backups are encrypted with this key and\
+                          \ cannot be restored without it, so keep a copy outside\
+                          \ Kubernetes."
+                        maxLength: 253
+                        pattern: "^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$"
+                        type: "string"
+                      s3:
+                        description: "A bucket in AWS S3 or an S3-compatible service.\
+                          \ Set either s3 or claimName."
+                        properties:
+                          bucket:
+                            description: "Name of an existing bucket, without s3://."
+                            maxLength: 63
+                            minLength: 3
+                            pattern: "^[-_.A-Za-z0-9]+$"
+                            type: "string"
+                          caSecretName:
+                            description: "A Secret whose ca.crt is the CA of the endpoint's\
+                              \ certificate. Default: the public CAs."
+                            maxLength: 253
+                            pattern: "^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$"
+                            type: "string"
+                          credentialsSecretName:
+                            description: "A Secret with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.\
+                              \ Default: the pod's workload identity."
+                            maxLength: 253
+                            pattern: "^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$"
+                            type: "string"
+                          endpoint:
+                            description: "URL of the S3 service, such as https://minio.storage.svc:9000.\
+                              \ Default: AWS S3."
+                            maxLength: 253
+                            pattern: "^https?://[^\\s,$]+$"
+                            type: "string"
+                          kmsKeyId:
+                            description: "ID of the KMS key to use with aws:kms."
+                            maxLength: 2048
+                            type: "string"
+                          pathStyle:
+                            description: "Whether to use path-style addressing, with\
+                              \ the bucket in the path instead of the host name. Default:\
+                              \ true if endpoint is set."
+                            type: "boolean"
+                          prefix:
+                            description: "Key prefix in the bucket. Each cluster writes\
+                              \ under PREFIX/CLUSTER_ID, so clusters can share a prefix."
+                            maxLength: 253
+                            pattern: "^[-_./:=+A-Za-z0-9]*$"
+                            type: "string"
+                          region:
+                            description: "Region. Default: AWS_REGION or us-east-1."
+                            maxLength: 63
+                            type: "string"
+                          serverSideEncryption:
+                            description: "Server-side encryption: AES256 or aws:kms.\
+                              \ Default: the bucket's setting."
+                            maxLength: 16
+                            pattern: "^(AES256|aws:kms)$"
+                            type: "string"
+                          serviceAccountName:
+                            description: "An existing ServiceAccount whose workload\
+                              \ identity has access to the bucket."
+                            maxLength: 253
+                            pattern: "^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$"
+                            type: "string"
+                        type: "object"
+                    type: "object"
+                    x-kubernetes-validations:
+                    - message: "set exactly one of s3.bucket and claimName"
+                      rule: "has(self.s3) ? has(self.s3.bucket) && !has(self.claimName)\
+                        \ : has(self.claimName)"
+                required:
+                - "storage"
+                type: "object"
+                x-kubernetes-validations:
+                - message: "schedule must be five cron fields in UTC, such as '30\
+                    \ 3 * * MON-FRI' or '0 */6 * * *', or @hourly, @daily, @weekly\
+                    \ or @monthly; seconds, time zones, ? and @every are not supported"
+                  rule: "!has(self.schedule) || self.schedule.matches('^(@(hourly|daily|weekly|monthly)|[-*/,0-9A-Za-z]+(\
+                    \ [-*/,0-9A-Za-z]+){4})$')"
+              clientService:
+                description: "The Service that clients connect to. Changes apply without\
+                  \ a restart."
+                properties:
+                  annotations:
+                    additionalProperties:
+                      type: "string"
+                    description: "Additional annotations for the Service, such as\
+                      \ load balancer settings."
+                    type: "object"
+                  ipFamilies:
+                    description: "IP families of the Service: IPv4, IPv6 or both.\
+                      \ Default: the Kubernetes default."
+                    items:
+                      maxLength: 4
+                      pattern: "^IPv[46]$"
+                      type: "string"
+                    maxItems: 2
+                    type: "array"
+                  ipFamilyPolicy:
+                    description: "IP family policy of the Service: SingleStack, PreferDualStack\
+                      \ or RequireDualStack. Default: the Kubernetes default."
+                    maxLength: 16
+                    pattern: "^(SingleStack|PreferDualStack|RequireDualStack)$"
+                    type: "string"
+                  type:
+                    description: "Service type: ClusterIP, NodePort or LoadBalancer.\
+                      \ The last two expose the store outside Kubernetes; without\
+                      \ spec.tls, anyone who can connect can read and write all keys.\
+                      \ Default: ClusterIP."
+                    maxLength: 16
+                    pattern: "^(ClusterIP|NodePort|LoadBalancer)$"
+                    type: "string"
+                type: "object"
+              image:
+                description: "The store's container image. A change causes a rolling\
+                  \ update."
+                properties:
+                  digest:
+                    description: "Image digest. Set either tag or digest."
+                    maxLength: 71
+                    pattern: "^sha256:[0-9a-f]{64}$"
+                    type: "string"
+                  pullPolicy:
+                    description: "Image pull policy. Default: IfNotPresent."
+                    enum:
+                    - "Always"
+                    - "IfNotPresent"
+                    - "Never"
+                    type: "string"
+                  pullSecrets:
+                    description: "Secrets in the cluster's namespace that hold registry\
+                      \ credentials."
+                    items:
+                      properties:
+                        name:
+                          description: "Name of the Secret."
+                          maxLength: 253
+                          minLength: 1
+                          type: "string"
+                      required:
+                      - "name"
+                      type: "object"
+                    maxItems: 10
+                    type: "array"
+                  repository:
+                    description: "Image registry and name, without a tag. Default:\
+                      \ the operator's setting (coxswain/store-node)."
+                    maxLength: 255
+                    minLength: 1
+                    type: "string"
+                  tag:
+                    description: "Image tag. Default: the cluster's version."
+                    maxLength: 128
+                    pattern: "^[A-Za-z0-9_][A-Za-z0-9._-]*$"
+                    type: "string"
+                type: "object"
+                x-kubernetes-validations:
+                - message: "set image.tag or image.digest, not both: they could refer\
+                    \ to different images"
+                  rule: "!(has(self.tag) && has(self.digest))"
+              import:
+                description: "A running etcd to migrate from. The new cluster replicates\
+                  \ it until a StoreTask with finishImport switches over."
+                properties:
+                  credentialsSecretName:
+                    description: "A Secret with the credentials for root access to\
+                      \ the source etcd: ca.crt, tls.crt, tls.key, username and password,\
+                      \ as needed."
+                    maxLength: 253
+                    pattern: "^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$"
+                    type: "string"
+                  endpoints:
+                    description: "Client URLs of the source etcd. List the members\
+                      \ themselves, because a Service drops them while they are fenced\
+                      \ during the switchover."
+                    items:
+                      maxLength: 253
+                      pattern: "^https?://[^\\s,$]+$"
+                      type: "string"
+                    maxItems: 16
+                    minItems: 1
+                    type: "array"
+                  learner:
+                    description: "Experimental. Replicates as a learner of etcd 3.6\
+                      \ or 3.7 instead of as a client, so that users can change during\
+                      \ the import."
+                    properties:
+                      peerURL:
+                        description: "The URL at which etcd's members reach the importer.\
+                          \ It must route to port 2380 of the Service NAME-import.\
+                          \ Default: that Service's in-cluster DNS name."
+                        maxLength: 253
+                        pattern: "^https?://[^\\s,$]+$"
+                        type: "string"
+                      secretName:
+                        description: "A Secret with ca.crt, tls.crt and tls.key. Required\
+                          \ if etcd uses peer TLS."
+                        maxLength: 253
+                        pattern: "^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$"
+                        type: "string"
+                    type: "object"
+                required:
+                - "endpoints"
+                type: "object"
+                x-kubernetes-validations:
+                - message: "learner cannot be added or removed during an import: delete\
+                    \ the StoreCluster and its volumes, and create it again"
+                  rule: "has(self.learner) == has(oldSelf.learner)"
+              leadership:
+                description: "Placement preferences for the leader. Changes apply\
+                  \ without a restart."
+                properties:
+                  avoid:
+                    description: "Members (such as config-2), nodes or zones that\
+                      \ should host the leader only if no other can."
+                    items:
+                      maxLength: 253
+                      minLength: 1
+                      type: "string"
+                    maxItems: 50
+                    type: "array"
+                  preferredZones:
+                    description: "Zones that the leader should be in, such as those\
+                      \ with the most clients."
+                    items:
+                      maxLength: 63
+                      minLength: 1
+                      type: "string"
+                    maxItems: 20
+                    type: "array"
+                type: "object"
+              networkPolicy:
+                description: "A NetworkPolicy that admits only the listed clients,\
+                  \ the members and the operator. Without it, any pod in the Kubernetes\
+                  \ cluster can connect. Changes apply without a restart."
+                properties:
+                  clients:
+                    description: "Peers that may connect to port 2379, in the format\
+                      \ of a NetworkPolicy's ingress from. Include anything that scrapes\
+                      \ metrics from that port. The members and the operator are always\
+                      \ allowed. Default: all pods in the cluster's namespace."
+                    items:
+                      type: "object"
+                      x-kubernetes-preserve-unknown-fields: true
+                    maxItems: 100
+                    type: "array"
+                  enabled:
+                    default: true
+                    description: "Whether to create the NetworkPolicy. Default: true\
+                      \ if networkPolicy is set."
+                    type: "boolean"
+                type: "object"
+              paused:
+                description: "Stops the operator from changing the cluster. The operator\
+                  \ keeps updating the status."
+                type: "boolean"
+              pod:
+                description: "Settings of the member pods. A change causes a rolling\
+                  \ update."
+                properties:
+                  affinity:
+                    description: "Node affinity, pod affinity and pod anti-affinity,\
+                      \ as in a pod spec."
+                    type: "object"
+                    x-kubernetes-preserve-unknown-fields: true
+                  annotations:
+                    additionalProperties:
+                      type: "string"
+                    description: "Additional pod annotations. They cannot override\
+                      \ the operator's own."
+                    type: "object"
+                  env:
+                    description: "Additional environment variables for the store container,\
+                      \ such as JAVA_TOOL_OPTIONS."
+                    items:
+                      properties:
+                        name:
+                          description: "Name of the variable."
+                          maxLength: 253
+                          minLength: 1
+                          type: "string"
+                        value:
+                          description: "Value of the variable."
+                          maxLength: 32768
+                          type: "string"
+                        valueFrom:
+                          description: "Source of the value, as in a pod spec."
+                          type: "object"
+                          x-kubernetes-preserve-unknown-fields: true
+                      required:
+                      - "name"
+                      type: "object"
+                      x-kubernetes-validations:
+                      - message: "env cannot set POD_NAME or ETCD_ variables other\
+                          \ than ETCD_LOG_LEVEL and ETCD_METRICS, because the operator\
+                          \ configures the members; use spec.store and spec.timing\
+                          \ instead"
+                        rule: "self.name in ['ETCD_LOG_LEVEL', 'ETCD_METRICS'] ||\
+                          \ self.name != 'POD_NAME' && !self.name.startsWith('ETCD_')"
+                    maxItems: 100
+                    type: "array"
+                    x-kubernetes-list-map-keys:
+                    - "name"
+                    x-kubernetes-list-type: "map"
+                  labels:
+                    additionalProperties:
+                      type: "string"
+                    description: "Additional labels for member and helper pods. They\
+                      \ cannot override the operator's own."
+                    type: "object"
+                  nodeSelector:
+                    additionalProperties:
+                      type: "string"
+                    description: "Node labels required to schedule a member, as in\
+                      \ a pod spec."
+                    type: "object"
+                  priorityClassName:
+                    description: "PriorityClass of the member pods."
+                    maxLength: 253
+                    type: "string"
+                  resources:
+                    description: "CPU, memory and ephemeral storage of the store container.\
+                      \ Default: requests of 100m and 384Mi, and a memory limit of\
+                      \ 768Mi, which is raised if the request is larger. A limit of\
+                      \ 256Mi is accepted, but use 384Mi or more: under load, a member\
+                      \ needs up to 342Mi."
+                    properties:
+                      limits:
+                        description: "Maximum resources that the container may use."
+                        properties:
+                          cpu:
+                            anyOf:
+                            - type: "integer"
+                            - type: "string"
+                            description: "CPU in cores, such as 500m, '0.5' or 2."
+                            x-kubernetes-int-or-string: true
+                          ephemeral-storage:
+                            anyOf:
+                            - type: "integer"
+                            - type: "string"
+                            description: "Space on the node's disk, such as 4Gi. Members\
+                              \ need it only for logs. The backup agent gets the same\
+                              \ amount, and needs more unless backup.scratch is set."
+                            x-kubernetes-int-or-string: true
+                          memory:
+                            anyOf:
+                            - type: "integer"
+                            - type: "string"
+                            description: "Memory in bytes, such as 512Mi or 1.5Gi."
+                            x-kubernetes-int-or-string: true
+                        type: "object"
+                        x-kubernetes-validations:
+                        - message: "cpu must be a quantity such as 2, 0.5 or 500m;\
+                            \ remove the field to use the default"
+                          rule: "!has(self.cpu) || (type(self.cpu) == int ? self.cpu\
+                            \ >= 0 : isQuantity(self.cpu) && !quantity(self.cpu).isLessThan(quantity('0')))"
+                        - message: "memory must be a quantity such as 512Mi, 1.5Gi\
+                            \ or 1G; remove the field to use the default"
+                          rule: "!has(self.memory) || (type(self.memory) == int ?\
+                            \ self.memory >= 0 : isQuantity(self.memory) && !quantity(self.memory).isLessThan(quantity('0')))"
+                        - message: "ephemeral-storage must be a quantity such as 512Mi\
+                            \ or 4Gi"
+                          rule: "!has(self.ephemeral__dash__storage) || (type(self.ephemeral__dash__storage)\
+                            \ == int ? self.ephemeral__dash__storage >= 0 : isQuantity(self.ephemeral__dash__storage)\
+                            \ && !quantity(self.ephemeral__dash__storage).isLessThan(quantity('0')))"
+                      requests:
+                        description: "Resources that the scheduler reserves for the\
+                          \ container."
+                        properties:
+                          cpu:
+                            anyOf:
+                            - type: "integer"
+                            - type: "string"
+                            description: "CPU in cores, such as 500m, '0.5' or 2."
+                            x-kubernetes-int-or-string: true
+                          ephemeral-storage:
+                            anyOf:
+                            - type: "integer"
+                            - type: "string"
+                            description: "Space on the node's disk, such as 4Gi. Members\
+                              \ need it only for logs. The backup agent gets the same\
+                              \ amount, and needs more unless backup.scratch is set."
+                            x-kubernetes-int-or-string: true
+                          memory:
+                            anyOf:
+                            - type: "integer"
+                            - type: "string"
+                            description: "Memory in bytes, such as 512Mi or 1.5Gi."
+                            x-kubernetes-int-or-string: true
+                        type: "object"
+                        x-kubernetes-validations:
+                        - message: "cpu must be a quantity such as 2, 0.5 or 500m;\
+                            \ remove the field to use the default"
+                          rule: "!has(self.cpu) || (type(self.cpu) == int ? self.cpu\
+                            \ >= 0 : isQuantity(self.cpu) && !quantity(self.cpu).isLessThan(quantity('0')))"
+                        - message: "memory must be a quantity such as 512Mi, 1.5Gi\
+                            \ or 1G; remove the field to use the default"
+                          rule: "!has(self.memory) || (type(self.memory) == int ?\
+                            \ self.memory >= 0 : isQuantity(self.memory) && !quantity(self.memory).isLessThan(quantity('0')))"
+                        - message: "ephemeral-storage must be a quantity such as 512Mi\
+                            \ or 4Gi"
+                          rule: "!has(self.ephemeral__dash__storage) || (type(self.ephemeral__dash__storage)\
+                            \ == int ? self.ephemeral__dash__storage >= 0 : isQuantity(self.ephemeral__dash__storage)\
+                            \ && !quantity(self.ephemeral__dash__storage).isLessThan(quantity('0')))"
+                    type: "object"
+                    x-kubernetes-validations:
+                    - message: "resources.requests must not exceed resources.limits:\
+                        \ lower the request or raise the limit"
+                      rule: "!has(self.requests) || !has(self.limits) || ((!has(self.requests.cpu)\
+                        \ || !has(self.limits.cpu) || !(type(self.requests.cpu) ==\
+                        \ int || isQuantity(self.requests.cpu)) || !(type(self.limits.cpu)\
+                        \ == int || isQuantity(self.limits.cpu)) || (type(self.requests.cpu)\
+                        \ == int ? quantity('0').add(self.requests.cpu) : quantity(self.requests.cpu)).compareTo(type(self.limits.cpu)\
+                        \ == int ? quantity('0').add(self.limits.cpu) : quantity(self.limits.cpu))\
+                        \ <= 0) && (!has(self.requests.memory) || !has(self.limits.memory)\
+                        \ || !(type(self.requests.memory) == int || isQuantity(self.requests.memory))\
+                        \ || !(type(self.limits.memory) == int || isQuantity(self.limits.memory))\
+                        \ || (type(self.requests.memory) == int ? quantity('0').add(self.requests.memory)\
+                        \ : quantity(self.requests.memory)).compareTo(type(self.limits.memory)\
+                        \ == int ? quantity('0').add(self.limits.memory) : quantity(self.limits.memory))\
+                        \ <= 0))"
+                    - message: "resources.limits.memory must be at least 256Mi, and\
+                        \ members can be OOM-killed below 342Mi; set 384Mi or more,\
+                        \ or remove the field to use the default of 768Mi"
+                      rule: "!has(self.limits) || !has(self.limits.memory) || !(type(self.limits.memory)\
+                        \ == int || isQuantity(self.limits.memory)) || !(type(self.limits.memory)\
+                        \ == int ? quantity('0').add(self.limits.memory) : quantity(self.limits.memory)).isLessThan(quantity('256Mi'))"
+                  securityContext:
+                    description: "Security context of member and helper pods, as in\
+                      \ a pod spec. Each field overrides its default: runAsNonRoot,\
+                      \ the RuntimeDefault seccomp profile, runAsUser 65532, and a\
+                      \ runAsGroup and fsGroup equal to runAsUser. On OpenShift, or\
+                      \ with {}, the three IDs have no default, so that the platform\
+                      \ can assign them."
+                    type: "object"
+                    x-kubernetes-preserve-unknown-fields: true
+                  tolerations:
+                    description: "Tolerations for node taints, as in a pod spec."
+                    items:
+                      type: "object"
+                      x-kubernetes-preserve-unknown-fields: true
+                    maxItems: 50
+                    type: "array"
+                  topologySpreadConstraints:
+                    description: "Topology spread constraints, as in a pod spec. A\
+                      \ constraint without a labelSelector selects this cluster's\
+                      \ members. Default: best-effort spreading across zones and nodes."
+                    items:
+                      type: "object"
+                      x-kubernetes-preserve-unknown-fields: true
+                    maxItems: 10
+                    type: "array"
+                type: "object"
+              replicas:
+                default: 3
+                description: "Number of voting members: 1, 3, 5, 7 or 9. The operator\
+                  \ scales one member at a time; a new member joins as a learner and\
+                  \ is promoted once it has caught up. 0 hibernates the cluster: all\
+                  \ members stop and keep their volumes until you scale up again."
+                maximum: 9.0
+                minimum: 0.0
+                type: "integer"
+              restore:
+                description: "Backup to bootstrap a new cluster from. Ignored after\
+                  \ bootstrap."
+                properties:
+                  at:
+                    description: "The point in time to restore to. Default: the named\
+                      \ backup, or else the latest restorable time."
+                    properties:
+                      revision:
+                        description: "Restores exactly this revision."
+                        minimum: 1.0
+                        type: "integer"
+                      time:
+                        description: "Restores the writes made up to this time, such\
+                          \ as 2026-12-25T04:00:00Z."
+                        maxLength: 40
+                        type: "string"
+                    type: "object"
+                    x-kubernetes-validations:
+                    - message: "set exactly one of time and revision"
+                      rule: "has(self.time) != has(self.revision)"
+                    - message: "time must be a date and a time with a time zone, such\
+                        \ as 2026-12-25T04:00:00Z or 2026-12-25 05:00 +01:00"
+                      rule: "!has(self.time) || self.time.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}[Tt\
+                        \ ][0-9:.]{5,} ?([Zz]|UTC|[-+][0-9]{2}(:?[0-9]{2})?)$')"
+                  bumpRevision:
+                    description: "Amount to add to the restored revision. Earlier\
+                      \ revisions are marked compacted, so that no client sees a revision\
+                      \ twice. 0 keeps revisions and history. Default: 1000000000."
+                    maximum: 1.0E15
+                    minimum: 0.0
+                    type: "integer"
+                  from:
+                    description: "The backups to restore from. Default: the storage\
+                      \ in spec.backup."
+                    properties:
+                      backup:
+                        description: "Name of a StoreBackup in this namespace."
+                        maxLength: 253
+                        pattern: "^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$"
+                        type: "string"
+                      clusterId:
+                        description: "ID of the source cluster. Required if the storage\
+                          \ holds backups of several clusters; the status then lists\
+                          \ them. Default in a StoreTask: the current cluster's ID."
+                        maxLength: 16
+                        pattern: "^[0-9a-f]{1,16}$"
+                        type: "string"
+                      file:
+                        description: "Path of a file written by etcdctl snapshot save,\
+                          \ relative to the storage prefix."
+                        maxLength: 253
+                        pattern: "^[-_./:=+A-Za-z0-9]*$"
+                        type: "string"
+                      storage:
+                        description: "The backup storage, as in spec.backup.storage\
+                          \ of the source cluster. Cannot be combined with backup."
+                        properties:
+                          claimName:
+                            description: "An existing PersistentVolumeClaim in this\
+                              \ namespace. Set either s3 or claimName."
+                            maxLength: 253
+                            pattern: "^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$"
+                            type: "string"
+                          encryptionSecretName:
+                            description: "A Secret whose entry named key holds at\
+                              \ least 32 random bytes. Backups are encrypted with\
+                              \ this key and cannot be restored without it, so keep\
+                              \ a copy outside Kubernetes."
+                            maxLength: 253
+                            pattern: "^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$"
+                            type: "string"
+                          s3:
+                            description: "A bucket in AWS S3 or an S3-compatible service.\
+                              \ Set either s3 or claimName."
+                            properties:
+                              bucket:
+                                description: "Name of an existing bucket, without\
+                                  \ s3://."
+                                maxLength: 63
+                                minLength: 3
+                                pattern: "^[-_.A-Za-z0-9]+$"
+                                type: "string"
+                              caSecretName:
+                                description: "A Secret whose ca.crt is the CA of the\
+                                  \ endpoint's certificate. Default: the public CAs."
+                                maxLength: 253
+                                pattern: "^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$"
+                                type: "string"
+                              credentialsSecretName:
+                                description: "A Secret with AWS_ACCESS_KEY_ID and\
+                                  \ AWS_SECRET_ACCESS_KEY. Default: the pod's workload\
+                                  \ identity."
+                                maxLength: 253
+                                pattern: "^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$"
+                                type: "string"
+                              endpoint:
+                                description: "URL of the S3 service, such as https://minio.storage.svc:9000.\
+                                  \ Default: AWS S3."
+                                maxLength: 253
+                                pattern: "^https?://[^\\s,$]+$"
+                                type: "string"
+                              kmsKeyId:
+                                description: "ID of the KMS key to use with aws:kms."
+                                maxLength: 2048
+                                type: "string"
+                              pathStyle:
+                                description: "Whether to use path-style addressing,\
+                                  \ with the bucket in the path instead of the host\
+                                  \ name. Default: true if endpoint is set."
+                                type: "boolean"
+                              prefix:
+                                description: "Key prefix in the bucket. Each cluster\
+                                  \ writes under PREFIX/CLUSTER_ID, so clusters can\
+                                  \ share a prefix."
+                                maxLength: 253
+                                pattern: "^[-_./:=+A-Za-z0-9]*$"
+                                type: "string"
+                              region:
+                                description: "Region. Default: AWS_REGION or us-east-1."
+                                maxLength: 63
+                                type: "string"
+                              serverSideEncryption:
+                                description: "Server-side encryption: AES256 or aws:kms.\
+                                  \ Default: the bucket's setting."
+                                maxLength: 16
+                                pattern: "^(AES256|aws:kms)$"
+                                type: "string"
+                              serviceAccountName:
+                                description: "An existing ServiceAccount whose workload\
+                                  \ identity has access to the bucket."
+                                maxLength: 253
+                                pattern: "^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$"
+                                type: "string"
+                            type: "object"
+                        type: "object"
+                        x-kubernetes-validations:
+                        - message: "set exactly one of s3.bucket and claimName"
+                          rule: "has(self.s3) ? has(self.s3.bucket) && !has(self.claimName)\
+                            \ : has(self.claimName)"
+                    type: "object"
+                    x-kubernetes-validations:
+                    - message: "backup cannot be combined with storage, clusterId\
+                        \ or file, because a StoreBackup records its own location"
+                      rule: "!has(self.backup) || !(has(self.storage) || has(self.clusterId)\
+                        \ || has(self.file))"
+                type: "object"
+              storage:
+                description: "The persistent volume of each member."
+                properties:
+                  adoptExisting:
+                    description: "Whether to start from the volumes that a deleted\
+                      \ StoreCluster of the same name left behind. If false, such\
+                      \ volumes block the cluster's creation and are left untouched.\
+                      \ Default: false."
+                    type: "boolean"
+                  retention:
+                    description: "Whether PVCs are kept or deleted after a scale-down\
+                      \ or deletion."
+                    properties:
+                      whenDeleted:
+                        default: "Retain"
+                        description: "What happens to the PVCs and Secrets when the\
+                          \ StoreCluster is deleted. With Retain, applying the same\
+                          \ manifest with storage.adoptExisting brings the cluster\
+                          \ back."
+                        enum:
+                        - "Delete"
+                        - "Retain"
+                        type: "string"
+                      whenScaled:
+                        default: "Delete"
+                        description: "What happens to a member's PVC on scale-down.\
+                          \ With Retain, delete the PVC yourself before you scale\
+                          \ up to that ordinal again."
+                        enum:
+                        - "Delete"
+                        - "Retain"
+                        type: "string"
+                    type: "object"
+                  size:
+                    anyOf:
+                    - type: "integer"
+                    - type: "string"
+                    description: "Size of each member's volume, such as 8Gi. If the\
+                      \ size shrinks or the volumes cannot be expanded, the operator\
+                      \ migrates members to new volumes one at a time."
+                    x-kubernetes-int-or-string: true
+                  storageClassName:
+                    description: "StorageClass of the volumes. Changing it migrates\
+                      \ members to new volumes one at a time. Default: the default\
+                      \ StorageClass."
+                    maxLength: 253
+                    type: "string"
+                required:
+                - "size"
+                type: "object"
+                x-kubernetes-validations:
+                - fieldPath: ".size"
+                  message: "storage.size must be a quantity above 0, such as 8Gi,\
+                    \ 1.5Gi or 500M"
+                  rule: "type(self.size) == int ? self.size > 0 : isQuantity(self.size)\
+                    \ && quantity(self.size).isGreaterThan(quantity('0'))"
+              store:
+                description: "Storage quota, history compaction, request limits and\
+                  \ corruption checks."
+                properties:
+                  compaction:
+                    description: "Automatic compaction of old revisions. Changes apply\
+                      \ without a restart."
+                    properties:
+                      retention:
+                        description: "How long old revisions can be read and watched\
+                          \ before they are compacted, such as 5m or 1h30m. 0 disables\
+                          \ automatic compaction: history then grows until a client\
+                          \ compacts it. Default: 5m."
+                        maxLength: 20
+                        pattern: "^(0|([1-9][0-9]{0,3}h)?([1-9][0-9]{0,4}m)?([1-9][0-9]{0,5}s)?)$"
+                        type: "string"
+                    type: "object"
+                  corruptionCheckInterval:
+                    description: "Interval at which the leader compares the hashes\
+                      \ of all members' data, such as 30m or 12h (--corrupt-check-time).\
+                      \ A difference raises etcd's CORRUPT alarm. 0 disables the check.\
+                      \ A change causes a rolling update. Default: 1h, or 0 for a\
+                      \ cluster that was created by operator 0.1."
+                    maxLength: 20
+                    pattern: "^(0|[1-9][0-9]{0,3}h([0-9]{1,2}m)?([0-9]{1,2}s)?|[1-9][0-9]{0,4}m([0-9]{1,2}s)?|[1-9][0-9]{0,5}s)$"
+                    type: "string"
+                  maxRequestBytes:
+                    description: "Maximum size of a client request in bytes, from\
+                      \ 64 KiB to 10 MiB (--max-request-bytes). A change causes a\
+                      \ rolling update. Default: 1572864."
+                    maximum: 1.048576E7
+                    minimum: 65536.0
+                    type: "integer"
+                  maxTxnOps:
+                    description: "Maximum number of operations in a transaction (--max-txn-ops).\
+                      \ A change causes a rolling update. Default: 128."
+                    maximum: 65536.0
+                    minimum: 1.0
+                    type: "integer"
+                  quota:
+                    anyOf:
+                    - type: "integer"
+                    - type: "string"
+                    description: "Storage quota of each member. Above it, the cluster\
+                      \ raises etcd's NOSPACE alarm and rejects writes. At most half\
+                      \ of storage.size. Changes apply without a restart. Default:\
+                      \ 40 % of storage.size, up to 8Gi."
+                    x-kubernetes-int-or-string: true
+                  watchProgressNotifyInterval:
+                    description: "Interval between progress notifications to an idle\
+                      \ watch that requests them, such as 500ms, 5s or 1m30s (--watch-progress-notify-interval).\
+                      \ A change causes a rolling update. Default: 10m."
+                    maxLength: 20
+                    pattern: "^([1-9][0-9]{0,3}h([0-9]{1,2}m)?([0-9]{1,2}s)?|[1-9][0-9]{0,4}m([0-9]{1,2}s)?|[1-9][0-9]{0,5}s|[1-9][0-9]{2,5}ms)$"
+                    type: "string"
+                type: "object"
+                x-kubernetes-validations:
+                - fieldPath: ".quota"
+                  message: "store.quota must be a quantity above 0, such as 2Gi, 1.5Gi\
+                    \ or 500M"
+                  rule: "!has(self.quota) || (type(self.quota) == int ? self.quota\
+                    \ > 0 : isQuantity(self.quota) && quantity(self.quota).isGreaterThan(quantity('0')))"
+              timing:
+                description: "Raft heartbeat interval and election timeout."
+                properties:
+                  electionMillis:
+                    description: "Election timeout in milliseconds: how long a follower\
+                      \ waits without a heartbeat before it starts an election. At\
+                      \ least 5 times heartbeatMillis. Only for mode Fixed."
+                    maximum: 50000.0
+                    minimum: 50.0
+                    type: "integer"
+                  heartbeatMillis:
+                    description: "Heartbeat interval in milliseconds. Only for mode\
+                      \ Fixed."
+                    maximum: 10000.0
+                    minimum: 10.0
+                    type: "integer"
+                  maxElectionMillis:
+                    description: "The longest election timeout that Auto may choose,\
+                      \ in milliseconds."
+                    maximum: 50000.0
+                    minimum: 300.0
+                    type: "integer"
+                  minHeartbeatMillis:
+                    description: "The shortest heartbeat interval that Auto may choose,\
+                      \ in milliseconds."
+                    maximum: 10000.0
+                    minimum: 20.0
+                    type: "integer"
+                  mode:
+                    default: "Auto"
+                    description: "Auto: the leader tunes the heartbeat interval and\
+                      \ election timeout from measurements. Fixed: heartbeatMillis\
+                      \ and electionMillis apply, without a restart. Observe: the\
+                      \ values stay unchanged, and status.timing.recommended shows\
+                      \ what Auto would set."
+                    enum:
+                    - "Auto"
+                    - "Fixed"
+                    - "Observe"
+                    type: "string"
+                  profile:
+                    description: "Trade-off between failover time and leader changes.\
+                      \ Standard: a timeout of ten round trips, as etcd recommends,\
+                      \ unless recurring stalls call for another. Fast: five round\
+                      \ trips, heartbeats from 20 ms, and a leader change for a smaller\
+                      \ gain. Default: Standard."
+                    enum:
+                    - "Fast"
+                    - "Standard"
+                    type: "string"
+                type: "object"
+                x-kubernetes-validations:
+                - message: "timing.mode Fixed requires both heartbeatMillis and electionMillis"
+                  rule: "self.mode != 'Fixed' || (has(self.heartbeatMillis) && has(self.electionMillis))"
+                - message: "heartbeatMillis and electionMillis require timing.mode\
+                    \ Fixed: remove them, or set mode to Fixed"
+                  rule: "self.mode == 'Fixed' || (!has(self.heartbeatMillis) && !has(self.electionMillis))"
+                - message: "electionMillis must be at least 5 times heartbeatMillis,\
+                    \ so that one late heartbeat does not start an election"
+                  rule: "!has(self.heartbeatMillis) || !has(self.electionMillis) ||\
+                    \ self.electionMillis >= 5 * self.heartbeatMillis"
+                - message: "maxElectionMillis must be at least 5 times minHeartbeatMillis;\
+                    \ otherwise no valid timeout fits within the bounds"
+                  rule: "!has(self.minHeartbeatMillis) || !has(self.maxElectionMillis)\
+                    \ || self.maxElectionMillis >= 5 * self.minHeartbeatMillis"
+              tls:
+                description: "Mutual TLS (mTLS) for client and peer connections; {}\
+                  \ enables it with defaults. Clients then need the certificate in\
+                  \ the Secret NAME-client-tls. Without TLS, anyone who can reach\
+                  \ port 2379 can read and write all keys, and traffic is not encrypted."
+                properties:
+                  allowPlaintext:
+                    description: "Whether members also accept client and peer connections\
+                      \ without TLS. Use it while you enable or disable TLS on a running\
+                      \ cluster. Default: false."
+                    type: "boolean"
+                  authorityTrustDelay:
+                    description: "During CA rotation, how long the new CA is trusted\
+                      \ before it signs certificates. Clients that keep a copy of\
+                      \ ca.crt must update it within this time. Default: 168h."
+                    maxLength: 20
+                    pattern: "^([1-9][0-9]{0,3}h)?([1-9][0-9]{0,4}m)?([1-9][0-9]{0,5}s)?$"
+                    type: "string"
+                  clientCASecretName:
+                    description: "A Secret in this namespace whose ca.crt holds additional\
+                      \ CAs to trust for client certificates. A certificate's common\
+                      \ name is its user name, so anyone who can obtain a certificate\
+                      \ for root from these CAs has full access."
+                    maxLength: 253
+                    pattern: "^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$"
+                    type: "string"
+                  hosts:
+                    description: "Additional DNS names or IPv4 addresses for the server\
+                      \ certificate, such as those of a load balancer. In-cluster\
+                      \ names are included automatically."
+                    items:
+                      maxLength: 253
+                      pattern: "^((\\*\\.)?([A-Za-z0-9]([-A-Za-z0-9]*[A-Za-z0-9])?\\\
+                        .)*[A-Za-z]([-A-Za-z0-9]*[A-Za-z0-9])?|((25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])\\\
+                        .){3}(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9]))$"
+                      type: "string"
+                    maxItems: 20
+                    type: "array"
+                  peer:
+                    description: "Source of the certificate that members present to\
+                      \ each other. Default: the operator issues it."
+                    properties:
+                      issuerRef:
+                        description: "A cert-manager issuer. The operator requests\
+                          \ a certificate with the required names from it."
+                        properties:
+                          group:
+                            description: "API group of the issuer. Default: cert-manager.io."
+                            maxLength: 253
+                            type: "string"
+                          kind:
+                            description: "Issuer, ClusterIssuer, or the kind of an\
+                              \ external issuer. Default: Issuer."
+                            maxLength: 63
+                            type: "string"
+                          name:
+                            description: "Name of the issuer."
+                            maxLength: 253
+                            pattern: "^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$"
+                            type: "string"
+                        required:
+                        - "name"
+                        type: "object"
+                      secretName:
+                        description: "A Secret in this namespace with tls.crt, tls.key\
+                          \ and ca.crt. You renew it; the operator validates and copies\
+                          \ it."
+                        maxLength: 253
+                        pattern: "^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$"
+                        type: "string"
+                    type: "object"
+                    x-kubernetes-validations:
+                    - message: "set exactly one of issuerRef and secretName, or omit\
+                        \ the field to have the operator issue the certificate"
+                      rule: "has(self.issuerRef) != has(self.secretName)"
+                  server:
+                    description: "Source of the certificate that members present to\
+                      \ clients. Default: the operator issues it."
+                    properties:
+                      issuerRef:
+                        description: "A cert-manager issuer. The operator requests\
+                          \ a certificate with the required names from it."
+                        properties:
+                          group:
+                            description: "API group of the issuer. Default: cert-manager.io."
+                            maxLength: 253
+                            type: "string"
+                          kind:
+                            description: "Issuer, ClusterIssuer, or the kind of an\
+                              \ external issuer. Default: Issuer."
+                            maxLength: 63
+                            type: "string"
+                          name:
+                            description: "Name of the issuer."
+                            maxLength: 253
+                            pattern: "^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$"
+                            type: "string"
+                        required:
+                        - "name"
+                        type: "object"
+                      secretName:
+                        description: "A Secret in this namespace with tls.crt, tls.key\
+                          \ and ca.crt. You renew it; the operator validates and copies\
+                          \ it."
+                        maxLength: 253
+                        pattern: "^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$"
+                        type: "string"
+                    type: "object"
+                    x-kubernetes-validations:
+                    - message: "set exactly one of issuerRef and secretName, or omit\
+                        \ the field to have the operator issue the certificate"
+                      rule: "has(self.issuerRef) != has(self.secretName)"
+                type: "object"
+              update:
+                description: "Update strategy for changes that require a member restart."
+                properties:
+                  minStableSeconds:
+                    default: 10
+                    description: "How many seconds all members must be healthy before\
+                      \ the next one restarts. Only for QuorumAware."
+                    maximum: 3600.0
+                    minimum: 5.0
+                    type: "integer"
+                  type:
+                    default: "QuorumAware"
+                    description: "QuorumAware: the operator performs a rolling update,\
+                      \ with the leader last. OnDelete: a member is updated when you\
+                      \ delete its pod."
+                    enum:
+                    - "OnDelete"
+                    - "QuorumAware"
+                    type: "string"
+                  windows:
+                    description: "Maintenance windows for restarts and volume migrations\
+                      \ of healthy members, in UTC, such as 22:00-04:00 (daily), Sat\
+                      \ 01:00-05:00 or Mon-Fri 02:00-03:00. Repairs do not wait for\
+                      \ a window. Default: any time."
+                    items:
+                      maxLength: 32
+                      pattern: "^((Mon|Tue|Wed|Thu|Fri|Sat|Sun)(-(Mon|Tue|Wed|Thu|Fri|Sat|Sun))?\
+                        \ )?([01][0-9]|2[0-3]):[0-5][0-9]-([01][0-9]|2[0-3]):[0-5][0-9]$"
+                      type: "string"
+                    maxItems: 20
+                    type: "array"
+                type: "object"
+              version:
+                description: "Store version, which is also the image tag unless image\
+                  \ overrides it. A change causes a rolling update; upgrade one minor\
+                  \ version at a time. If empty, the operator records its own version\
+                  \ when it creates the cluster, so upgrading the operator does not\
+                  \ upgrade the cluster."
+                maxLength: 64
+                pattern: "^([0-9]+\\.[0-9]+\\.[0-9]+(-[0-9A-Za-z.-]+)?)?$"
+                type: "string"
+            required:
+            - "storage"
+            type: "object"
+            x-kubernetes-validations:
+            - fieldPath: ".replicas"
+              message: "replicas must be odd (1, 3, 5, 7 or 9), or 0 to hibernate:\
+                \ an even number needs a larger quorum without tolerating more failures"
+              rule: "self.replicas == 0 || self.replicas % 2 == 1"
+            - message: "store.quota must be at most half of storage.size: compaction,\
+                \ snapshots and the WAL need the rest"
+              rule: "!has(self.store) || !has(self.store.quota) || !(type(self.store.quota)\
+                \ == int || isQuantity(self.store.quota)) || !(type(self.storage.size)\
+                \ == int || isQuantity(self.storage.size)) || (type(self.store.quota)\
+                \ == int ? quantity('0').add(self.store.quota).add(self.store.quota)\
+                \ : quantity(self.store.quota).add(quantity(self.store.quota))).compareTo(type(self.storage.size)\
+                \ == int ? quantity('0').add(self.storage.size) : quantity(self.storage.size))\
+                \ <= 0"
+            - fieldPath: ".tls"
+              message: "adding or removing tls in one step would disconnect clients:\
+                \ first set tls: {allowPlaintext: true}, and continue after all clients\
+                \ have switched"
+              rule: "has(self.tls) == has(oldSelf.tls) || (has(self.tls) && has(self.tls.allowPlaintext)\
+                \ && self.tls.allowPlaintext) || (has(oldSelf.tls) && has(oldSelf.tls.allowPlaintext)\
+                \ && oldSelf.tls.allowPlaintext)"
+            - fieldPath: ".auth"
+              message: "auth requires tls, which encrypts passwords and lets the operator\
+                \ authenticate with a certificate: set tls first"
+              rule: "!has(self.auth) || has(self.tls)"
+            - fieldPath: ".auth"
+              message: "enabling auth in one step would lock out clients: first set\
+                \ auth.enabled to false to create the users and their Secrets, then\
+                \ set it to true after all clients use them"
+              rule: "!has(self.auth) || has(oldSelf.auth) || (has(self.auth.enabled)\
+                \ && !self.auth.enabled)"
+            - fieldPath: ".restore"
+              message: "restore can be set only when a StoreCluster is created: create\
+                \ a new StoreCluster, or restore this one with a StoreTask"
+              rule: "!has(self.restore) || has(oldSelf.restore)"
+            - message: "restore and import cannot be combined, because a cluster bootstraps\
+                \ from one source: remove one of them"
+              rule: "!has(self.restore) || !has(self.__import__)"
+            - message: "an import needs a store.maxRequestBytes of at least 1572864,\
+                \ because it copies keys in batches of that size: lower it after you\
+                \ have removed import"
+              rule: "!has(self.__import__) || !has(self.store) || !has(self.store.maxRequestBytes)\
+                \ || self.store.maxRequestBytes >= 1572864"
+          status:
+            default:
+              observedGeneration: -1
+            properties:
+              backup:
+                description: "Summary of the backups. Absent without spec.backup.\
+                  \ The BackupReady condition reports whether they are up to date."
+                properties:
+                  location:
+                    description: "Where this cluster's backups are stored."
+                    maxLength: 512
+                    type: "string"
+                  newestAt:
+                    description: "When the newest snapshot was taken."
+                    maxLength: 32
+                    type: "string"
+                  oldestAt:
+                    description: "The earliest time that the cluster can be restored\
+                      \ to."
+                    maxLength: 32
+                    type: "string"
+                  snapshots:
+                    description: "Number of verified snapshots."
+                    type: "integer"
+                type: "object"
+              bootstrapped:
+                description: "Whether the cluster has completed bootstrap with all\
+                  \ its initial members."
+                type: "boolean"
+              clusterId:
+                description: "Cluster ID, as etcdctl prints it."
+                maxLength: 16
+                type: "string"
+              conditions:
+                description: "The cluster's conditions. docs/conditions.md lists every\
+                  \ reason."
+                items:
+                  properties:
+                    lastTransitionTime:
+                      description: "When the status last changed."
+                      maxLength: 32
+                      type: "string"
+                    message:
+                      description: "What happened and what to do about it."
+                      maxLength: 1024
+                      type: "string"
+                    observedGeneration:
+                      description: "The metadata.generation that this condition is\
+                        \ based on."
+                      type: "integer"
+                    reason:
+                      description: "Machine-readable reason for the status."
+                      maxLength: 64
+                      type: "string"
+                    status:
+                      description: "True, False or Unknown."
+                      maxLength: 7
+                      type: "string"
+                    type:
+                      description: "Condition type, such as Available."
+                      maxLength: 64
+                      minLength: 1
+                      type: "string"
+                  required:
+                  - "type"
+                  type: "object"
+                maxItems: 16
+                type: "array"
+                x-kubernetes-list-map-keys:
+                - "type"
+                x-kubernetes-list-type: "map"
+              genesis:
+                description: "The initial members that bootstrap the cluster. Recorded\
+                  \ before the first pod is created."
+                items:
+                  maxLength: 64
+                  type: "string"
+                maxItems: 9
+                type: "array"
+              import:
+                description: "Progress of the import from etcd. Absent unless the\
+                  \ cluster was created with spec.import."
+                properties:
+                  lagRevisions:
+                    description: "Number of revisions that the cluster is behind etcd.\
+                      \ Absent if unknown."
+                    type: "integer"
+                  message:
+                    description: "Result of the switchover."
+                    maxLength: 1024
+                    type: "string"
+                  phase:
+                    description: "Following: the cluster replicates from etcd and\
+                      \ rejects client writes. Open: the switchover is complete and\
+                      \ the cluster accepts writes."
+                    enum:
+                    - "Following"
+                    - "Open"
+                    type: "string"
+                type: "object"
+              lastReplacement:
+                description: "The most recent replacement of a member that lost its\
+                  \ data, if any."
+                properties:
+                  code:
+                    description: "Why the member was replaced: an error code from\
+                      \ docs/errors.md, NODE_GONE, or NODE_EXCLUDED (spec.pod excludes\
+                      \ every node that can mount its volume)."
+                    maxLength: 64
+                    type: "string"
+                  member:
+                    description: "Name of the replaced member's pod."
+                    maxLength: 64
+                    type: "string"
+                  startedAt:
+                    description: "When the replacement started."
+                    maxLength: 32
+                    type: "string"
+                type: "object"
+              leader:
+                description: "The current leader."
+                properties:
+                  memberId:
+                    description: "The leader's member ID, as etcdctl prints it."
+                    maxLength: 16
+                    type: "string"
+                  name:
+                    description: "Name of the leader's pod."
+                    maxLength: 64
+                    type: "string"
+                  since:
+                    description: "When the operator first observed this leader in\
+                      \ this term."
+                    maxLength: 32
+                    type: "string"
+                  term:
+                    description: "The leader's Raft term."
+                    type: "integer"
+                type: "object"
+              learners:
+                description: "Number of learners in the member list."
+                type: "integer"
+              members:
+                description: "All members, by pod name."
+                items:
+                  properties:
+                    lastError:
+                      description: "The container's last termination message."
+                      maxLength: 512
+                      type: "string"
+                    memberId:
+                      description: "Member ID, as etcdctl prints it."
+                      maxLength: 16
+                      type: "string"
+                    name:
+                      description: "Name of the member's pod."
+                      maxLength: 64
+                      minLength: 1
+                      type: "string"
+                    node:
+                      description: "The node that the pod runs on."
+                      maxLength: 253
+                      type: "string"
+                    phase:
+                      description: "Pending: no pod is scheduled. Starting: the container\
+                        \ runs but is not ready. Running: it is ready. Failing: it\
+                        \ exited and will be restarted. Leaving: the pod is being\
+                        \ deleted."
+                      enum:
+                      - "Failing"
+                      - "Leaving"
+                      - "Pending"
+                      - "Running"
+                      - "Starting"
+                      type: "string"
+                    podUid:
+                      description: "UID of the member's pod."
+                      maxLength: 64
+                      type: "string"
+                    restarts:
+                      description: "Restart count of the member's container."
+                      type: "integer"
+                    role:
+                      description: "The member's Raft role. Absent if it is not in\
+                        \ the member list."
+                      enum:
+                      - "Leader"
+                      - "Learner"
+                      - "Voter"
+                      type: "string"
+                    since:
+                      description: "When the member entered this phase."
+                      maxLength: 32
+                      type: "string"
+                    version:
+                      description: "The version that the member reports."
+                      maxLength: 64
+                      type: "string"
+                    volumeUid:
+                      description: "UID of the PVC that holds the member's data."
+                      maxLength: 64
+                      type: "string"
+                    zone:
+                      description: "The node's zone. Absent if the operator lacks\
+                        \ permission to read nodes."
+                      maxLength: 63
+                      type: "string"
+                  required:
+                  - "name"
+                  type: "object"
+                maxItems: 16
+                type: "array"
+                x-kubernetes-list-map-keys:
+                - "name"
+                x-kubernetes-list-type: "map"
+              observedGeneration:
+                description: "The metadata.generation that this status is based on."
+                type: "integer"
+              operation:
+                description: "The membership operation in progress, if any."
+                properties:
+                  attempts:
+                    description: "Number of attempts at the current step."
+                    type: "integer"
+                  failedJoins:
+                    description: "Earlier failed attempts to add this member."
+                    properties:
+                      count:
+                        description: "Number of failed attempts."
+                        type: "integer"
+                      retryAt:
+                        description: "When the next attempt starts."
+                        maxLength: 32
+                        type: "string"
+                      why:
+                        description: "Why the member failed to join."
+                        maxLength: 512
+                        type: "string"
+                    type: "object"
+                  leaving:
+                    description: "The member and volume that this operation removes.\
+                      \ It deletes no other volume."
+                    properties:
+                      memberId:
+                        description: "ID of the member to remove."
+                        maxLength: 16
+                        type: "string"
+                      volumeUid:
+                        description: "UID of the PersistentVolumeClaim to delete afterwards.\
+                          \ Absent if the PVC is kept."
+                        maxLength: 64
+                        type: "string"
+                    type: "object"
+                  member:
+                    description: "Name of the affected member's pod."
+                    maxLength: 64
+                    type: "string"
+                  startedAt:
+                    description: "When the operation started."
+                    maxLength: 32
+                    type: "string"
+                  step:
+                    description: "The current step."
+                    maxLength: 64
+                    type: "string"
+                  type:
+                    description: "The kind of operation."
+                    enum:
+                    - "AddMember"
+                    - "MigrateVolume"
+                    - "RemoveMember"
+                    - "ReplaceMember"
+                    - "ReplaceOnRequest"
+                    type: "string"
+                type: "object"
+              ready:
+                description: "Ready and desired members, such as 3/3."
+                maxLength: 16
+                type: "string"
+              readyReplicas:
+                description: "Number of member pods that are ready."
+                type: "integer"
+              recoveries:
+                description: "Recent quorum recoveries from a single survivor, oldest\
+                  \ first."
+                items:
+                  properties:
+                    lostClusterId:
+                      description: "ID of the cluster that lost its quorum. Members\
+                        \ other than the survivor cannot start from that cluster's\
+                        \ data again."
+                      maxLength: 16
+                      type: "string"
+                    others:
+                      additionalProperties:
+                        type: "string"
+                      description: "Names and UIDs of the other pods that may still\
+                        \ run with the lost cluster's data. The operator recreates\
+                        \ them first."
+                      type: "object"
+                    startedAt:
+                      description: "When the StoreTask that requested the recovery\
+                        \ started."
+                      maxLength: 32
+                      type: "string"
+                    survivor:
+                      description: "Name of the pod whose data the cluster is recovered\
+                        \ from."
+                      maxLength: 64
+                      type: "string"
+                  type: "object"
+                maxItems: 4
+                type: "array"
+              replicas:
+                description: "Number of member pods that exist."
+                type: "integer"
+              restore:
+                description: "The most recent restore, if any."
+                properties:
+                  id:
+                    description: "ID of the restore, used in the names of its pod\
+                      \ and of its directories on the first member's volume."
+                    maxLength: 32
+                    pattern: "^[0-9a-z]+$"
+                    type: "string"
+                  message:
+                    description: "What was restored, or why the restore failed."
+                    maxLength: 1024
+                    type: "string"
+                  phase:
+                    description: "Running: all members are stopped. Succeeded: the\
+                      \ members start from the restored data. Failed: they start from\
+                      \ their previous data."
+                    enum:
+                    - "Failed"
+                    - "Running"
+                    - "Succeeded"
+                    type: "string"
+                  startedAt:
+                    description: "When the restore started."
+                    maxLength: 32
+                    type: "string"
+                  taskUid:
+                    description: "UID of the StoreTask that requested the restore.\
+                      \ Absent if spec.restore requested it."
+                    maxLength: 64
+                    type: "string"
+                type: "object"
+              selector:
+                description: "Label selector of the member pods, for the scale subresource."
+                maxLength: 512
+                type: "string"
+              timing:
+                description: "The current heartbeat interval and election timeout,\
+                  \ and the measurements behind them."
+                properties:
+                  appliedMembers:
+                    description: "Number of members that have applied these values."
+                    type: "integer"
+                  binding:
+                    description: "The constraint that determines the election timeout,\
+                      \ such as RoundTrip. See docs/timing.md."
+                    maxLength: 64
+                    type: "string"
+                  changedAt:
+                    description: "When the operator first observed these values."
+                    maxLength: 32
+                    type: "string"
+                  contactGapP999Micros:
+                    description: "99.9th percentile of the time that the leader went\
+                      \ without hearing from a quorum, in microseconds."
+                    type: "integer"
+                  electionMillis:
+                    description: "Current election timeout in milliseconds."
+                    type: "integer"
+                  epoch:
+                    description: "Sequence number of the current timing settings."
+                    type: "integer"
+                  findings:
+                    description: "Problems that the diagnosis found, most harmful\
+                      \ first. See docs/diagnosis.md."
+                    items:
+                      properties:
+                        culprit:
+                          description: "The affected member, or the link between two\
+                            \ members."
+                          maxLength: 140
+                          type: "string"
+                        harmful:
+                          description: "Whether the problem affects the cluster. If\
+                            \ false, the current timeouts absorb it."
+                          type: "boolean"
+                        message:
+                          description: "The measurement and its threshold, the action\
+                            \ taken, and what to do."
+                          maxLength: 1024
+                          type: "string"
+                        reason:
+                          description: "The kind of problem, such as SlowDisk."
+                          maxLength: 64
+                          type: "string"
+                        since:
+                          description: "When the problem started."
+                          maxLength: 32
+                          type: "string"
+                      type: "object"
+                    maxItems: 16
+                    type: "array"
+                  fsyncP99Micros:
+                    description: "99th percentile fsync latency of the slowest member,\
+                      \ in microseconds."
+                    type: "integer"
+                  heartbeatMillis:
+                    description: "Current heartbeat interval in milliseconds."
+                    type: "integer"
+                  leftOut:
+                    description: "Voters excluded from tuning because they need a\
+                      \ much longer timeout than the others."
+                    maxLength: 512
+                    type: "string"
+                  pauseP99Micros:
+                    description: "99th percentile process pause of the most affected\
+                      \ member, in microseconds."
+                    type: "integer"
+                  reason:
+                    description: "Why these values were chosen."
+                    maxLength: 512
+                    type: "string"
+                  recommended:
+                    description: "The values that Auto would set. Present only if\
+                      \ they differ from the current values."
+                    properties:
+                      electionMillis:
+                        description: "Recommended election timeout in milliseconds."
+                        type: "integer"
+                      heartbeatMillis:
+                        description: "Recommended heartbeat interval in milliseconds."
+                        type: "integer"
+                      reason:
+                        description: "Why these values are recommended."
+                        maxLength: 512
+                        type: "string"
+                    type: "object"
+                  rtt:
+                    description: "Round-trip times from the leader to the voters."
+                    properties:
+                      p50Micros:
+                        description: "Median round-trip time of the slowest pair,\
+                          \ in microseconds."
+                        type: "integer"
+                      p99Micros:
+                        description: "99th percentile round-trip time of the slowest\
+                          \ pair, in microseconds."
+                        type: "integer"
+                      worstPair:
+                        description: "The pair of members with the longest round-trip\
+                          \ time."
+                        maxLength: 140
+                        type: "string"
+                    type: "object"
+                  settlesAt:
+                    description: "When Auto expects to finish lowering the values,\
+                      \ if conditions stay stable."
+                    maxLength: 32
+                    type: "string"
+                type: "object"
+              version:
+                description: "Current and target versions of the members."
+                properties:
+                  current:
+                    description: "The version that all members run."
+                    maxLength: 64
+                    type: "string"
+                  defaults:
+                    description: "Recorded defaults for fields that the spec omits,\
+                      \ so that an operator upgrade does not change them."
+                    properties:
+                      repository:
+                        description: "The repository to use if spec.image.repository\
+                          \ is not set: the operator's setting when the cluster was\
+                          \ created."
+                        maxLength: 255
+                        type: "string"
+                      version:
+                        description: "The version to use if spec.version is empty:\
+                          \ the operator's version when the cluster was created, or\
+                          \ the last version rolled out to all members."
+                        maxLength: 64
+                        type: "string"
+                    type: "object"
+                  image:
+                    description: "The image of the target version."
+                    maxLength: 512
+                    type: "string"
+                  target:
+                    description: "The version that all members should run."
+                    maxLength: 64
+                    type: "string"
+                type: "object"
+              votingMembers:
+                description: "Number of voters in the member list."
+                type: "integer"
+            type: "object"
+        required:
+        - "spec"
+        type: "object"
+        x-kubernetes-validations:
+        - message: "the name must be 1 to 40 lowercase letters, digits or '-', start\
+            \ with a letter and not end with '-', because it becomes part of Service\
+            \ and pod names"
+          rule: "size(self.metadata.name) <= 40 && self.metadata.name.matches('^[a-z]([-a-z0-9]*[a-z0-9])?$')"
+        - message: "import can be set only when a StoreCluster is created, and removed\
+            \ only after the switchover; to cancel the import, delete the StoreCluster"
+          rule: "has(self.spec.__import__) == has(oldSelf.spec.__import__) || (has(oldSelf.status)\
+            \ && has(oldSelf.status.__import__) && has(oldSelf.status.__import__.phase)\
+            \ && oldSelf.status.__import__.phase == 'Open')"
+    served: true
+    storage: true
+    subresources:
+      scale:
+        labelSelectorPath: ".status.selector"
+        specReplicasPath: ".spec.replicas"
+        statusReplicasPath: ".status.replicas"
+      status: {}
