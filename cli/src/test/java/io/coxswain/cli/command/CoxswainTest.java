@@ -40,6 +40,23 @@ class CoxswainTest {
     return Coxswain.commandLine("coxswain", terminal(null), Map.of());
   }
 
+  /// The operator's RemedyTest keeps that file complete.
+  @Test
+  void everyPluginCommandThatAMessageNamesIsUnderstood() throws IOException {
+    Path examples =
+        Path.of(
+            System.getProperty("coxswain.root"), "operator/src/test/resources/remedy-commands.txt");
+
+    assertThat(Files.readAllLines(examples))
+        .filteredOn(line -> line.startsWith(Coxswain.PLUGIN + " "))
+        .isNotEmpty()
+        .allSatisfy(line -> {
+          String[] words = line.substring(Coxswain.PLUGIN.length() + 1).split(" ", -1);
+          assertThat(program().parseArgs(words).subcommand().commandSpec().name())
+              .isEqualTo(words[0]);
+        });
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

@@ -35,6 +35,18 @@ class ReasonTest {
         });
   }
 
+  /// Users' scripts and alerts match these names.
+  @Test
+  void noReleasedReasonIsRenamedOrRemoved() throws IOException {
+    Path released =
+        Path.of(
+            System.getProperty("coxswain.root"),
+            "operator/src/test/resources/released-reasons.txt");
+    assertThat(Reason.values())
+        .extracting(Reason::pascalCase)
+        .contains(Files.readString(released).strip().split("\\s+", -1));
+  }
+
   @Test
   void everyConditionIsIntroduced() {
     assertThat(

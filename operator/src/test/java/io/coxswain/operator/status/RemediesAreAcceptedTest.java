@@ -4,11 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.coxswain.operator.view.ClusterNames;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -17,20 +19,35 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Follows each [Remedy] with kubectl on a real API server. The clusters are paused, so no member starts.
+/// Follows each [Remedy], and runs each command and StoreTask that a message names, on a real API server. The clusters are paused, so no member starts.
 @Tag("e2e")
 class RemediesAreAcceptedTest {
   private static final String NAMESPACE = "coxswain-remedies";
+  private static final String OBJECTS = "operator/src/test/resources/remedy-objects.yaml";
+
+  /// These run as a server-side dry run, so that every command finds its object.
+  private static final Set<String> WRITES =
+      Set.of("annotate", "apply", "delete", "label", "patch", "scale", "taint");
 
   static Stream<Remedy> remedies() {
-    return Remedy.all();
+    return Stream.concat(Remedy.all(), Remedy.inSources());
+  }
+
+  static Stream<String> commands() throws IOException {
+    return MessageTexts.exampleCommands().stream()
+        .filter(command -> !command.startsWith("kubectl coxswain "));
+  }
+
+  static List<String> operations() {
+    return MessageTexts.find("(?<=StoreTask with )\\w+: \\{[^}]*}");
   }
 
   @BeforeAll
-  static void createNamespace() throws IOException, InterruptedException {
+  static void createObjects() throws IOException, InterruptedException {
     kubectl(
         "apiVersion: v1\nkind: Namespace\nmetadata: {name: %s}".formatted(NAMESPACE),
         List.of("apply", "-f", "-"));
+    kubectl("", List.of("apply", "-f", OBJECTS));
   }
 
   @AfterEach
@@ -39,7 +56,8 @@ class RemediesAreAcceptedTest {
   }
 
   @AfterAll
-  static void deleteNamespace() throws IOException, InterruptedException {
+  static void deleteObjects() throws IOException, InterruptedException {
+    kubectl("", List.of("delete", "-f", OBJECTS, "--ignore-not-found"));
     kubectl("", List.of("delete", "namespace", NAMESPACE));
   }
 
@@ -66,6 +84,37 @@ class RemediesAreAcceptedTest {
     }
   }
 
+  @ParameterizedTest
+  @MethodSource("commands")
+  void everyCommandSucceeds(String command) throws IOException, InterruptedException {
+    List<String> arguments = new ArrayList<>(List.of(command.replace("'", "").split(" ", -1)));
+    arguments.removeFirst();
+    if (arguments.stream().anyMatch(WRITES::contains)) {
+      arguments.add("--dry-run=server");
+    } else if (arguments.contains("certificaterequest")) {
+      // The cluster lacks cert-manager's CRDs, so kubectl only parses the command.
+      arguments.add("--help");
+    }
+    kubectl("", arguments);
+  }
+
+  @ParameterizedTest
+  @MethodSource("operations")
+  void everyStoreTaskIsAcceptedAlsoAsARepetition(String operation)
+      throws IOException, InterruptedException {
+    for (String annotations : List.of("", ClusterNames.REPEAT_ANNOTATION + ": again")) {
+      kubectl(
+          """
+          apiVersion: coxswain.dev/v1alpha1
+          kind: StoreTask
+          metadata: {generateName: remedy-, annotations: {%s}}
+          spec: {cluster: remedied, %s}
+          """
+              .formatted(annotations, operation),
+          List.of("create", "-f", "-", "--dry-run=server"));
+    }
+  }
+
   private static void kubectl(String input, List<String> arguments)
       throws IOException, InterruptedException {
     String kubeconfig =
@@ -75,7 +124,10 @@ class RemediesAreAcceptedTest {
     List<String> command =
         new ArrayList<>(List.of("kubectl", "--kubeconfig=" + kubeconfig, "-n", NAMESPACE));
     command.addAll(arguments);
-    Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+    ProcessBuilder builder =
+        new ProcessBuilder(command).directory(MessageTexts.ROOT.toFile()).redirectErrorStream(true);
+    builder.environment().put("KUBE_EDITOR", "true");
+    Process process = builder.start();
     try (OutputStream in = process.getOutputStream()) {
       in.write(input.getBytes(UTF_8));
     }

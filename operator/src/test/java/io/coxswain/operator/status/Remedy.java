@@ -28,10 +28,18 @@ record Remedy(String title, JsonNode spec, String message) {
   private static final Pattern STEP =
       Pattern.compile(
           "(?<verb>[Ss]et|[Rr]aise|and) (?<field>spec(?:\\.\\w+)+) (?:back )?to"
-              + " (?<value>true|false|\\d\\w*(?:\\.\\w+)*)|[Rr]emove"
+              + " (?<value>true|false|[A-Z]\\w+|\\d\\w*(?:\\.\\w+)*)|[Rr]emove"
               + " (?<removed>spec(?:\\.\\w+)+)|kubectl (?:-n \\S+"
               + " )?(?<command>(?:scale|patch|annotate) stc \\S+(?:"
               + " (?:-\\S*[^\\s.;,]|demo|\\S+=\\w+))+)");
+
+  private static final Pattern OPEN_VALUE =
+      Pattern.compile(
+          "(?<words>(?:[Ss]et|[Rr]aise) (?<field>spec(?:\\.\\w+)+) (?:back )?to )%\\S*[sd]");
+
+  /// For values that a message computes. The size is below that of the smallest spec, as after a failed expansion.
+  private static final Map<String, String> VALUES =
+      Map.of("spec.storage.size", "512Mi", "spec.version", "0.1.0");
 
   /// The specs in which these reasons appear. Any other reason starts from the smallest spec.
   private static final Map<Reason, String> SPECS =
@@ -56,12 +64,41 @@ record Remedy(String title, JsonNode spec, String message) {
             told("left volumes", "Ready", ModelCluster::deleteAndApplyAgain)));
   }
 
+  /// Every other message in the sources that changes a field. Those with a kubectl command are in `remedy-commands.txt`.
+  static Stream<Remedy> inSources() {
+    List<String> ofReasons = Arrays.stream(Reason.values()).map(Reason::nextAction).toList();
+    return MessageTexts.all()
+        .distinct()
+        .filter(text -> !ofReasons.contains(text) && !text.contains("kubectl"))
+        .map(text -> new Remedy(text, specFor(text), withValues(text)))
+        .filter(remedy -> !remedy.steps().isEmpty());
+  }
+
+  private static JsonNode specFor(String message) {
+    if (message.contains("spec.auth.")) {
+      return specOf(Reason.AUTH_PREPARED);
+    }
+    return specOf(message.contains("spec.tls.") ? Reason.PLAINTEXT_ALLOWED : Reason.RECONCILED);
+  }
+
+  private static String withValues(String message) {
+    return OPEN_VALUE
+        .matcher(message)
+        .replaceAll(step ->
+            step.group("words")
+                + Objects.requireNonNull(
+                    VALUES.get(step.group("field")),
+                    "Remedy.VALUES needs an example for: " + message));
+  }
+
   private static Remedy of(Reason reason) {
-    String spec = "replicas: 0\nstorage: {size: 1Gi}\n" + SPECS.getOrDefault(reason, "");
     return new Remedy(
-        reason.pascalCase(),
-        YAML.unmarshal(spec, JsonNode.class),
-        reason.nextAction().replace("NAME", "config"));
+        reason.pascalCase(), specOf(reason), reason.nextAction().replace("NAME", "config"));
+  }
+
+  private static JsonNode specOf(Reason reason) {
+    return YAML.unmarshal(
+        "replicas: 0\nstorage: {size: 1Gi}\n" + SPECS.getOrDefault(reason, ""), JsonNode.class);
   }
 
   private static Remedy told(String title, String type, Consumer<ModelCluster> change) {
