@@ -10,24 +10,24 @@ import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// What the members' ports take, and under which URLs they call each other. A running cluster changes from one to the other in steps, without losing
+/// The transport that the members' ports accept, and the scheme of their peer URLs. A running cluster changes from one to the other in steps, without losing
 /// its quorum: first every member takes both, then the peer URLs change one by one, and only then a port is closed to the other side.
 public final class Encryption {
   private Encryption() {}
 
-  /// What the ports are to take in the end.
+  /// The transport that the spec asks for.
   public static Transport asked(ClusterView view) {
     return Optional.ofNullable(view.spec().tls())
         .map(tls -> tls.plaintextAllowed() ? Transport.BOTH : Transport.TLS)
         .orElse(Transport.PLAINTEXT);
   }
 
-  /// What the ports of the pods take that the StatefulSet makes now; empty: there is none.
+  /// The transport in the StatefulSet's pod template; empty if there is no StatefulSet.
   public static Optional<Transport> template(ClusterView view) {
     return view.statefulSet().map(StatefulSetView::template).map(TemplateMark::transport);
   }
 
-  /// What the ports of the next pod are to take.
+  /// The transport for the next pod.
   public static Transport wanted(ClusterView view) {
     Transport asked = asked(view);
     if (!view.hasFormed()) {
@@ -51,7 +51,7 @@ public final class Encryption {
                 : asked);
   }
 
-  /// What the members' ports accepted when they last ran; empty if no PVC says. The lowest ordinal decides, because a higher one may be
+  /// The members' transport when they last ran; empty if no PVC says. The lowest ordinal decides, because a higher one may be
   /// the retained PVC of a member that was removed long ago.
   public static Optional<Transport> recorded(ClusterView view) {
     return view.volumes().values().stream()

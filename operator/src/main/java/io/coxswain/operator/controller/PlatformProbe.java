@@ -22,7 +22,7 @@ public final class PlatformProbe {
 
   private static final Pattern MINOR = Pattern.compile("v1\\.([0-9]{1,4})\\b");
 
-  /// Who chooses the UID and fsGroup of pods.
+  /// The source of the UID and fsGroup of pods.
   public enum UserIds {
     AUTO,
     FIXED,

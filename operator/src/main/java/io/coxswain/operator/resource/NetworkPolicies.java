@@ -21,8 +21,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Who may connect to the members and the helper pods. A pod's own node always may, and with it the kubelet's probes: Kubernetes
-/// asks that of every network plugin.
+/// The ingress rules of member and helper pods. The kubelet's probes need none, because a pod's own node can always connect: Kubernetes
+/// requires that of every network plugin.
 final class NetworkPolicies {
   /// Kubernetes puts it on every namespace.
   private static final String NAMESPACE_LABEL = "kubernetes.io/metadata.name";

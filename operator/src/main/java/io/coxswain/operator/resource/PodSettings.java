@@ -17,7 +17,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// What users say about the members' pods, with the defaults filled in.
+/// The settings of `spec.pod`, with the defaults filled in.
 final class PodSettings {
   private static final List<String> SPREAD_OVER =
       List.of("topology.kubernetes.io/zone", "kubernetes.io/hostname");
