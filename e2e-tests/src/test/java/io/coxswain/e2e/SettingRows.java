@@ -1,18 +1,18 @@
 package io.coxswain.e2e;
 
+import static io.coxswain.e2e.SchemaRow.SCHEMA;
+
 import io.coxswain.crd.v1alpha1.Messages;
-import io.coxswain.e2e.BadResourcesAreRefusedTest.Row;
 import java.util.stream.Stream;
 
 /// Rows of [BadResourcesAreRefusedTest] for the store's flags, ephemeral storage and the security context.
 final class SettingRows {
-  private static final String SCHEMA = "Invalid value";
   private static final String IMPORT = "\nimport: {endpoints: ['http://etcd']}";
   private static final String SCRATCH = "backup: {storage: {claimName: b}, scratch: {size: %s}}";
 
   private SettingRows() {}
 
-  static Stream<Row> all() {
+  static Stream<SchemaRow> all() {
     return Stream.of(
         row("store: {corruptionCheckInterval: '0', maxTxnOps: 1024}", ""),
         row("store: {corruptionCheckInterval: 1h30m, watchProgressNotifyInterval: 500ms}", ""),
@@ -29,7 +29,7 @@ final class SettingRows {
         row(SCRATCH.formatted("0"), Messages.SCRATCH_SIZE));
   }
 
-  private static Row row(String fields, String refusal) {
-    return new Row(fields, "storage: {size: 1Gi}\n" + fields, refusal);
+  private static SchemaRow row(String fields, String refusal) {
+    return new SchemaRow(fields, "storage: {size: 1Gi}\n" + fields, refusal);
   }
 }

@@ -1,0 +1,51 @@
+package io.coxswain.e2e;
+
+import static io.coxswain.e2e.SchemaRow.ENUM;
+import static io.coxswain.e2e.SchemaRow.REQUIRED;
+import static io.coxswain.e2e.SchemaRow.SCHEMA;
+import static io.coxswain.e2e.SchemaRow.accepted;
+import static io.coxswain.e2e.SchemaRow.refused;
+
+import io.coxswain.crd.v1alpha1.Messages;
+import java.util.stream.Stream;
+
+/// Rows of [BadResourcesAreRefusedTest] for certificates and users.
+final class SecurityRows {
+  private SecurityRows() {}
+
+  static Stream<SchemaRow> users() {
+    return Stream.of(
+        accepted(
+            "certificates of others", tls("server: {issuerRef: {name: a}}, peer: {secretName: b}")),
+        refused("a certificate from nowhere", tls("server: {}"), Messages.CERTIFICATE_SOURCE),
+        refused(
+            "two sources",
+            tls("peer: {secretName: a, issuerRef: {name: b}}"),
+            Messages.CERTIFICATE_SOURCE),
+        refused("an issuer without a name", tls("peer: {issuerRef: {kind: Issuer}}"), REQUIRED),
+        refused("a Secret in another namespace", tls("clientCASecretName: other/a"), SCHEMA),
+        accepted("nobody but root", "storage: {size: 1Gi}\ntls: {}\nauth: {}"),
+        accepted("two users", users("{name: a}, {name: b, login: Password, root: true}")),
+        accepted("all rights", users("{name: a, permissions: [{prefix: '', access: Read}]}")),
+        refused("users without TLS", "storage: {size: 1Gi}\nauth: {}", Messages.AUTH_NEEDS_TLS),
+        refused("another root", users("{name: root}"), Messages.USER_ROOT),
+        refused("a user without a name", users("{login: Password}"), REQUIRED),
+        refused("a name that is none", users("{name: A_b}"), SCHEMA),
+        refused("a user twice", users("{name: a}, {name: a}"), "Duplicate value"),
+        refused("a login that is none", users("{name: a, login: Token}"), ENUM),
+        refused(
+            "a right to nothing", users("{name: a, permissions: [{}]}"), Messages.PERMISSION_KEYS),
+        refused(
+            "a right to two things",
+            users("{name: a, permissions: [{prefix: a, key: a}]}"),
+            Messages.PERMISSION_KEYS));
+  }
+
+  private static String users(String list) {
+    return "storage: {size: 1Gi}\ntls: {}\nauth: {users: [%s]}".formatted(list);
+  }
+
+  private static String tls(String fields) {
+    return "storage: {size: 1Gi}\ntls: {%s}".formatted(fields);
+  }
+}
