@@ -18,6 +18,11 @@
     </dependency>
     <dependency>
       <groupId>io.coxswain</groupId>
+      <artifactId>coxswain-store-tools</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.coxswain</groupId>
       <artifactId>coxswain-history</artifactId>
       <scope>runtime</scope>
     </dependency>

@@ -13,6 +13,7 @@ record HuntFiles(Path root) {
       List.of(
           "store-node/raft/target/test-classes",
           "store-node/server/target/test-classes",
+          "store-node/tools/target/test-classes",
           "testing/history/target/test-classes",
           "operator/target/test-classes");
   private static final String MUTANT = ".mutant";

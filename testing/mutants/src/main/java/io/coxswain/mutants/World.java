@@ -16,6 +16,9 @@ enum World {
   TUNING("io.coxswain.server.sim.worlds.TuningTest$Door"),
   /// Histories, right ones and wrong ones, before the judges of the trials.
   HISTORY("io.coxswain.history.JudgedHistories"),
+  /// Scheduled and gap snapshots under the backup agent's retention.
+  RETENTION("io.coxswain.tools.archive.RetentionHistories"),
+
   /// The operator's planners, in a Kubernetes where anything may happen.
   OPERATOR("io.coxswain.operator.model.HostileKubernetes"),
   /// One life of a StoreCluster, in which the operator is cut short at one of its writes.
