@@ -3,7 +3,7 @@ package io.coxswain.tempo;
 /// How readily the cluster changes its leader to shorten a stall.
 public enum Profile {
   /// Follows etcd's documented rules unless the leader keeps stalling.
-  STANDARD(50, 10, 150),
+  STANDARD(50, 10, 210),
   /// Half as many round trips as etcd asks for, and a leader change for a smaller gain.
   FAST(20, 5, 50);
 
