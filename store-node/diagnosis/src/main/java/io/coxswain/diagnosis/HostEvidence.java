@@ -19,6 +19,9 @@ record HostEvidence(Telemetry measured, Limits limits, boolean lastMinute) {
   /// A JVM that waits for a CPU this much of its remaining time takes seconds to bring all threads to a safepoint. That looks like a freeze.
   private static final double STARVED_SHARE = 0.9;
 
+  /// A pause that was spent on a run queue for this share of its length is no freeze, even if the process is often stopped.
+  private static final double WAITED_SHARE_MIN = 0.5;
+
   private static final double RUNNING_SHARE_MIN = 0.1;
 
   /// Shorter waits for a CPU are not recorded.
@@ -71,7 +74,7 @@ record HostEvidence(Telemetry measured, Limits limits, boolean lastMinute) {
     HostEvidence meanwhile = during(measured.getPauses(), measured);
     double explained =
         isOftenStopped()
-            ? EXPLAINED_MARGIN * meanwhile.recurring(waits)
+            ? meanwhile.recurring(waits) / WAITED_SHARE_MIN
             : waitsInARow() * Math.max(WAIT_MILLIS_MIN, meanwhile.longest(waits));
     return waits.getCount() > 0 && measured.getPauses().getRecurringMillis() <= explained;
   }

@@ -151,6 +151,14 @@ class AttributionTest {
   }
 
   @Test
+  void theFirstSafepointsBesideANewNeighborAreNotFreezes() {
+    onBusyHost(2, 1493);
+    patient.member(2).setPauses(recurring(1963));
+    patient.member(2).getHostBuilder().setRunQueueShare(0.71).setStoppedShare(0.15);
+    assertThat(named()).containsExactly("CpuStarved b");
+  }
+
+  @Test
   void manyShortStopsDoNotTurnWaitsForACpuIntoLongPauses() {
     onBusyHost(2, 512);
     patient.member(2).getHostBuilder().setStoppedShare(0.12);
