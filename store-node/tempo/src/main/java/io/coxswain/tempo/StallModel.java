@@ -76,6 +76,16 @@ final class StallModel {
         .toList();
   }
 
+  /// What a stall costs that a leader change ends after this timeout.
+  double replacementMillis(long electionMillis) {
+    double changes =
+        expected.stream()
+            .filter(one -> one.stall().millis() > electionMillis)
+            .mapToDouble(ExpectedStall::perHour)
+            .sum();
+    return electionMillis + chargeMillis(changes);
+  }
+
   double costMillis(long electionMillis) {
     return costMillis(electionMillis, _ -> true);
   }
@@ -95,7 +105,11 @@ final class StallModel {
         waiting += kind.endsWithElection() ? rate * Math.min(length, detection) : 0;
       }
     }
-    return waiting + changes * (changeMillis + penaltyMillis + leaseChargeMillis(changes));
+    return waiting + changes * chargeMillis(changes);
+  }
+
+  private double chargeMillis(double changesPerHour) {
+    return changeMillis + penaltyMillis + leaseChargeMillis(changesPerHour);
   }
 
   /// Negligible while terms last many seconds, and the full delay when they are too short for any lease to age.

@@ -2,6 +2,7 @@ package io.coxswain.tempo;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// Chooses the timeouts with the least expected time without writes.
@@ -11,7 +12,8 @@ import java.util.stream.Stream;
 /// h = m, at least 50 ms, at most 5 s, rounded up to the ladder       heartbeat interval
 /// R = largest of 10 m, 5 h and 300 ms, rounded up to the ladder      election timeout without stalls
 /// E = the step from 5 h and 300 ms on that minimizes                 election timeout
-///     cost of the recurring stalls an hour + |E - R|
+///     cost of the recurring stalls an hour + |E - R|,
+///     above R + a leader change only for quorum gaps
 /// J = 4 (m + fsync), at least 50 ms, at most E                       spread of the timers
 /// ```
 ///
@@ -67,17 +69,28 @@ public final class TempoFormula {
   }
 
   private long wantedMillis(StallModel stalls) {
+    long forGaps = cheapest(stalls, Stall.Kind.QUORUM_GAP::equals, Timing.ELECTION_MILLIS_MAX);
+    return cheapest(stalls, _ -> true, Math.max(forGaps, longestWaitMillis(stalls)));
+  }
+
+  private long cheapest(StallModel stalls, Predicate<Stall.Kind> kinds, long longestMillis) {
     long resting = restingMillis();
     long best = resting;
-    double least = stalls.costMillis(resting);
+    double least = stalls.costMillis(resting, kinds);
     for (long election : Ladder.electionsFrom(shortestMillis())) {
-      double cost = stalls.costMillis(election) + Math.abs(election - resting);
-      if (cost < least) {
+      double cost = stalls.costMillis(election, kinds) + Math.abs(election - resting);
+      if (election <= longestMillis && cost < least) {
         best = election;
         least = cost;
       }
     }
     return best;
+  }
+
+  /// The longest timeout that is worth waiting for a stalled leader. Without this limit, the timeout would stay just above pauses that
+  /// keep growing, and every one of them would stop writes for its whole length.
+  long longestWaitMillis(StallModel stalls) {
+    return Ladder.electionAtLeast(stalls.replacementMillis(restingMillis()));
   }
 
   /// The election timeout without stalls.

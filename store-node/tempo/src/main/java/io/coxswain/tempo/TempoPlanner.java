@@ -11,6 +11,7 @@ import java.util.Set;
 /// - **Raise** at once for recurring stalls, and for a longer distance when it has lasted 10 s.
 /// - **Lower** at once when waiting for a stalled leader costs 0.5 % of the time, and a shorter timeout saves a quarter of that cost.
 ///   Otherwise lower when shorter timeouts would have been enough for the [Hold], but in the first five minutes only to etcd's defaults.
+///   If the leader keeps stalling in those minutes, lower at once to the longest wait that the formula allows.
 public final class TempoPlanner {
 
   /// How long a new cluster is measured before its timeouts go below etcd's defaults, unless stalls ask for that.
@@ -85,6 +86,10 @@ public final class TempoPlanner {
         boolean passing = input.disturbed() && isForStalls();
         return change(explained(raised()), passing ? memory.hold() : memory.hold().raised());
       }
+      if (canLower() && !isUrgent() && startsTooLong()) {
+        long election = Math.max(lower.electionMillis(), formula.longestWaitMillis(stalls));
+        return change(partOfTheWay(timing(lower.heartbeatMillis(), election)), memory.hold());
+      }
       if (canLower() && (isUrgent() || untilLowerMillis() == 0)) {
         return change(decrease(), memory.hold().lowered());
       }
@@ -110,15 +115,26 @@ public final class TempoPlanner {
   }
 
   private Target decrease() {
-    if (!stopsAtDefaults() || lowerToDefaults().sameBeat(lower)) {
+    return partOfTheWay(stopsAtDefaults() ? lowerToDefaults() : lower);
+  }
+
+  private Target partOfTheWay(Timing next) {
+    if (next.sameBeat(lower)) {
       return explained(lower);
     }
-    Timing next = lowerToDefaults();
     return new Target(
         next,
         target.binding(),
         "election timeout %d ms until the cluster has been measured for 5 minutes, then %s"
             .formatted(next.electionMillis(), target.reason()));
+  }
+
+  /// Whether a new cluster waits longer for its stalling leaders than a tuned one ever would.
+  private boolean startsTooLong() {
+    return memory.observedMillis() < OBSERVE_MILLIS
+        && !stalls.stalls(Stall.Kind::endsWithElection).isEmpty()
+        && current.electionMillis()
+            > Math.max(lower.electionMillis(), formula.longestWaitMillis(stalls));
   }
 
   /// Whether the next decrease takes a new cluster only part of the way.

@@ -12,6 +12,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TempoPlannerTest {
   private final Cluster cluster = new Cluster();
@@ -44,6 +45,18 @@ class TempoPlannerTest {
     cluster.stalls(3, 4, LEADER_PAUSE, 900);
 
     assertThat(cluster.changes).containsExactly("50/300");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 10})
+  void theTimeoutDoesNotFollowPausesThatKeepGrowing(int calmMinutes) {
+    cluster.minutes(calmMinutes);
+    cluster.stalls(3, 2, LEADER_PAUSE, 200);
+    for (int millis = 200; millis < 2000; millis += 60) {
+      cluster.stalls(1, 2, LEADER_PAUSE, millis);
+      assertThat(cluster.current.electionMillis()).as("at %d ms", millis).isLessThanOrEqualTo(650);
+    }
+    assertThat(cluster.current).hasToString("50/300 ms");
   }
 
   @Test
