@@ -140,7 +140,8 @@ class Relays:
         threading.Thread(target=self.loop.run_forever, daemon=True).start()
 
     async def serve(self, port, reader, writer):
-        self.tasks.add(asyncio.current_task())
+        self.tasks.add(task := asyncio.current_task())
+        task.add_done_callback(self.tasks.discard)
         try:
             onward = await asyncio.open_connection("127.0.0.1", port)
         except OSError:
