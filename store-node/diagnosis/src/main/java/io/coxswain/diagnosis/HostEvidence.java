@@ -22,6 +22,9 @@ record HostEvidence(Telemetry measured, Limits limits, boolean lastMinute) {
   /// A pause that was spent on a run queue for this share of its length is no freeze, even if the process is often stopped.
   private static final double WAITED_SHARE_MIN = 0.5;
 
+  /// A garbage collection can take this long on a busy host, where a thread that computes waits much more than one that mostly sleeps.
+  private static final double SLOWED_COLLECTION_MILLIS = 750;
+
   private static final double RUNNING_SHARE_MIN = 0.1;
 
   /// Shorter waits for a CPU are not recorded.
@@ -75,7 +78,9 @@ record HostEvidence(Telemetry measured, Limits limits, boolean lastMinute) {
     double explained =
         isOftenStopped()
             ? meanwhile.recurring(waits) / WAITED_SHARE_MIN
-            : waitsInARow() * Math.max(WAIT_MILLIS_MIN, meanwhile.longest(waits));
+            : Math.max(
+                cpu().waitsOften() ? SLOWED_COLLECTION_MILLIS : 0,
+                waitsInARow() * Math.max(WAIT_MILLIS_MIN, meanwhile.longest(waits)));
     return waits.getCount() > 0 && measured.getPauses().getRecurringMillis() <= explained;
   }
 

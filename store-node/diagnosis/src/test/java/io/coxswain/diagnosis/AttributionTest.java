@@ -159,6 +159,14 @@ class AttributionTest {
   }
 
   @Test
+  void rareSlowGarbageCollectionsOnABusyHostAreNotFreezes() {
+    onBusyHost(2, 127);
+    patient.member(2).setPauses(recurring(578));
+    patient.member(2).getHostBuilder().setRunQueueShare(0.34).setStoppedShare(0.01);
+    assertThat(named()).containsExactly("CpuStarved b");
+  }
+
+  @Test
   void manyShortStopsDoNotTurnWaitsForACpuIntoLongPauses() {
     onBusyHost(2, 512);
     patient.member(2).getHostBuilder().setStoppedShare(0.12);
