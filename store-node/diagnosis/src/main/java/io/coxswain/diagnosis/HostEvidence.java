@@ -110,6 +110,11 @@ record HostEvidence(Telemetry measured, Limits limits, boolean lastMinute) {
     return Math.max(pauseMillis(), waits);
   }
 
+  /// The delay that the longest waits for a CPU explain. Unlike the recurring ones, they still count after a busy neighbor has gone.
+  double longestWaitsMillis() {
+    return WAITS_IN_A_ROW * longest(measured.getCpuWaits());
+  }
+
   /// The duration, or 0 if the host explains it.
   double beyondHost(double millis) {
     return millis > delayMillis() ? millis : 0;

@@ -5,6 +5,7 @@ import static io.coxswain.diagnosis.HostEvidence.EXPLAINED_MARGIN;
 import io.coxswain.api.telemetry.LinkTelemetry;
 import io.coxswain.api.telemetry.LinkTelemetry.Path;
 import io.coxswain.diagnosis.ClusterTelemetry.Link;
+import java.util.stream.Stream;
 
 /// Attributes the delays on a link to the network, to the hosts at its ends, or to neither. The network is blamed only on evidence.
 record LinkEvidence(ClusterTelemetry cluster, Link link, Limits limits) {
@@ -29,8 +30,8 @@ record LinkEvidence(ClusterTelemetry cluster, Link link, Limits limits) {
     }
     // The hosts could have caused it, so the opposite direction has to agree.
     double agreed =
-        cluster.of(link.to()).getLinksList().stream()
-            .filter(back -> back.getMemberId() == link.from() && back.hasRoundTripMillis())
+        wayBack()
+            .filter(LinkTelemetry::hasRoundTripMillis)
             .mapToDouble(LinkTelemetry::getRoundTripMillis)
             .reduce(millis, Math::min);
     // An older member sends a median, which a busy host raises in both directions.
@@ -39,9 +40,17 @@ record LinkEvidence(ClusterTelemetry cluster, Link link, Limits limits) {
         : agreed;
   }
 
+  private Stream<LinkTelemetry> wayBack() {
+    return cluster.of(link.to()).getLinksList().stream()
+        .filter(back -> back.getMemberId() == link.from());
+  }
+
   /// How long a message may wait for its retransmissions, which back off by doubling.
   double retransmissionMillis() {
-    LinkTelemetry measured = link.measured();
+    return retransmissionMillis(link.measured());
+  }
+
+  private double retransmissionMillis(LinkTelemetry measured) {
     double rto = Math.max(measured.getTcpRtoMillis(), distanceMillis() + RTO_MARGIN_MILLIS);
     double loss = measured.getLoss();
     return loss <= 0 ? 0 : loss <= RARE_LOSS ? rto : 3 * rto;
@@ -65,13 +74,20 @@ record LinkEvidence(ClusterTelemetry cluster, Link link, Limits limits) {
   /// The recurring delay of the echoes if neither the network nor the hosts account for it, and otherwise 0.
   double unknownMillis() {
     double delay = delayMillis();
-    return jitterMillis() == 0 && delay > hostsMillis() ? delay : 0;
+    double hosts = Math.max(hostsMillis(), waitsMillis(sender()) + waitsMillis(receiver()));
+    return jitterMillis() == 0 && delay > hosts ? delay : 0;
   }
 
-  /// The recurring delay of the echoes, or 0 if retransmissions explain it.
+  private double waitsMillis(HostEvidence host) {
+    return host.during(link.measured().getDelays(), cluster.of(link.from())).longestWaitsMillis();
+  }
+
+  /// The recurring delay of the echoes, or 0 if retransmissions in either direction explain it.
   private double delayMillis() {
     double delay = cluster.recurringMillis(link.measured().getDelays(), link.from(), link.to());
-    return delay > EXPLAINED_MARGIN * retransmissionMillis() ? delay : 0;
+    double retransmission =
+        wayBack().mapToDouble(this::retransmissionMillis).reduce(retransmissionMillis(), Math::max);
+    return delay > EXPLAINED_MARGIN * retransmission ? delay : 0;
   }
 
   /// An echo waits at both ends.

@@ -167,6 +167,22 @@ class AttributionTest {
   }
 
   @Test
+  void anEchoThatIsRetransmittedOnItsWayBackIsNoJitter() {
+    patient.link(1, 2).setLoss(0.033).setLosing(true);
+    patient.link(2, 1).setPath(Path.DIRECT).setDelays(recurring(432)).setTcpDelays(recurring(145));
+    assertThat(named()).containsExactly("PacketLoss a to b");
+  }
+
+  @Test
+  void theDelaysThatABusyNeighborCausedStayExplainedAfterItHasGone() {
+    onBusyHost(2, 120);
+    Peaks waits = recurring(120).toBuilder().setRecentMillis(2850).setLastMinuteMillis(120).build();
+    patient.member(2).setPauses(waits).setCpuWaits(waits);
+    patient.link(1, 2).setPath(Path.DIRECT).setDelays(recurringFor(117_000, 7458));
+    assertThat(named()).containsExactly("CpuStarved b");
+  }
+
+  @Test
   void manyShortStopsDoNotTurnWaitsForACpuIntoLongPauses() {
     onBusyHost(2, 512);
     patient.member(2).getHostBuilder().setStoppedShare(0.12);
