@@ -42,13 +42,14 @@ final class ModelVolumeFaults {
     return "another program has the PVC " + foreign.name();
   }
 
-  /// The other program goes away.
+  /// The other program goes away, and the data fits on every volume.
   void end() {
+    cluster.usedBytes = Math.min(cluster.usedBytes, 1 << 20);
     cluster.volumes.values().removeIf(VolumeView::foreign);
   }
 
   private List<Supplier<String>> all() {
-    return List.of(this::deleteClaim, this::expand, this::recreateClaim);
+    return List.of(this::deleteClaim, this::expand, this::recreateClaim, this::leaveSmallVolume);
   }
 
   /// What happens in a second, in words; empty if nothing does.
@@ -85,6 +86,25 @@ final class ModelVolumeFaults {
     cluster.storage = SIZES.get(random.nextInt(SIZES.size()));
     return "storage: %s, and volumes grow %s"
         .formatted(cluster.storage, cluster.disks.resizer.mode);
+  }
+
+  /// The data outgrows the default quota of the smallest size, and one member has a volume of that size, as an earlier operator created them.
+  private String leaveSmallVolume() {
+    String pod = cluster.names.pod(random.nextInt(3));
+    boolean grown =
+        cluster
+            .disks
+            .of(pod)
+            .filter(volume -> volume.capacityBytes() > 1L << 30 && !volume.foreign())
+            .isPresent();
+    if (!grown) {
+      cluster.storage = SIZES.getLast();
+      return "storage: " + cluster.storage;
+    }
+    cluster.disks.resizer.mode = ModelResizer.Mode.NEVER;
+    cluster.usedBytes = 450 << 20;
+    cluster.disks.resize(pod, SIZES.getFirst(), SIZES.getFirst());
+    return "the data has 450Mi, and the volume of %s has %s".formatted(pod, SIZES.getFirst());
   }
 
   /// Somebody deletes a PVC and its pod. A quorum keeps the data.
