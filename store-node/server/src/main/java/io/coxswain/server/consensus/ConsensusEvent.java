@@ -1,6 +1,7 @@
 package io.coxswain.server.consensus;
 
 import io.coxswain.raft.Input;
+import io.coxswain.raft.Message;
 import io.coxswain.raft.Payload;
 import io.coxswain.raft.RaftStatus;
 import io.coxswain.server.membership.ReconfigCheck;
@@ -14,6 +15,12 @@ public sealed interface ConsensusEvent {
 
   /// Something for the core alone: a message, a link that broke, a state that was flushed.
   record Feed(Input input) implements ConsensusEvent {}
+
+  /// A snapshot whose files are on disk.
+  ///
+  /// @param discard run on the apply lane if the core does not install it
+  record OfferSnapshot(Message.InstallSnapshot message, Runnable discard)
+      implements ConsensusEvent {}
 
   /// Hard state and entries of every Ready up to and including this one are on disk.
   record Persisted(long sequence) implements ConsensusEvent {}

@@ -140,6 +140,7 @@ public final class ConsensusLoop implements Lane<ConsensusEvent> {
   public void on(ConsensusEvent event) {
     switch (event) {
       case ConsensusEvent.Feed(Input input) -> feed(input);
+      case ConsensusEvent.OfferSnapshot offer -> offer(offer);
       case ConsensusEvent.Persisted(long sequence) -> {
         step(new Input.Persisted(sequence));
         deferred.releaseUpTo(sequence);
@@ -211,6 +212,14 @@ public final class ConsensusLoop implements Lane<ConsensusEvent> {
       calls.expire(view(), oldest);
       calls.countSlowReads(now, deadlines.slowRead().toNanos());
       transfers.expire(oldest);
+    }
+  }
+
+  private void offer(ConsensusEvent.OfferSnapshot offer) {
+    boolean busy = raft.status().installingSnapshot();
+    feed(new Input.Receive(offer.message()));
+    if (busy || !raft.status().installingSnapshot()) {
+      outlets.apply(new ApplierEvent.Declined(offer.discard()));
     }
   }
 

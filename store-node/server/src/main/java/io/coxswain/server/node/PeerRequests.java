@@ -123,7 +123,7 @@ public final class PeerRequests implements PeerHandler {
           message,
           directory,
           appliedIndex.getAsLong(),
-          complete -> lane.offer(new ConsensusEvent.Feed(new Input.Receive(complete))));
+          discard -> lane.offer(new ConsensusEvent.OfferSnapshot(message, discard)));
       return CompletableFuture.completedFuture(null);
     } catch (IOException refused) {
       return CompletableFuture.failedFuture(refused);

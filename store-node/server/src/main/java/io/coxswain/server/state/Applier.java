@@ -80,6 +80,7 @@ public final class Applier implements Lane<ApplierEvent> {
         applyGroup();
         snapshots.copy(directory, made);
       }
+      case ApplierEvent.Declined(Runnable discard) -> discard.run();
       case ApplierEvent.InstallLogged(SnapshotMeta meta) -> {
         snapshots.finish(meta);
         afterChange(0);

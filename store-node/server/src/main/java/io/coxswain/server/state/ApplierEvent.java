@@ -21,6 +21,9 @@ public sealed interface ApplierEvent {
   /// The log goes on after that snapshot, on disk.
   record InstallLogged(SnapshotMeta meta) implements ApplierEvent {}
 
+  /// Consensus does not need a received snapshot. This lane deletes its files, because an installation may be deleting them too.
+  record Declined(Runnable discard) implements ApplierEvent {}
+
   /// Copy the state into a new directory; answered with where the copy stands.
   record Checkpoint(String directory, CompletableFuture<AppliedMetadata> made)
       implements ApplierEvent {}

@@ -1,5 +1,7 @@
 package io.coxswain.server.state;
 
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Multiset;
 import io.coxswain.raft.Message;
 import io.coxswain.server.peer.SnapshotDamaged;
 import java.io.IOException;
@@ -14,6 +16,9 @@ public final class IncomingSnapshots {
   private final StateDirectory home;
   private final SnapshotCheck check;
 
+  /// For each index, the offers that consensus has not declined. Offers of the same index share one directory.
+  private final Multiset<Long> offers = HashMultiset.create();
+
   public IncomingSnapshots(StateDirectory home, SnapshotCheck check) {
     this.home = home;
     this.check = check;
@@ -22,32 +27,60 @@ public final class IncomingSnapshots {
   /// Takes over a snapshot that lies complete and on disk in `directory`, then passes its message on.
   ///
   /// @param appliedIndex the last entry that this member has applied
-  /// @param consensus takes the message, or answers false
+  /// @param consensus is offered the snapshot with an action that discards it, or answers false
   /// @throws IOException why it is refused: [SnapshotDamaged] if the files are not what was once written
   public void take(
       Message.InstallSnapshot message,
       String directory,
       long appliedIndex,
-      Predicate<Message.InstallSnapshot> consensus)
+      Predicate<Runnable> consensus)
       throws IOException {
+    long index = message.meta().index();
     try {
-      if (message.meta().index() <= appliedIndex) {
+      Runnable discard = () -> {};
+      if (index <= appliedIndex) {
         // The log has overtaken the transfer, so consensus only acknowledges the message.
         home.discard(directory);
       } else {
         verify(directory);
-        home.adopt(directory, message.meta().index());
+        adopt(directory, index);
+        discard = () -> declined(index);
       }
-      if (!consensus.test(message)) {
+      if (!consensus.test(discard)) {
         throw new IOException("this member is overloaded or stopping");
       }
     } catch (IOException failure) {
       LOG.atWarn()
           .addKeyValue("member", Long.toHexString(message.from()))
-          .addKeyValue("index", message.meta().index())
+          .addKeyValue("index", index)
           .addKeyValue("reason", failure.getMessage())
           .log("rejected a received snapshot");
       throw failure;
+    }
+  }
+
+  private synchronized void adopt(String directory, long index) throws IOException {
+    if (!offers.contains(index) && home.holds(index)) {
+      // The member has started from that directory.
+      offers.add(index);
+    }
+    home.adopt(directory, index);
+    offers.add(index);
+  }
+
+  private synchronized void declined(long index) {
+    if (offers.count(index) > 1) {
+      offers.remove(index);
+      return;
+    }
+    try {
+      home.withdraw(index);
+      offers.remove(index);
+    } catch (IOException failure) {
+      LOG.atWarn()
+          .addKeyValue("index", index)
+          .addKeyValue("reason", failure.getMessage())
+          .log("cannot delete an unused snapshot; the next start deletes it");
     }
   }
 

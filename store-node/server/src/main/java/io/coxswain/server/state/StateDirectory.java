@@ -13,6 +13,10 @@ import org.slf4j.LoggerFactory;
 public final class StateDirectory {
   private static final Logger LOG = LoggerFactory.getLogger(StateDirectory.class);
   private static final String FIRST = "0000000000000000";
+
+  /// No snapshot has this index, and every start deletes a directory of that name.
+  private static final String WITHDRAWN = DataLayout.STATE + "/ffffffffffffffff";
+
   private static final Pattern NAME = Pattern.compile("[0-9a-f]{16}");
 
   private final Disk disk;
@@ -66,6 +70,10 @@ public final class StateDirectory {
     return DataLayout.STATE + "/" + nameOf(index);
   }
 
+  boolean holds(long index) throws IOException {
+    return disk.exists(directoryOf(index));
+  }
+
   /// Takes over a directory that holds a snapshot of this index, complete and on disk. If there is one of
   /// that index already, that one stays: it holds the same.
   public void adopt(String directory, long index) throws IOException {
@@ -81,6 +89,16 @@ public final class StateDirectory {
   /// Deletes a received snapshot that is not needed.
   void discard(String directory) throws IOException {
     disk.delete(directory);
+  }
+
+  /// Deletes an adopted snapshot that was not installed. It loses its name first, so that [#adopt] never finds a part of it.
+  void withdraw(long index) throws IOException {
+    if (holds(index)) {
+      disk.delete(WITHDRAWN);
+      disk.rename(directoryOf(index), WITHDRAWN);
+      disk.syncDirectory(DataLayout.STATE);
+      disk.delete(WITHDRAWN);
+    }
   }
 
   /// Deletes what older snapshots left.

@@ -125,7 +125,7 @@ final class LoopUnderTest {
 
     @Override
     public void installSnapshot(SnapshotMeta meta) {
-      throw new AssertionError("nobody sent a snapshot: " + meta);
+      toApply.add(new ApplierEvent.Install(meta));
     }
 
     @Override

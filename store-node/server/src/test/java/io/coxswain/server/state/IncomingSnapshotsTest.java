@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -32,12 +33,44 @@ class IncomingSnapshotsTest {
     disk.createDirectories(DataLayout.STATE);
     disk.createDirectories(RECEIVED);
     StateDirectory home = new StateDirectory(disk);
-    List<Message> passedOn = new ArrayList<>();
+    List<Runnable> passedOn = new ArrayList<>();
 
     new IncomingSnapshots(home, _ -> {}).take(AT_100, RECEIVED, applied, passedOn::add);
 
     assertThat(disk.exists(home.directoryOf(100))).isEqualTo(kept);
     assertThat(disk.exists(RECEIVED)).isFalse();
-    assertThat(passedOn).containsExactly(AT_100);
+    assertThat(passedOn).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 1, false", "2, 1, true", "2, 2, false"})
+  void aSnapshotIsDeletedOnceEveryOfferOfItIsDeclined(
+      int offers, int declined, boolean kept, @TempDir Path root) throws IOException {
+    FileDisk disk = new FileDisk(root);
+    disk.createDirectories(DataLayout.STATE);
+    IncomingSnapshots snapshots = new IncomingSnapshots(new StateDirectory(disk), _ -> {});
+    List<Runnable> discards = new ArrayList<>();
+    for (int i = 0; i < offers; i++) {
+      disk.createDirectories(RECEIVED);
+      snapshots.take(AT_100, RECEIVED, 99, discards::add);
+    }
+
+    discards.subList(0, declined).forEach(Runnable::run);
+
+    assertThat(disk.list(DataLayout.STATE)).hasSize(kept ? 1 : 0);
+  }
+
+  @Test
+  void aDirectoryThatWasThereBeforeStays(@TempDir Path root) throws IOException {
+    FileDisk disk = new FileDisk(root);
+    StateDirectory home = new StateDirectory(disk);
+    disk.createDirectories(home.directoryOf(100));
+    disk.createDirectories(RECEIVED);
+    List<Runnable> discards = new ArrayList<>();
+    new IncomingSnapshots(home, _ -> {}).take(AT_100, RECEIVED, 99, discards::add);
+
+    discards.getFirst().run();
+
+    assertThat(home.holds(100)).isTrue();
   }
 }

@@ -78,7 +78,9 @@ final class TimingObserver {
 
   /// The consensus lane takes something in.
   void takes(Object event) {
-    if (event instanceof ConsensusEvent.Feed(Input input)) {
+    if (event instanceof ConsensusEvent.OfferSnapshot offer) {
+      takes(offer.message());
+    } else if (event instanceof ConsensusEvent.Feed(Input input)) {
       switch (input) {
         case Input.PeerGone(long peer) -> {
           gone.add(peer);
