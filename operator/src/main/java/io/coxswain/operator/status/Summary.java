@@ -57,6 +57,9 @@ final class Summary {
   /// Kubernetes gives a silent node this long too. Flux fails a rollout as soon as it sees `Stalled`.
   private static final Duration SELF_HEALING_MAX = Duration.ofMinutes(5);
 
+  /// The default progress deadline of a Deployment, which allows for new nodes and image pulls.
+  private static final Duration BOOTSTRAP_MAX = Duration.ofMinutes(10);
+
   /// What must hold, in the order in which a person would ask.
   private static final List<String> NEEDED =
       List.of("SpecAccepted", "VolumesReady", "Available", "MembersUpToDate");
@@ -112,6 +115,7 @@ final class Summary {
     return outage()
         .or(this::memberFault)
         .or(this::memberElsewhere)
+        .or(this::stuckBootstrap)
         .or(() -> unmet().map(this::notReady))
         .orElseGet(() -> new Verdict(ready(), false));
   }
@@ -148,6 +152,16 @@ final class Summary {
         .filter(degraded ->
             degraded.reason() == Reason.MEMBER_ELSEWHERE && decision instanceof Decision.Rest)
         .map(degraded -> fault(degraded, true));
+  }
+
+  /// A restore or an import can take any time before the members start.
+  private Optional<Verdict> stuckBootstrap() {
+    Earlier earlier = Earlier.of(view, "Available");
+    boolean empty = view.status().restore() == null && view.status().imported() == null;
+    return Optional.of(finding("Available"))
+        .filter(available -> available.reason() == Reason.BOOTSTRAPPING && empty && !isBlocked())
+        .filter(_ -> earlier.is(Reason.BOOTSTRAPPING) && earlier.hasLasted(BOOTSTRAP_MAX))
+        .map(available -> fault(available, true));
   }
 
   /// @param permanent whether it is unlikely to end by itself
@@ -209,10 +223,24 @@ final class Summary {
         .flatMap(reason -> findings.values().stream().filter(one -> one.reason() == reason))
         .findFirst()
         .map(warning -> Finding.yes(warning.reason(), warning.message()))
+        .or(this::lateHeartbeats)
         .orElseGet(() ->
             decision instanceof Decision.Rest
                 ? Finding.yes(Reason.RECONCILED, "the cluster matches its spec")
                 : Finding.yes(decision.why(), decision.text()));
+  }
+
+  /// Tuning ends most harmful findings within seconds, so only a lasting one is a warning.
+  private Optional<Finding> lateHeartbeats() {
+    Earlier earlier = Earlier.of(view, "HeartbeatHealthy");
+    return Optional.of(finding("HeartbeatHealthy"))
+        .filter(heartbeats -> heartbeats.status().equals("False"))
+        .filter(_ -> earlier.hasStatus("False") && earlier.hasLasted(SELF_HEALING_MAX))
+        .map(heartbeats ->
+            Finding.yes(
+                heartbeats.reason(),
+                "the cluster matches its spec, but HeartbeatHealthy has been False for more than"
+                    + " five minutes; its message names the cause"));
   }
 
   private Verdict notReady(Finding why) {

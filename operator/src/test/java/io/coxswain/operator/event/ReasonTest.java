@@ -95,9 +95,9 @@ class ReasonTest {
 
       - `Ready`, `Reconciling` and `Stalled` summarize the other conditions for [Flux and Argo CD](install.md#gitops). Exactly one of them is True.
         They share the reason of the worst thing that is true: an outage, then a failed member, then a blocked or unfinished change. A ready cluster
-        shows a warning, such as `SpaceRunningOut` or `BackupFailing`, before `Reconciled`.
+        shows a warning, such as `SpaceRunningOut` or `BackupFailing`, before `Reconciled`. So does a `HeartbeatHealthy` that has been False for five minutes.
       - `Stalled` is True at once for a blocked change, a crash loop, `SpaceExceeded`, `Corrupt` or `MemberElsewhere`. Any other outage or failed member gets five minutes to
-        recover. While the operator replaces a member or recovers the quorum, `Reconciling` is True instead.
+        recover, and a bootstrap gets ten. While the operator replaces a member or recovers the quorum, `Reconciling` is True instead.
       - `lastTransitionTime` also restarts when a chosen state, a planned state or a warning, such as `NoBackup`, `MembersStarting` or `SpaceRunningOut`, begins or ends.
       - `kubectl wait --for=condition=Available stc/NAME` waits until clients can use the cluster. `--for=condition=Ready` also waits until a spec
         change is rolled out. Every condition has an `observedGeneration`.

@@ -94,6 +94,28 @@ class SummaryTest {
   }
 
   @Test
+  void aBootstrapThatHangsIsStalledAfterTenMinutes() {
+    cluster = ModelCluster.applied(3);
+    world = new ModelWorld(cluster);
+    cluster.startMillis = Duration.ofHours(1).toMillis();
+    assertThat(run(30)).noneMatch(seen -> seen.startsWith("Stalled"));
+    cluster.advance(Duration.ofMinutes(9).toMillis());
+    assertThat(run(2)).containsExactly("Reconciling Bootstrapping");
+    cluster.advance(Duration.ofMinutes(1).toMillis());
+    assertThat(run(2)).containsExactly("Stalled Bootstrapping");
+  }
+
+  @Test
+  void aHarmfulFindingThatLastsIsAWarning() {
+    cluster.tuning.find("SlowDisk", true);
+    assertThat(run(5)).containsExactly("Ready Reconciled");
+    cluster.advance(Duration.ofMinutes(5).toMillis());
+    assertThat(run(2)).containsExactly("Ready SlowDisk");
+    cluster.tuning.clear("config-2");
+    assertThat(run(2)).containsExactly("Ready Reconciled");
+  }
+
+  @Test
   void aCrashLoopIsStalledAlsoDuringEachAttempt() {
     cluster.crashing.add("config-2");
     assertThat(run(30))
