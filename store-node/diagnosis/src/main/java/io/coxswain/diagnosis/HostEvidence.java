@@ -19,6 +19,9 @@ record HostEvidence(Telemetry measured, Limits limits, boolean lastMinute) {
   /// A JVM that waits for a CPU this much of its remaining time takes seconds to bring all threads to a safepoint. That looks like a freeze.
   private static final double STARVED_SHARE = 0.9;
 
+  /// Waits this long show the same before the shares do, which are averages over 30 s.
+  private static final double STARVED_WAIT_MILLIS = 1000;
+
   /// A pause that was spent on a run queue for this share of its length is no freeze, even if the process is often stopped.
   private static final double WAITED_SHARE_MIN = 0.5;
 
@@ -86,7 +89,9 @@ record HostEvidence(Telemetry measured, Limits limits, boolean lastMinute) {
 
   private boolean isOftenStopped() {
     HostTelemetry host = measured.getHost();
-    boolean starved = host.getRunQueueShare() > STARVED_SHARE * (1 - host.getStoppedShare());
+    boolean starved =
+        host.getRunQueueShare() > STARVED_SHARE * (1 - host.getStoppedShare())
+            || inLastMinute().recurring(measured.getCpuWaits()) > STARVED_WAIT_MILLIS;
     return !starved
         && limits.exceeds(
             host.getStoppedShare() - host.getThrottledShare() - host.getStealShare(),

@@ -11,6 +11,7 @@ import io.coxswain.tempo.Timing;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Which member or link is blamed for a delay.
@@ -150,10 +151,11 @@ class AttributionTest {
     assertThat(named()).containsExactly("CpuStarved b");
   }
 
-  @Test
-  void theFirstSafepointsBesideANewNeighborAreNotFreezes() {
-    onBusyHost(2, 1493);
-    patient.member(2).setPauses(recurring(1963));
+  @ParameterizedTest
+  @CsvSource({"1493, 1963", "1270, 3036", "700, 1300"})
+  void theFirstSafepointsBesideANewNeighborAreNotFreezes(double waitMillis, double pauseMillis) {
+    onBusyHost(2, waitMillis);
+    patient.member(2).setPauses(recurring(pauseMillis));
     patient.member(2).getHostBuilder().setRunQueueShare(0.71).setStoppedShare(0.15);
     assertThat(named()).containsExactly("CpuStarved b");
   }
