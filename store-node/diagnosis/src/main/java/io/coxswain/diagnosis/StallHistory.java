@@ -1,7 +1,6 @@
 package io.coxswain.diagnosis;
 
 import io.coxswain.api.telemetry.Assessment;
-import io.coxswain.api.telemetry.LinkTelemetry;
 import io.coxswain.api.telemetry.PlannerMemory;
 import io.coxswain.api.telemetry.WriteStall;
 import io.coxswain.api.telemetry.WriteStall.Kind;
@@ -32,6 +31,8 @@ public record StallHistory(List<WriteStall> stalls, long undisturbedMillis) {
 
   private static final long QUORUM_WAIT_MILLIS_MAX = 10_000;
   private static final long RECENT_MILLIS = 5 * 60_000;
+
+  private static final double DISTANCE_HEARTBEATS = 1.5;
 
   private record Key(long member, long id, boolean change) {
 
@@ -87,23 +88,18 @@ public record StallHistory(List<WriteStall> stalls, long undisturbedMillis) {
             .filter(stall -> disturbed || !stall.getDisturbed())
             .filter(stall -> stall.getAgeMillis() < KEEP_MILLIS)
             .filter(stall -> stall.getKind() != Kind.UNRECOGNIZED)
-            .filter(stall -> !isDistance(stall, cluster, timing))
+            .filter(stall -> !isDistance(stall, timing))
             .sorted(Comparator.comparingLong(WriteStall::getAgeMillis))
             .toList();
     return new StallHistory(newestOfEachKind(current), undisturbed);
   }
 
-  /// A longer round trip makes every response late until it has been measured. Those gaps are dropped when the timeouts have followed the
-  /// distance, or they would keep the timeouts up after it has shrunk again.
-  private static boolean isDistance(WriteStall stall, ClusterTelemetry cluster, Timing timing) {
-    double nearest =
-        cluster.of(stall.getMemberId()).getLinksList().stream()
-            .mapToDouble(LinkTelemetry::getRoundTripMillis)
-            .min()
-            .orElse(0);
-    double covered = Math.min(nearest, (double) timing.heartbeatMillis());
+  /// A longer round trip makes every response late until it has been measured. Those gaps are dropped when the heartbeat interval has
+  /// followed the distance, or they would keep the timeouts up after it has shrunk again. The round trip itself is no measure: it can shrink
+  /// while the members still report the gaps.
+  private static boolean isDistance(WriteStall stall, Timing timing) {
     return stall.getKind() == Kind.QUORUM_GAP
-        && stall.getMillis() <= HostEvidence.EXPLAINED_MARGIN * covered;
+        && stall.getMillis() < DISTANCE_HEARTBEATS * timing.heartbeatMillis();
   }
 
   private static WriteStall.Builder older(WriteStall stall, long millis) {

@@ -67,6 +67,19 @@ class StallHistoryTest {
   }
 
   @Test
+  void thoseGapsStayDroppedIfTheRoundTripShrinksWhileTheyAreStillReported() {
+    patient.stalls(Kind.QUORUM_GAP, 206);
+    patient.link(1, 2).setRoundTripMillis(160).setPath(Path.DIRECT);
+    patient.link(1, 3).setRoundTripMillis(160).setPath(Path.DIRECT);
+    patient.after(20);
+    patient.link(1, 2).setRoundTripMillis(0.5);
+    patient.link(1, 3).setRoundTripMillis(0.5);
+    patient.after(10);
+
+    assertThat(stalls()).isEmpty();
+  }
+
+  @Test
   void theLeaderWaitsForAQuorumTwiceAsLongAsRecentGapsButNotOutages() {
     assertThat(StallHistory.quorumWaitMillis(patient.assessment)).isEqualTo(2000);
 
