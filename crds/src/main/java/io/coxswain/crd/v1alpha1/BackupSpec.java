@@ -27,8 +27,7 @@ public record BackupSpec(
     @JsonPropertyDescription(
             "Snapshot schedule as a five-field cron expression, in UTC. The first snapshot is taken"
                 + " immediately. Default: 0 */6 * * *.")
-        @Size(max = 128)
-        @Nullable String schedule,
+        @Size(max = 128) @Nullable String schedule,
     @JsonPropertyDescription(
             "Which snapshots to keep. If both limits are set, the stricter one applies. The newest"
                 + " snapshot is always kept. Default: the last 28 snapshots.")
@@ -65,12 +64,10 @@ public record BackupSpec(
       value = "!has(self.age) || self.age.matches('" + BackupSpec.AGE + "')",
       message = Messages.BACKUP_AGE)
   public record Retention(
-      @JsonPropertyDescription("Number of snapshots to keep.") @Min(1) @Max(1000)
-          @Nullable Integer count,
+      @JsonPropertyDescription("Number of snapshots to keep.") @Min(1) @Max(1000) @Nullable Integer count,
       @JsonPropertyDescription(
               "How far back the cluster must be restorable, such as 36h, 14d or 2w.")
-          @Size(max = 6)
-          @Nullable String age) {}
+          @Size(max = 6) @Nullable String age) {}
 
   /// Whether the log is shipped, unless it rests.
   public boolean shipsLog() {

@@ -29,7 +29,7 @@ public final class CorruptAlarms {
   private static String remedy(ClusterView view) {
     if (blames(view, UNKNOWN)) {
       return "the members' data differs and no majority agrees; see"
-                 + " docs/monitoring.md#coxswaindatadamaged";
+          + " docs/monitoring.md#coxswaindatadamaged";
     }
     String name = view.names().name();
     String namespace = view.names().namespace();
