@@ -3,13 +3,11 @@ package io.coxswain.operator.storeclient;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.DataInputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.net.SocketException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -28,26 +26,33 @@ class FullMemberTest {
 
   private void answerWith(String status, String body) {
     Thread.startVirtualThread(() -> {
-      while (!port.isClosed()) {
-        try (Socket client = port.accept()) {
-          serve(client, status, body);
-        } catch (SocketException closed) {
-          return;
-        } catch (IOException failure) {
-          throw new UncheckedIOException(failure);
+      try {
+        while (true) {
+          Socket client = port.accept();
+          Thread.startVirtualThread(() -> serveAndClose(client, status, body));
         }
+      } catch (IOException closed) {
+        // The test is over.
       }
     });
   }
 
+  private void serveAndClose(Socket client, String status, String body) {
+    try (client) {
+      serve(client, status, body);
+    } catch (IOException abandoned) {
+      // gRPC reconnects in the background, and may drop such a connection at any point.
+    }
+  }
+
   private void serve(Socket client, String status, String body) throws IOException {
-    InputStream in = client.getInputStream();
+    DataInputStream in = new DataInputStream(client.getInputStream());
     StringBuilder request = new StringBuilder(new String(in.readNBytes(3), US_ASCII));
     if (request.toString().equals("PRI")) {
       return;
     }
     while (!request.toString().endsWith("}")) {
-      request.append((char) in.read());
+      request.append((char) in.readUnsignedByte());
     }
     asked.add(request.toString());
     client
