@@ -115,9 +115,9 @@ record HostEvidence(Telemetry measured, Limits limits, boolean lastMinute) {
     return Math.max(pauseMillis(), waits);
   }
 
-  /// The delay that the longest waits for a CPU explain. Unlike the recurring ones, they still count after a busy neighbor has gone.
+  /// The older delay that the longest waits for a CPU explain. Unlike the recurring ones, they still count after a busy neighbor has gone.
   double longestWaitsMillis() {
-    return WAITS_IN_A_ROW * longest(measured.getCpuWaits());
+    return lastMinute ? 0 : WAITS_IN_A_ROW * longest(measured.getCpuWaits());
   }
 
   /// The duration, or 0 if the host explains it.
