@@ -1,5 +1,6 @@
 package io.coxswain.operator.assess;
 
+import io.coxswain.operator.storeclient.MemberReport;
 import io.coxswain.operator.view.ClusterView;
 import io.coxswain.operator.view.VolumeView;
 import java.time.Duration;
@@ -38,6 +39,20 @@ public final class TerminatingVolumes {
   /// Whether stopping a pod would destroy a copy of the data that the cluster still needs.
   public static boolean holdsNeededCopy(ClusterView view, String pod) {
     return has(view, pod) && view.hasFormed() && !isDispensable(view, pod);
+  }
+
+  /// Whether the pod's member is a healthy voter, and all other voters are on Terminating PVCs.
+  public static boolean hasOnlySoundCopy(ClusterView view, String pod) {
+    List<MemberReport.Listed> sound =
+        view.membersByPod().entrySet().stream()
+            .filter(member -> !member.getValue().learner() && !has(view, member.getKey()))
+            .map(Map.Entry::getValue)
+            .toList();
+    return sound.size() == 1
+        && sound.getFirst().equals(view.membersByPod().get(pod))
+        && Health.of(view)
+            .filter(health -> health.healthy().contains(sound.getFirst().memberId()))
+            .isPresent();
   }
 
   /// Why no operation may stop all members; empty if none holds a needed copy on a Terminating PVC.

@@ -10,7 +10,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/// Holds back every step, of whichever rule, that would stop a pod with a needed copy on a Terminating PVC ([TerminatingVolumes]).
+/// Holds back every step, of whichever rule, that would stop a pod with a needed copy on a Terminating PVC ([TerminatingVolumes]), or leave
+/// the data on such PVCs alone.
 final class TerminatingVolumeGuard {
   private static final Duration RECHECK = Duration.ofSeconds(2);
 
@@ -18,6 +19,15 @@ final class TerminatingVolumeGuard {
 
   /// The decision that replaces an act; empty if the act is safe.
   static Optional<Decision> check(ClusterView view, Decision.Act act) {
+    if (act.step() instanceof Step.RemoveMember removal
+        && TerminatingVolumes.hasOnlySoundCopy(view, removal.pod())) {
+      return Optional.of(
+          new Decision.Wait(
+              Reason.VOLUME_TERMINATING,
+              "%s is the only voter whose PVC is not Terminating; it is removed when the data has moved to a new volume"
+                  .formatted(removal.pod()),
+              RECHECK));
+    }
     return stoppedPods(view, act.step()).stream()
         .filter(pod -> TerminatingVolumes.holdsNeededCopy(view, pod))
         .findFirst()
