@@ -27,7 +27,10 @@ final class ChangePeerUrls implements Rule {
                     .filter(taken)
                     .isPresent());
     Optional<MemberReport.Membership> list = view.membership();
-    if (!ready || list.isEmpty() || list.get().changing()) {
+    // A pod that restarts is made from the template, which can lag behind the spec.
+    boolean lasting =
+        view.statefulSet().map(set -> set.template().transport()).filter(taken).isPresent();
+    if (!ready || !lasting || list.isEmpty() || list.get().changing()) {
       return Optional.empty();
     }
     return situation.members().entrySet().stream()
