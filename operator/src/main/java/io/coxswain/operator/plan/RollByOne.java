@@ -1,6 +1,7 @@
 package io.coxswain.operator.plan;
 
 import io.coxswain.crd.v1alpha1.VersionStatus;
+import io.coxswain.operator.assess.LastKnownList;
 import io.coxswain.operator.assess.LostData;
 import io.coxswain.operator.assess.PodRevision;
 import io.coxswain.operator.assess.PodTrouble;
@@ -110,9 +111,17 @@ final class RollByOne implements Rule {
     return view.pods().values().stream()
         .filter(pod -> !rollout.outdated().contains(pod))
         .filter(pod -> !pod.running() || (!pod.ready() && pod.restarts() > 0))
+        .filter(pod -> pod.restarts() == 0 || hasMember(view, pod))
         .filter(pod -> LostData.of(view, pod.name()).isEmpty() && hasVolume(view, pod))
         .filter(pod -> pod.lastError().filter(end -> end.contains(GIVEN_UP)).isEmpty())
         .findFirst();
+  }
+
+  /// A pod without a member exits at every start, whatever its spec.
+  private static boolean hasMember(ClusterView view, PodView pod) {
+    return view.membership().isPresent()
+        ? view.membersByPod().containsKey(pod.name())
+        : LastKnownList.names(view).contains(pod.name());
   }
 
   private static boolean hasVolume(ClusterView view, PodView pod) {

@@ -14,8 +14,9 @@ class PlannerModelTest {
 
   /// Seeds that have found a fault: members that waited for each other after a quorum was given up, one that restarted too soon after a
   /// pass that failed, a volume that was made while its member was on its way out, and left there, a survivor without data, a claim that
-  /// was being deleted when its StoreCluster went, a member that started without its name in the list, and a disruption budget of an
-  /// earlier StoreCluster that kept the last member from restarting.
+  /// was being deleted when its StoreCluster went, a member that started without its name in the list, a disruption budget of an
+  /// earlier StoreCluster that kept the last member from restarting, a peer URL that changed before the pod template, a pod without a member
+  /// that held up a rolling update, and a scale-down that left only Terminating PVCs.
   private static final List<Long> FOUND =
       List.of(
           -3330898044855224063L,
@@ -26,7 +27,10 @@ class PlannerModelTest {
           1798092421L,
           1798095338L,
           1798107993L,
-          1798110841L);
+          1798110841L,
+          8474325658650447622L,
+          -1359961686691187787L,
+          -6905381226221752020L);
 
   static Stream<Long> seeds() {
     String one = System.getProperty("coxswain.seed", "");
