@@ -36,7 +36,7 @@ class DeletedDuringAPassTest {
           "patch coxswain.dev/storeclusters/status", () -> server.clusters().delete("config"));
       var _ = reconciler(client, store, metrics).reconcile(NAMES);
       assertThat(server.rights()).contains("patch coxswain.dev/storeclusters/status");
-      assertThat(log.warnings()).isEmpty();
+      assertThat(log.warningsOfThisThread()).isEmpty();
     }
   }
 

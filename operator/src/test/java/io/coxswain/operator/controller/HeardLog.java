@@ -3,6 +3,7 @@ package io.coxswain.operator.controller;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.AppenderBase;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -32,13 +33,26 @@ final class HeardLog extends AppenderBase<ILoggingEvent> implements AutoCloseabl
     }
   }
 
-  /// Warnings and errors so far.
+  /// Warnings and errors so far, of all threads.
   List<String> warnings() {
     return warnings.stream().map(HeardLog::words).toList();
   }
 
+  /// Leaves out the informers of earlier tests, which may log after they were closed.
+  List<String> warningsOfThisThread() {
+    String thread = Thread.currentThread().getName();
+    return warnings.stream()
+        .filter(event -> event.getThreadName().equals(thread))
+        .map(HeardLog::words)
+        .toList();
+  }
+
   private static String words(ILoggingEvent event) {
-    return event.getFormattedMessage() + " " + event.getKeyValuePairs();
+    String failure =
+        event.getThrowableProxy() == null
+            ? ""
+            : ThrowableProxyUtil.asString(event.getThrowableProxy());
+    return event.getFormattedMessage() + " " + event.getKeyValuePairs() + " " + failure;
   }
 
   /// Waits until all of these texts were warned of, and answers how.

@@ -63,7 +63,7 @@ class LogLinesIT {
         NodeWatch nodes = new NodeWatch(client, () -> 0)) {
       server.refuse("list /nodes", "denied:\\n  by a policy");
       var _ = nodes.start();
-      warning = log.awaitWarnings(List.of("listSyncAndWatch")).getFirst();
+      warning = log.awaitWarnings(List.of("by a policy")).getFirst();
     }
     assertThat(line("text", warning)).endsWith("reason=\"denied: by a policy\"\n");
     assertThat(new ObjectMapper().readTree(line("json", warning)).has("error")).isFalse();
@@ -102,9 +102,10 @@ class LogLinesIT {
       running.start();
       assertThat(told.tryAcquire(2, 2, TimeUnit.MINUTES)).as("it was tried twice").isTrue();
       assertThat(log.warnings())
+          .filteredOn(warning -> warning.contains("over the quota"))
           .singleElement()
           .asString()
-          .contains("CreateStatefulSet", "over the quota");
+          .contains("CreateStatefulSet");
     }
   }
 

@@ -144,7 +144,10 @@ class StoreTaskWatchTest {
       check.run();
       assertThat(observer.observe(CONFIG, _ -> ClusterMemory.EMPTY).orElseThrow().tasks())
           .isEmpty();
-      assertThat(log.warnings()).singleElement().asString().contains("helm/coxswain/crds");
+      assertThat(log.warningsOfThisThread())
+          .singleElement()
+          .asString()
+          .contains("helm/coxswain/crds");
     }
   }
 }
