@@ -21,6 +21,13 @@ public final class LastKnownList {
     return listed.isEmpty() ? withVolumes(view) : listed;
   }
 
+  /// Whether a pod has a member, by the current member list if there is one.
+  public static boolean hasMember(ClusterView view, String pod) {
+    return view.membership().isPresent()
+        ? view.membersByPod().containsKey(pod)
+        : names(view).contains(pod);
+  }
+
   /// A mark on one proves that there was a cluster; others may not have got theirs yet, and a pod too many does no harm.
   private static List<String> withVolumes(ClusterView view) {
     List<VolumeView> ours =

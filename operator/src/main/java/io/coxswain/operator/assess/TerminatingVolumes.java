@@ -74,17 +74,11 @@ public final class TerminatingVolumes {
     return volume.deleting()
         && volume.bound()
         && isInUse(view, volume.pod())
-        && isMember(view, volume.pod());
+        && LastKnownList.hasMember(view, volume.pod());
   }
 
   private static boolean isInUse(ClusterView view, String pod) {
     return Optional.ofNullable(view.pods().get(pod)).filter(found -> !found.deleting()).isPresent();
-  }
-
-  private static boolean isMember(ClusterView view, String pod) {
-    return view.membership().isPresent()
-        ? view.membersByPod().containsKey(pod)
-        : LastKnownList.names(view).contains(pod);
   }
 
   private static boolean isDispensable(ClusterView view, String pod) {

@@ -111,17 +111,11 @@ final class RollByOne implements Rule {
     return view.pods().values().stream()
         .filter(pod -> !rollout.outdated().contains(pod))
         .filter(pod -> !pod.running() || (!pod.ready() && pod.restarts() > 0))
-        .filter(pod -> pod.restarts() == 0 || hasMember(view, pod))
+        // A pod without a member exits at every start, whatever its spec.
+        .filter(pod -> pod.restarts() == 0 || LastKnownList.hasMember(view, pod.name()))
         .filter(pod -> LostData.of(view, pod.name()).isEmpty() && hasVolume(view, pod))
         .filter(pod -> pod.lastError().filter(end -> end.contains(GIVEN_UP)).isEmpty())
         .findFirst();
-  }
-
-  /// A pod without a member exits at every start, whatever its spec.
-  private static boolean hasMember(ClusterView view, PodView pod) {
-    return view.membership().isPresent()
-        ? view.membersByPod().containsKey(pod.name())
-        : LastKnownList.names(view).contains(pod.name());
   }
 
   private static boolean hasVolume(ClusterView view, PodView pod) {
