@@ -47,6 +47,7 @@ public final class IncomingSnapshots {
         discard = () -> declined(index);
       }
       if (!consensus.test(discard)) {
+        discard.run();
         throw new IOException("this member is overloaded or stopping");
       }
     } catch (IOException failure) {

@@ -1,6 +1,7 @@
 package io.coxswain.server.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coxswain.raft.ConfState;
 import io.coxswain.raft.Message;
@@ -58,6 +59,19 @@ class IncomingSnapshotsTest {
     discards.subList(0, declined).forEach(Runnable::run);
 
     assertThat(disk.list(DataLayout.STATE)).hasSize(kept ? 1 : 0);
+  }
+
+  @Test
+  void aSnapshotThatConsensusHasNoRoomForIsDeleted(@TempDir Path root) throws IOException {
+    FileDisk disk = new FileDisk(root);
+    disk.createDirectories(DataLayout.STATE);
+    disk.createDirectories(RECEIVED);
+    IncomingSnapshots snapshots = new IncomingSnapshots(new StateDirectory(disk), _ -> {});
+
+    assertThatThrownBy(() -> snapshots.take(AT_100, RECEIVED, 99, _ -> false))
+        .hasMessageContaining("overloaded");
+
+    assertThat(disk.list(DataLayout.STATE)).isEmpty();
   }
 
   @Test
