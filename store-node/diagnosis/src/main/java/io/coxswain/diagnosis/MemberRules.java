@@ -104,18 +104,19 @@ final class MemberRules {
         ? slowDisk(
             false,
             slow,
-            "takes %s per fsync (p99), but etcd recommends less than 10 ms".formatted(millis(slow)))
+            "takes %s per fsync, but etcd recommends a p99 below 10 ms".formatted(millis(slow)))
         : Optional.empty();
   }
 
-  /// The p99 of the hour, as far as the last minute confirms it and the host does not explain it.
+  /// The p99 of the hour, as far as the last minute confirms it and the host does not explain it. An idle member is judged by its
+  /// median, because the p99 may come from a CPU shortage that is over.
   private double lastingSyncMillis() {
     DiskTelemetry disk = measured.getDisk();
     if (cluster.isSettling(id)) {
       return 0;
     }
     if (disk.getRecentMillis() == 0) {
-      return host.beyondHost(disk.getP99Millis());
+      return host.beyondHost(disk.getSettledMedianMillis());
     }
     return host.beyondHost(Math.min(disk.getP99Millis(), disk.getRecentMillis()));
   }

@@ -272,6 +272,13 @@ class AttributionTest {
   }
 
   @Test
+  void anIdleMemberIsNotBlamedForTheFsyncsOfACpuShortageThatIsOver() {
+    patient.member(2).getDiskBuilder().setP99Millis(61).setSettledMedianMillis(2.8);
+    patient.member(3).getDiskBuilder().setP99Millis(61).setSettledMedianMillis(40);
+    assertThat(named()).containsExactly("SlowDisk c");
+  }
+
+  @Test
   void twoSlowDisksAreBothNamedEachWithItsOwnStart() {
     patient.member(2).getDiskBuilder().setRecentMillis(200);
     patient.after(60);

@@ -148,7 +148,7 @@ class DiagnosisTest {
 
   @Test
   void severalAreOrderedByHarm() {
-    patient.member(2).getDiskBuilder().setP99Millis(40);
+    patient.member(2).getDiskBuilder().setP99Millis(40).setRecentMillis(40);
     inflict(Cause.NETWORK_SLOW);
     inflict(Cause.DAMAGED_BYTES);
     assertThat(patient.after(10))

@@ -76,7 +76,7 @@ final class StallModel {
         .toList();
   }
 
-  /// What a stall costs that a leader change ends after this timeout.
+  /// The cost of a stall that a leader change ends after this timeout.
   double replacementMillis(long electionMillis) {
     double changes =
         expected.stream()

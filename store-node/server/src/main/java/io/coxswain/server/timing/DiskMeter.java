@@ -25,6 +25,7 @@ public final class DiskMeter {
   private final Clock clock;
   private final SlidingHistogram syncs;
   private volatile SlidingHistogram lastMinute;
+  private volatile SlidingHistogram sinceSettling;
   private final AtomicLong longestSyncNanos = new AtomicLong();
   private final SettledPeaks stalls = new SettledPeaks(Duration.ofMillis(Fitness.STALL_MILLIS));
 
@@ -42,6 +43,7 @@ public final class DiskMeter {
     this.persistedNanos = clock.nanoTime();
     this.clock = clock;
     this.lastMinute = ofAMinute(clock);
+    this.sinceSettling = SlidingHistogram.ofAnHour(clock);
     this.syncs = SlidingHistogram.ofAnHour(clock);
   }
 
@@ -53,6 +55,7 @@ public final class DiskMeter {
   void settling(boolean settling) {
     if (stalls.isSettling() && !settling) {
       lastMinute = ofAMinute(clock);
+      sinceSettling = SlidingHistogram.ofAnHour(clock);
     }
     stalls.settling(settling);
   }
@@ -61,6 +64,7 @@ public final class DiskMeter {
   public void synced(long nanos) {
     syncs.record(nanos);
     lastMinute.record(nanos);
+    sinceSettling.record(nanos);
     longestSyncNanos.accumulateAndGet(nanos, Math::max);
     synchronized (floor) {
       syncedNanos = clock.nanoTime();
@@ -112,6 +116,7 @@ public final class DiskMeter {
     return DiskTelemetry.newBuilder()
         .setP99Millis(slowMillis(figures()))
         .setRecentMillis(slowMillis(lastMinute.figures()))
+        .setSettledMedianMillis(medianMillis(sinceSettling.figures()))
         .setFloorMillis(floorNanos(nowNanos) / NANOS_PER_MILLI)
         .setStalls(stalls.summary(nowNanos))
         .setUnsyncedMillis(oldestUnsyncedNanos() / NANOS_PER_MILLI)
@@ -127,8 +132,13 @@ public final class DiskMeter {
   }
 
   private static double slowMillis(Figures syncs) {
-    long nanos = syncs.samples() >= SYNCS_FOR_P99 ? syncs.p99Nanos() : syncs.p50Nanos();
-    return syncs.samples() < SYNCS_MIN ? 0 : nanos / NANOS_PER_MILLI;
+    return syncs.samples() >= SYNCS_FOR_P99
+        ? syncs.p99Nanos() / NANOS_PER_MILLI
+        : medianMillis(syncs);
+  }
+
+  private static double medianMillis(Figures syncs) {
+    return syncs.samples() < SYNCS_MIN ? 0 : syncs.p50Nanos() / NANOS_PER_MILLI;
   }
 
   private record Handed(long sequence, long atNanos) {}

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coxswain.api.telemetry.WriteStall;
 import io.coxswain.server.world.FakeClock;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class MetersTest {
@@ -90,6 +91,18 @@ class MetersTest {
     assertThat(meter.telemetry(clock.nanoTime()).getFloorMillis()).isEqualTo(401);
     clock.advanceSeconds(6);
     assertThat(meter.telemetry(clock.nanoTime()).getFloorMillis()).isZero();
+  }
+
+  @Test
+  void theMedianLeavesOutTheFsyncsOfASettlingMember() {
+    DiskMeter meter = new DiskMeter(clock);
+    meter.settling(true);
+    IntStream.range(0, 50).forEach(_ -> meter.synced(60 * MILLI));
+    meter.settling(false);
+    assertThat(meter.telemetry(clock.nanoTime()).getSettledMedianMillis()).isZero();
+    IntStream.range(0, 5).forEach(_ -> meter.synced(20 * MILLI));
+    clock.advanceSeconds(600);
+    assertThat(meter.telemetry(clock.nanoTime()).getSettledMedianMillis()).isEqualTo(20);
   }
 
   @Test
