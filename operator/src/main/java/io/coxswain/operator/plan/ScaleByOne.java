@@ -18,11 +18,12 @@ import io.coxswain.operator.storeclient.MemberId;
 import io.coxswain.operator.storeclient.MemberReport;
 import io.coxswain.operator.view.ClusterView;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
 /// Brings the member list one member nearer to the spec. Out: the lowest ordinal that is missing, as a
-/// learner. In: the highest ordinal, after the lead was moved away from it. The intent is in status before the store
+/// learner. In: a surplus learner, then the highest ordinal, after the lead was moved away from it. The intent is in status before the store
 /// is asked.
 final class ScaleByOne implements Rule {
   private static final Duration RECHECK = Duration.ofSeconds(2);
@@ -53,18 +54,21 @@ final class ScaleByOne implements Rule {
     if (Removals.halfGone(view).isPresent()) {
       return Optional.of(hold("waiting for the pod and PVC of a removed member to be deleted"));
     }
-    // Nobody joins beside a learner, and one that is not wanted any more never votes.
-    boolean inTheWay =
-        situation.learner().filter(learner -> !situation.wanted(learner.getKey())).isPresent();
-    return missing.isPresent() && !inTheWay
+    // A surplus learner never becomes ready, so joins, restarts and migrations would all wait for
+    // it.
+    Optional<String> surplusLearner =
+        situation.learner().map(Map.Entry::getKey).filter(pod -> !situation.wanted(pod));
+    if (surplusLearner.isPresent()) {
+      return Optional.of(in(situation, surplusLearner.get()));
+    }
+    return missing.isPresent()
         ? Additions.next(situation, missing.get())
-        : Optional.of(in(situation));
+        : Optional.of(in(situation, view.names().pod(situation.listedPods().orElseThrow() - 1)));
   }
 
-  private static Decision in(Situation situation) {
+  private static Decision in(Situation situation, String pod) {
     ClusterView view = situation.view();
     Health health = situation.health().orElseThrow();
-    String pod = view.names().pod(situation.listedPods().orElseThrow() - 1);
     MemberReport.Listed member = Objects.requireNonNull(situation.members().get(pod));
     MemberId id = member.memberId();
     int voters = health.voterCount();
