@@ -6,6 +6,7 @@ import io.coxswain.operator.assess.LostData;
 import io.coxswain.operator.assess.PodRevision;
 import io.coxswain.operator.assess.PodTrouble;
 import io.coxswain.operator.assess.Rollout;
+import io.coxswain.operator.assess.TerminatingVolumes;
 import io.coxswain.operator.assess.WantedVersion;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.decision.Rule;
@@ -19,6 +20,7 @@ import io.coxswain.operator.view.LeaderView;
 import io.coxswain.operator.view.PodView;
 import io.coxswain.operator.view.StatefulSetView;
 import io.coxswain.operator.view.VolumeView;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -86,7 +88,11 @@ final class RollByOne implements Rule {
     if (failing.isPresent()) {
       return failing.map(pod -> Restarts.hold(whyItFails(view, pod)));
     }
-    Optional<PodView> idle = outdated.stream().filter(pod -> !pod.running()).findFirst();
+    // Another pod may bring back the quorum that lets the data move off a Terminating PVC.
+    Optional<PodView> idle =
+        outdated.stream()
+            .filter(pod -> !pod.running())
+            .min(Comparator.comparing(pod -> TerminatingVolumes.holdsNeededCopy(view, pod.name())));
     return Optional.of(
         idle.<Decision>map(pod ->
                 Restarts.act(
@@ -108,9 +114,11 @@ final class RollByOne implements Rule {
   /// A pod from the changed spec that does not run. A moment later it may; until then no other one follows it. A member that has lost its
   /// data, has no volume yet, or belongs to a cluster that was given up, says nothing about the spec of pods.
   private static Optional<PodView> failing(ClusterView view, Rollout rollout) {
+    // Without a quorum no pod is ready, and the quorum may need the outdated ones.
+    boolean hasLeader = view.confirmedLeader().isPresent();
     return view.pods().values().stream()
         .filter(pod -> !rollout.outdated().contains(pod))
-        .filter(pod -> !pod.running() || (!pod.ready() && pod.restarts() > 0))
+        .filter(pod -> !pod.running() || (hasLeader && !pod.ready() && pod.restarts() > 0))
         // A pod without a member exits at every start, whatever its spec.
         .filter(pod -> pod.restarts() == 0 || LastKnownList.hasMember(view, pod.name()))
         .filter(pod -> LostData.of(view, pod.name()).isEmpty() && hasVolume(view, pod))
