@@ -142,8 +142,8 @@ public final class HostileKubernetes implements LongConsumer {
     }
 
     private String story() {
-      return "%s%nreproduce with: ./mvnw -pl operator test -Dtest=PlannerModelTest -Dcoxswain.seed=%d"
-          .formatted(world.story(), seed);
+      return "%s%n%n%s%nreproduce with: ./mvnw -pl operator test -Dtest=PlannerModelTest -Dcoxswain.seed=%d"
+          .formatted(world.story(), world.state(), seed);
     }
   }
 }

@@ -10,6 +10,7 @@ import io.coxswain.api.schedule.Schedule;
 import io.coxswain.crd.v1alpha1.BackupSpec;
 import io.coxswain.crd.v1alpha1.ImportSpec;
 import io.coxswain.crd.v1alpha1.RestoreSpec;
+import io.coxswain.crd.v1alpha1.RestoreStatus;
 import io.coxswain.operator.assess.ByteSize;
 import io.coxswain.operator.assess.MadeFrom;
 import io.coxswain.operator.decision.Step;
@@ -148,7 +149,10 @@ public final class ModelHelpers {
 
   /// Whether a restore pod has found its backup valid.
   boolean hasPassedChecks() {
-    return isToBeTaken() || (restoring != null && restoring.passedChecks);
+    RestoreStatus restore = cluster.status.restore();
+    return isToBeTaken()
+        || (restore != null && staged.contains("--stage=" + restore.id()))
+        || (restoring != null && restoring.passedChecks);
   }
 
   Outcome run(Step step) {

@@ -67,7 +67,10 @@ final class ModelRestoreFaults {
       case 4, 5 -> recreate();
       case 6 -> schedule("61 3 * * *");
       default ->
-          cluster.tasks.all.removeIf(task -> task.isOpen() && task.spec().restore() != null)
+          // Staging discards an earlier restore that no member has started from (docs/limits.md).
+          cluster.status.openRecovery().isEmpty()
+                  && cluster.tasks.all.removeIf(
+                      task -> task.isOpen() && task.spec().restore() != null)
               ? "the open restore tasks are deleted"
               : "";
     };

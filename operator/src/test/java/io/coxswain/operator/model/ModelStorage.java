@@ -95,6 +95,11 @@ public final class ModelStorage {
     return cluster.members.stream().anyMatch(member -> isTerminating(member.pod));
   }
 
+  /// Until the operator has seen a leader, it has not recorded the members and their transport on the PVCs.
+  boolean isAnyMarked() {
+    return cluster.volumes.values().stream().anyMatch(volume -> volume.memberId().isPresent());
+  }
+
   /// A backup tool has recreated every PVC with its metadata, and is still filling the volumes.
   public void unbind() {
     changeAll(volume -> volume.capacityBytes = 0);

@@ -134,6 +134,7 @@ final class ModelVolumeFaults {
     boolean calm =
         Boolean.TRUE.equals(cluster.status.bootstrapped())
             && cluster.status.operation() == null
+            && cluster.disks.isAnyMarked()
             && !cluster.disks.isAnyTerminating();
     if (cluster.tls == null || !calm || random.nextInt(3) > 0) {
       return "";

@@ -29,6 +29,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// A cluster, the controllers around it, and the operator's pass over it.
 public final class ModelWorld {
@@ -100,6 +102,18 @@ public final class ModelWorld {
   /// What has happened of late.
   String story() {
     return String.join("\n", story);
+  }
+
+  /// The members, pods and PVCs as the operator sees them now.
+  String state() {
+    ClusterView view = ModelViews.of(cluster);
+    return Stream.of(
+            List.of("operation: " + cluster.status.operation()),
+            view.membersByPod().values(),
+            view.pods().values(),
+            view.volumes().values())
+        .<String>flatMap(part -> part.stream().map(String::valueOf))
+        .collect(Collectors.joining("\n"));
   }
 
   /// What the planner says of the world as it is.
