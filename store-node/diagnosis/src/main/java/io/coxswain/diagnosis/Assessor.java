@@ -44,7 +44,9 @@ public record Assessor(
   /// @param before of this member or of the leader before it, with the policy in force
   public Result assess(Assessment before) {
     boolean disturbed =
-        changing || cluster.members().keySet().stream().anyMatch(cluster::isSettling);
+        changing
+            || cluster.members().keySet().stream().anyMatch(cluster::isSettling)
+            || StallHistory.isWarmUpProlonged(before.getMemory(), cluster);
     StallHistory history =
         StallHistory.after(before.getMemory(), cluster, timing, disturbed, elapsedMillis);
     PlannerInput input = new PlannerInput(cluster);

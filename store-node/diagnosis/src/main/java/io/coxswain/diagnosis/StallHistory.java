@@ -26,6 +26,12 @@ public record StallHistory(List<WriteStall> stalls, long undisturbedMillis) {
   /// A member's start disturbs its host before the member first reports.
   private static final long START_MILLIS = 20_000;
 
+  /// On a host that is short of CPU, the JIT compiler can take this long.
+  private static final long WARM_UP_MILLIS_MAX = 3 * ClusterTelemetry.WARM_UP_MILLIS;
+
+  /// A series of stalls has ended after this long without one.
+  private static final long QUIET_MILLIS = 15_000;
+
   /// etcd's leader waits up to this long under its default timeout, so clients expect it.
   private static final long QUORUM_WAIT_MILLIS_MIN = 2000;
 
@@ -56,6 +62,14 @@ public record StallHistory(List<WriteStall> stalls, long undisturbedMillis) {
     return assessment.getPolicy().getAutomatic()
         ? Math.clamp(2 * longest, QUORUM_WAIT_MILLIS_MIN, QUORUM_WAIT_MILLIS_MAX)
         : 0;
+  }
+
+  /// Whether a series of stalls that began during a member's start goes on after its usual warm-up.
+  static boolean isWarmUpProlonged(PlannerMemory memory, ClusterTelemetry cluster) {
+    return memory.getStallsList().stream()
+            .anyMatch(stall -> stall.getDisturbed() && stall.getAgeMillis() < QUIET_MILLIS)
+        && cluster.members().values().stream()
+            .anyMatch(member -> member.getUptimeMillis() < WARM_UP_MILLIS_MAX);
   }
 
   /// Ages the history in `before`, and adds the stalls that the members report.

@@ -8,6 +8,8 @@ import io.coxswain.api.telemetry.WriteStall.Kind;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class StallHistoryTest {
 
@@ -49,6 +51,25 @@ class StallHistoryTest {
     patient.heal();
     patient.after(2);
     assertThat(stalls()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"100000, 0", "200000, 4"})
+  void stallsThatGoOnAfterAMembersFirstMinuteBelongToItsStart(long uptimeMillis, int kept) {
+    patient.member(3).setUptimeMillis(50_000);
+    patient.stalls(Kind.LEADER_PAUSE, 200);
+    patient.after(2);
+    for (int id = 5; id < 9; id++) {
+      patient.heal();
+      patient.member(3).setUptimeMillis(uptimeMillis);
+      patient.after(10);
+      patient.member(1).addStallsBuilder().setKind(Kind.LEADER_PAUSE).setId(id).setMillis(200);
+      patient.after(2);
+    }
+    patient.member(1).clearStalls();
+    patient.after(18);
+
+    assertThat(stalls()).hasSize(kept);
   }
 
   @Test
