@@ -65,10 +65,6 @@ record CpuShortage(Telemetry measured, Limits limits) {
         Math.max(host.getCpuPressure(), host.getRunQueueShare()));
   }
 
-  boolean waitsOften() {
-    return measured.getHost().getRunQueueShare() > RUN_QUEUE_SHARE_MAX;
-  }
-
   /// Throttling and steal time do not reliably show as run-queue delay.
   boolean bypassesRunQueue() {
     return isThrottled() || isStolenFrom();

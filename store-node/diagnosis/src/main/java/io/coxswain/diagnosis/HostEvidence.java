@@ -72,7 +72,7 @@ record HostEvidence(Telemetry measured, Limits limits, boolean lastMinute) {
   /// Whether the recurring pauses are waits for a CPU. A process that is frozen or swapped out is not on a run queue, however busy its host
   /// is. Throttling and steal time do not reliably show on the run queue either, nor do the many safepoints of a JVM that warms up, at
   /// which one thread waits for the others to get a CPU.
-  boolean cpuExplainsPauses() {
+  private boolean cpuExplainsPauses() {
     if (!measured.hasCpuWaits() || cpu().bypassesRunQueue() || measured.getSettling()) {
       return cpu().isPresent();
     }
@@ -82,9 +82,19 @@ record HostEvidence(Telemetry measured, Limits limits, boolean lastMinute) {
         isOftenStopped()
             ? meanwhile.recurring(waits) / WAITED_SHARE_MIN
             : Math.max(
-                cpu().waitsOften() ? SLOWED_COLLECTION_MILLIS : 0,
+                SLOWED_COLLECTION_MILLIS,
                 waitsInARow() * Math.max(WAIT_MILLIS_MIN, meanwhile.longest(waits)));
     return waits.getCount() > 0 && measured.getPauses().getRecurringMillis() <= explained;
+  }
+
+  /// Whether a CPU shortage, present or past, caused the recurring pauses. Rare pauses still count as recurring when it is over.
+  boolean pausesAreCpuWaits() {
+    if (cpu().isPresent()) {
+      return cpuExplainsPauses();
+    }
+    double pause = measured.getPauses().getRecurringMillis();
+    return inLastMinute().longest(measured.getPauses()) < pause / 2
+        && pause <= WAITS_IN_A_ROW * measured.getCpuWaits().getLongestMillis();
   }
 
   private boolean isOftenStopped() {

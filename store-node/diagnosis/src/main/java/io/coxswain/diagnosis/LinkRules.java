@@ -95,6 +95,11 @@ record LinkRules(ClusterTelemetry cluster, Limits limits) {
     return cluster.of(link.from()).getAgeMillis() < FRESH_MILLIS;
   }
 
+  private boolean hasReported(long id, Link link) {
+    return cluster.members().containsKey(id)
+        && cluster.of(id).getAgeMillis() < FRESH_MILLIS + evidence(link).distanceMillis();
+  }
+
   private Optional<Symptom> loss(Link link) {
     double loss = link.measured().getLoss();
     double needed =
@@ -129,6 +134,10 @@ record LinkRules(ClusterTelemetry cluster, Limits limits) {
   }
 
   private Optional<Symptom> unknown(Link link) {
+    // A host that gets no CPU stops reporting, and its old telemetry does not show why.
+    if (!hasReported(link.from(), link) || !hasReported(link.to(), link)) {
+      return Optional.empty();
+    }
     String kernel =
         link.measured().getPath() == LinkTelemetry.Path.DIRECT
             ? "TCP's round trips do not confirm it"

@@ -147,7 +147,7 @@ final class MemberRules {
     double pause = measured.getPauses().getRecurringMillis();
     double needed = limits.needed(0, pause);
     boolean notable = limits.isNotable(needed) || limits.exceeds(pause, Fitness.HABIT_MILLIS_MIN);
-    return pause > SHORT_MILLIS && notable && !(host.cpu().isPresent() && host.cpuExplainsPauses())
+    return pause > SHORT_MILLIS && notable && !host.pausesAreCpuWaits()
         ? Optional.of(
             limits.lateness(
                 Cause.LONG_PAUSES,

@@ -160,12 +160,22 @@ class AttributionTest {
     assertThat(named()).containsExactly("CpuStarved b");
   }
 
-  @Test
-  void rareSlowGarbageCollectionsOnABusyHostAreNotFreezes() {
+  @ParameterizedTest
+  @CsvSource({"578, 0.34", "441, 0.22"})
+  void rareSlowGarbageCollectionsOnABusyHostAreNotFreezes(double pauseMillis, double share) {
     onBusyHost(2, 127);
-    patient.member(2).setPauses(recurring(578));
-    patient.member(2).getHostBuilder().setRunQueueShare(0.34).setStoppedShare(0.01);
+    patient.member(2).setPauses(recurring(pauseMillis));
+    patient.member(2).getHostBuilder().setRunQueueShare(share).setStoppedShare(0.01);
     assertThat(named()).containsExactly("CpuStarved b");
+  }
+
+  @Test
+  void pausesThatEndedWithACpuShortageAreNotFreezes() {
+    Peaks waits = recurring(60).toBuilder().setLongestMillis(200).build();
+    Peaks pauses = recurring(441);
+    patient.member(2).setCpuWaits(waits).setPauses(pauses.toBuilder().setLastMinuteMillis(30));
+    patient.member(3).setCpuWaits(waits).setPauses(pauses.toBuilder().setLastMinuteMillis(441));
+    assertThat(named()).containsExactly("LongPauses c");
   }
 
   @Test
@@ -219,6 +229,14 @@ class AttributionTest {
     patient.link(2, 1).setPath(Path.DIRECT).setDelays(recurring(600)).setTcpDelays(recurring(45));
     patient.link(1, 2).setPath(Path.DIRECT).setDelays(recurring(500));
     assertThat(named()).containsExactly("UnknownDelay a to b");
+  }
+
+  @Test
+  void aDelayIsNotUnknownWhileAHostIsTooStarvedToReport() {
+    onBusyHost(2, 100);
+    patient.member(2).setAgeMillis(9000);
+    patient.link(1, 2).setPath(Path.DIRECT).setDelays(recurring(2230));
+    assertThat(named()).containsExactly("CpuStarved b");
   }
 
   @Test
