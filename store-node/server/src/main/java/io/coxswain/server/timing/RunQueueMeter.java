@@ -18,6 +18,9 @@ public final class RunQueueMeter {
   /// The most time before a pause whose waits can be counted towards it.
   private static final long READ_NANOS = 200_000_000;
 
+  /// One safepoint of a starved JVM can last many seconds, and must not make it look often stopped.
+  private static final long STOP_NANOS_MAX = 1_000_000_000;
+
   private static final long SAMPLE_NANOS = 5_000_000_000L;
   private static final int SAMPLES_MAX = 6;
 
@@ -53,7 +56,8 @@ public final class RunQueueMeter {
     if (last.isPresent() && before.isPresent()) {
       long waited = Math.min(lateNanos, last.get().waitedNanos - before.get().waitedNanos);
       waits.record(nowNanos, waited);
-      stoppedNanos += paused && !waits.isSettling() ? lateNanos - waited : 0;
+      stoppedNanos +=
+          paused && !waits.isSettling() ? Math.min(STOP_NANOS_MAX, lateNanos - waited) : 0;
     }
     last.ifPresent(this::sample);
   }
@@ -97,7 +101,8 @@ public final class RunQueueMeter {
     return share;
   }
 
-  /// The share of the last 30 s that was spent in pauses without waiting for a CPU, except while the member was settling.
+  /// The share of the last 30 s that was spent in pauses without waiting for a CPU, except while the member was settling. Each pause counts
+  /// for at most a second.
   public double stoppedShare() {
     return stoppedShare;
   }

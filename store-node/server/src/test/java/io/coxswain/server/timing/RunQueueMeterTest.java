@@ -45,6 +45,15 @@ class RunQueueMeterTest {
   }
 
   @Test
+  void oneLongStopIsNotAHighShare() {
+    for (int i = 0; i < 3000; i++) {
+      wake(0, 0);
+    }
+    wake(5064, 1358);
+    assertThat(meter.stoppedShare()).isBetween(0.02, 0.05);
+  }
+
+  @Test
   void theStopsOfASettlingMemberDoNotCount() {
     meter.settling(true);
     for (int i = 0; i < 40; i++) {
