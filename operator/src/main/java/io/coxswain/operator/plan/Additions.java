@@ -1,6 +1,7 @@
 package io.coxswain.operator.plan;
 
 import io.coxswain.crd.v1alpha1.OperationStatus;
+import io.coxswain.operator.assess.Encryption;
 import io.coxswain.operator.assess.Health;
 import io.coxswain.operator.assess.TerminatingVolumes;
 import io.coxswain.operator.decision.Decision;
@@ -12,6 +13,7 @@ import io.coxswain.operator.operation.FreshVolume;
 import io.coxswain.operator.operation.Joins;
 import io.coxswain.operator.operation.Operations;
 import io.coxswain.operator.view.ClusterView;
+import io.coxswain.operator.view.Transport;
 import io.coxswain.operator.view.VolumeView;
 import java.time.Duration;
 import java.time.Instant;
@@ -54,7 +56,9 @@ final class Additions {
             .or(() -> afterFailure(view, pod))
             .orElseGet(() ->
                 Joins.of(view, pod).isPresent()
-                    ? endCrashLoop(view, pod).orElseGet(() -> addLearner(view, pod))
+                    ? renewTransport(view, pod)
+                        .or(() -> endCrashLoop(view, pod))
+                        .orElseGet(() -> addLearner(view, pod))
                     : ScaleByOne.begin(
                         Operations.begin(view, OperationStatus.Type.ADD_MEMBER, pod, null),
                         Reason.SCALING_OUT)));
@@ -65,6 +69,19 @@ final class Additions {
         new Step.AddLearner(pod, ScaleByOne.index(view)),
         Reason.SCALING_OUT,
         "adding %s as a learner".formatted(pod));
+  }
+
+  /// The peer URLs may have changed since a pod without a member was created, and it could not connect to them.
+  private static Optional<Decision> renewTransport(ClusterView view, String pod) {
+    Optional<Transport> current = Encryption.template(view);
+    return Optional.ofNullable(view.pods().get(pod))
+        .filter(found -> !found.deleting())
+        .filter(found -> current.filter(now -> now != found.template().transport()).isPresent())
+        .map(found ->
+            ScaleByOne.act(
+                new Step.DeletePod(found),
+                Reason.SCALING_OUT,
+                "recreating pod %s so that it joins with the current TLS settings".formatted(pod)));
   }
 
   /// A pod without a member stays if a higher ordinal has one, and exits at every start. The kubelet then waits up to five minutes between
