@@ -2,6 +2,7 @@ package io.coxswain.operator.task;
 
 import io.coxswain.crd.v1alpha1.StoreTaskSpec;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus.Begun;
+import io.coxswain.operator.assess.TerminatingVolumes;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.decision.Rule;
 import io.coxswain.operator.decision.Situation;
@@ -74,7 +75,9 @@ public final class SucceededTasks implements Rule {
     List<String> newest =
         lines.distinct().sorted(Comparator.reverseOrder()).limit(KEPT_MAX).toList();
     return view.volumes().values().stream()
-        .filter(volume -> view.owns(volume) && !volume.deleting())
+        // A member's Terminating PVC may be the only one, until its data has moved.
+        .filter(volume ->
+            view.owns(volume) && (!volume.deleting() || TerminatingVolumes.has(view, volume.pod())))
         .filter(volume -> !volume.succeededTasks().equals(newest))
         .findFirst()
         .map(volume ->
