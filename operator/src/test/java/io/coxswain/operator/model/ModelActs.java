@@ -346,6 +346,9 @@ public final class ModelActs {
     // One that has not joined yet takes part in nothing.
     for (ModelMember called : cluster.members.stream().filter(one -> one.started).toList()) {
       for (ModelMember caller : cluster.members) {
+        if (caller.equals(called)) {
+          continue;
+        }
         demand(
             cluster.transport(called.pod).filter(port -> !takes(port, called.tls)).isEmpty()
                 && (!called.tls

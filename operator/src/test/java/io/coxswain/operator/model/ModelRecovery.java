@@ -44,6 +44,9 @@ public final class ModelRecovery {
         running.remove(uid);
       } else if (running.add(uid)) {
         start(pod.getKey(), uid);
+      } else if (cluster.member(pod.getKey()).isEmpty()) {
+        // Without a member it exits at every start, and then reads the ConfigMap again.
+        var _ = cluster.helpers.startsFromRestore(pod.getKey());
       }
     }
   }
