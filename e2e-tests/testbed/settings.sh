@@ -18,7 +18,9 @@ tools=$repo/e2e-tests/tools/build
 bed_tools=(kubernetes coredns helm etcd pause relay) # the families that a bed needs
 
 node_count=${COXSWAIN_TESTBED_NODES:-1}
-strict=${COXSWAIN_TESTBED_STRICT:-0}
+existing_strict=0
+[ ! -e "$bed/control/webhook.crt" ] || existing_strict=1
+strict=${COXSWAIN_TESTBED_STRICT:-$existing_strict}
 case $strict in
   0) dns_ttl_seconds=${COXSWAIN_TESTBED_DNS_TTL:-1} admission_plugins=NodeRestriction ;;
   1) dns_ttl_seconds=${COXSWAIN_TESTBED_DNS_TTL:-30} admission_plugins=NodeRestriction,OwnerReferencesPermissionEnforcement ;;

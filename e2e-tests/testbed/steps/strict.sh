@@ -3,10 +3,8 @@
 
 # Pods and a running operator would keep what the other mode gave them.
 check_strictness() {
-  local had=0
-  [ ! -e "$bed/control/webhook.crt" ] || had=1
-  if [ -e "$kubeconfig" ] && [ "$had" != "$strict" ]; then
-    die "this cluster was created with COXSWAIN_TESTBED_STRICT=$had" "Set that value, or remove the cluster first: $testbed/down"
+  if [ -e "$kubeconfig" ] && [ "$existing_strict" != "$strict" ]; then
+    die "this cluster was created with COXSWAIN_TESTBED_STRICT=$existing_strict" "Set that value, or remove the cluster first: $testbed/down"
   fi
   [ "$strict" = 0 ] || command -v python3 >/dev/null || die "a strict cluster needs python3 for its webhook" "Install it."
 }
