@@ -3,7 +3,7 @@ package io.coxswain.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coxswain.crd.v1alpha1.StoreCluster;
-import io.coxswain.operator.view.OwnContainer;
+import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
@@ -112,6 +112,9 @@ class OddResourcesTest {
         .collect(
             Collectors.toMap(
                 pod -> pod.getMetadata().getName(),
-                pod -> OwnContainer.status(pod).orElseThrow().getRestartCount()));
+                pod ->
+                    pod.getStatus().getContainerStatuses().stream()
+                        .mapToInt(ContainerStatus::getRestartCount)
+                        .sum()));
   }
 }

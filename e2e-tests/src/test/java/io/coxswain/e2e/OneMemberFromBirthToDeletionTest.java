@@ -27,7 +27,17 @@ class OneMemberFromBirthToDeletionTest {
                 kubernetes, TestBed.NAMESPACE, NAME, "replicas: 1\nstorage: {size: 1Gi}")) {
       store.awaitSettled(1);
       assertThat(store.etcdctl("put", "greeting", "ahoy").ok()).contains("OK");
-      assertThat(TestBed.kubectl("exec", NAME + "-0", "--", "jcmd", "1", "Thread.print").ok())
+      assertThat(
+              TestBed.kubectl(
+                      "-n",
+                      TestBed.NAMESPACE,
+                      "exec",
+                      NAME + "-0",
+                      "--",
+                      "jcmd",
+                      "1",
+                      "Thread.print")
+                  .ok())
           .contains("Full thread dump");
       assertThat(kinds(kubernetes))
           .containsExactlyInAnyOrder(
