@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coxswain.crd.v1alpha1.StoreClusterStatus;
 import io.coxswain.history.RegisterHistory;
-import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.List;
@@ -21,7 +20,7 @@ class ExchangedVolumesTest {
             StoreUnderTest.create(
                 kubernetes, TestBed.NAMESPACE, "exchanged", "replicas: 3\nstorage: {size: 1Gi}")) {
       store.awaitSettled(3);
-      List<String> before = uids(kubernetes, store);
+      List<String> before = store.claimUids();
       try (Load load = Load.start(2, store::endpoints);
           StatusDiary diary = StatusDiary.of(store.resource())) {
         TestBed.type(
@@ -43,25 +42,8 @@ class ExchangedVolumesTest {
           StoreUnderTest.PATIENCE,
           store::volumes,
           left -> left.size() == 3);
-      assertThat(uids(kubernetes, store)).doesNotContainAnyElementsOf(before);
-      assertThat(store.volumes())
-          .extracting(claim -> size(kubernetes, claim))
-          .containsOnly(Quantity.parse("2Gi"));
+      assertThat(store.claimUids()).doesNotContainAnyElementsOf(before);
+      assertThat(store.capacities()).hasSize(3).containsOnly(Quantity.parse("2Gi"));
     }
-  }
-
-  private static List<String> uids(KubernetesClient kubernetes, StoreUnderTest store) {
-    return store.volumes().stream()
-        .map(claim -> claim(kubernetes, claim).getMetadata().getUid())
-        .toList();
-  }
-
-  private static Quantity size(KubernetesClient kubernetes, String claim) {
-    return Objects.requireNonNull(
-        claim(kubernetes, claim).getStatus().getCapacity().get("storage"));
-  }
-
-  private static PersistentVolumeClaim claim(KubernetesClient kubernetes, String name) {
-    return kubernetes.persistentVolumeClaims().inNamespace(TestBed.NAMESPACE).withName(name).get();
   }
 }

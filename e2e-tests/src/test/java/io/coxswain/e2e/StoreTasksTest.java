@@ -7,6 +7,7 @@ import io.coxswain.crd.v1alpha1.Messages;
 import io.coxswain.crd.v1alpha1.StoreTask;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus.Phase;
+import io.coxswain.operator.view.ClusterNames;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
@@ -15,6 +16,7 @@ import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
@@ -72,7 +74,21 @@ class StoreTasksTest {
         assertThat(status.phase()).as("%s: %s", act, status.message()).isEqualTo(Phase.SUCCEEDED);
       }
       store.awaitSettled(3);
+      aRecreatedTaskDeletesNoVolume(store);
     }
+  }
+
+  /// Velero and GitOps tools recreate a task without its status.
+  private void aRecreatedTaskDeletesNoVolume(StoreUnderTest store) {
+    List<String> claims = store.claimUids();
+    TestBed.type("kubectl delete storetask replacemember");
+
+    StoreTaskStatus status =
+        carryOut(task("replacemember", "cluster: asked, replaceMember: {member: asked-0}"));
+
+    assertThat(status.phase()).as(status.message()).isEqualTo(Phase.REJECTED);
+    assertThat(status.message()).contains(ClusterNames.REPEAT_ANNOTATION);
+    assertThat(store.claimUids()).isEqualTo(claims);
   }
 
   @Test

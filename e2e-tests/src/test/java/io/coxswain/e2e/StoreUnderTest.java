@@ -3,6 +3,7 @@ package io.coxswain.e2e;
 import io.coxswain.crd.v1alpha1.Condition;
 import io.coxswain.crd.v1alpha1.StoreCluster;
 import io.coxswain.crd.v1alpha1.StoreClusterStatus;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// One StoreCluster of a story: created, looked at, deleted with its volumes at the end.
 final class StoreUnderTest implements AutoCloseable {
@@ -231,11 +233,22 @@ final class StoreUnderTest implements AutoCloseable {
 
   /// The names of its members' volumes.
   List<String> volumes() {
+    return claims().map(claim -> claim.getMetadata().getName()).sorted().toList();
+  }
+
+  /// The UIDs of its members' PVCs.
+  List<String> claimUids() {
+    return claims().map(claim -> claim.getMetadata().getUid()).sorted().toList();
+  }
+
+  /// The sizes of its members' bound volumes.
+  List<Quantity> capacities() {
+    return claims().flatMap(claim -> claim.getStatus().getCapacity().values().stream()).toList();
+  }
+
+  private Stream<PersistentVolumeClaim> claims() {
     return kubernetes.persistentVolumeClaims().inNamespace(namespace).list().getItems().stream()
-        .map(claim -> claim.getMetadata().getName())
-        .filter(claim -> claim.startsWith("data-" + name + "-"))
-        .sorted()
-        .toList();
+        .filter(claim -> claim.getMetadata().getName().startsWith("data-" + name + "-"));
   }
 
   private List<String> leftPods() {
