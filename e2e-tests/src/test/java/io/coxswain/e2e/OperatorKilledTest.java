@@ -133,7 +133,7 @@ class OperatorKilledTest {
             StoreUnderTest.create(
                 kubernetes, TestBed.NAMESPACE, "kept", "replicas: 3\nstorage: {size: 1Gi}")) {
       store.awaitSettled(3);
-      List<String> before = uids(store);
+      List<String> before = store.podUids();
       upgrade("0.2.0");
       store.patch(
           "{\"spec\":{\"timing\":{\"mode\":\"Fixed\",\"heartbeatMillis\":150,\"electionMillis\":1500}}}");
@@ -144,14 +144,10 @@ class OperatorKilledTest {
                   .filter(condition -> condition.message().contains("150/1500"))
                   .isPresent());
       store.awaitSettled(3);
-      assertThat(uids(store)).isEqualTo(before);
+      assertThat(store.podUids()).isEqualTo(before);
     } finally {
       upgrade("");
     }
-  }
-
-  private static List<String> uids(StoreUnderTest store) {
-    return store.pods().stream().map(pod -> pod.getMetadata().getUid()).sorted().toList();
   }
 
   private static void upgrade(String storeVersion) {

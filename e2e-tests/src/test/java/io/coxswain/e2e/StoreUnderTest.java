@@ -156,6 +156,11 @@ final class StoreUnderTest implements AutoCloseable {
         .getItems();
   }
 
+  /// The UIDs of its pods, sorted.
+  List<String> podUids() {
+    return pods().stream().map(pod -> pod.getMetadata().getUid()).sorted().toList();
+  }
+
   /// The memory limit of each running pod.
   List<Quantity> memoryLimits() {
     return pods().stream()

@@ -28,7 +28,7 @@ class VolumeExpansionTest {
   void newMembersGetTheExpandedSizeAndQuota() {
     try (StoreUnderTest store = create("expanded", 3)) {
       List<String> claims = store.claimUids();
-      List<String> pods = podUids(store);
+      List<String> pods = store.podUids();
       long quota = quotas(store).getFirst();
 
       try (Load load = Load.start(2, store::endpoints)) {
@@ -40,7 +40,7 @@ class VolumeExpansionTest {
         assertThat(history.acknowledgedWrites()).isPositive();
       }
       assertThat(store.claimUids()).isEqualTo(claims);
-      assertThat(podUids(store)).isEqualTo(pods);
+      assertThat(store.podUids()).isEqualTo(pods);
       long raised =
           Await.until(
                   "a higher quota on every member",
@@ -103,10 +103,6 @@ class VolumeExpansionTest {
         status ->
             generation.equals(status.observedGeneration())
                 && StoreUnderTest.is(status, "Ready", "True"));
-  }
-
-  private static List<String> podUids(StoreUnderTest store) {
-    return store.pods().stream().map(pod -> pod.getMetadata().getUid()).sorted().toList();
   }
 
   private static List<Long> quotas(StoreUnderTest store) {
