@@ -34,7 +34,8 @@ public final class Backups {
 
   /// Tells the agent of the present spec from one that is being replaced.
   public static String revision(ClusterView view) {
-    return Fingerprint.of(Arrays.asList(view.spec().backup(), view.status().clusterId()));
+    return Fingerprint.of(
+        Arrays.asList(BackupSchedule.effectiveSpec(view).orElse(null), view.status().clusterId()));
   }
 
   /// The agent of the present spec. While the spec is invalid, the previous agent is left running and counts.

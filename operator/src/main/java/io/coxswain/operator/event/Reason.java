@@ -282,7 +282,7 @@ public enum Reason {
       Where.PROGRESSING_AND_SPEC,
       "The spec breaks a rule that the API server did not enforce, usually because the installed"
           + " CRD is older than the operator. The operator makes no changes until the spec is"
-          + " fixed.",
+          + " fixed. An invalid backup.schedule is the exception: it stops no other work.",
       "Fix the named fields (kubectl edit stc NAME), and apply the CRDs of the operator's"
           + " version."),
   NAME_TAKEN(

@@ -23,6 +23,7 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaimSpec;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -115,7 +116,16 @@ final class Views {
         object.getMetadata().getResourceVersion(),
         owner(object).or(() -> retainedFor(object)),
         isOrphan(names, object.getMetadata()),
-        entry(object.getMetadata().getAnnotations(), hashAnnotation));
+        entry(object.getMetadata().getAnnotations(), hashAnnotation),
+        arguments(object));
+  }
+
+  private static List<String> arguments(HasMetadata object) {
+    return object instanceof Deployment deployment
+        ? deployment.getSpec().getTemplate().getSpec().getContainers().stream()
+            .flatMap(container -> container.getArgs().stream())
+            .toList()
+        : List.of();
   }
 
   private static Optional<String> retainedFor(HasMetadata object) {

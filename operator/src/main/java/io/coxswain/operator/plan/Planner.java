@@ -43,7 +43,8 @@ public final class Planner {
           new ScaleByOne(),
           new PlaceLeader(),
           new ConfigureSpace(),
-          new AwaitSwitch());
+          new AwaitSwitch(),
+          new ReportInvalidSchedule());
 
   private final PlanSettings settings;
 

@@ -3,6 +3,7 @@ package io.coxswain.operator.resource;
 import io.coxswain.crd.v1alpha1.BackupSpec;
 import io.coxswain.crd.v1alpha1.ImportSpec;
 import io.coxswain.crd.v1alpha1.RestoreStatus;
+import io.coxswain.operator.backup.BackupSchedule;
 import io.coxswain.operator.backup.Backups;
 import io.coxswain.operator.backup.Imports;
 import io.coxswain.operator.backup.RestoreSource;
@@ -35,7 +36,7 @@ public final class AuxiliaryObjects {
   static List<HasMetadata> of(ClusterView view) {
     List<HasMetadata> wanted = new ArrayList<>();
     // Status first: by it the agent is found when the spec no longer names one.
-    Optional.ofNullable(view.spec().backup())
+    BackupSchedule.effectiveSpec(view)
         .filter(_ -> view.status().backup() != null)
         .ifPresent(spec ->
             wanted.addAll(List.of(agent(view, spec), Services.helper(view, AuxiliaryPod.BACKUP))));

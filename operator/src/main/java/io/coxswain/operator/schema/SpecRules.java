@@ -1,6 +1,5 @@
 package io.coxswain.operator.schema;
 
-import io.coxswain.api.schedule.Schedule;
 import io.coxswain.crd.v1alpha1.BackupSpec;
 import io.coxswain.crd.v1alpha1.Messages;
 import io.coxswain.crd.v1alpha1.PodSpec;
@@ -54,21 +53,8 @@ final class SpecRules {
         .anyMatch(source -> (source.issuerRef() == null) == (source.secretName() == null))) {
       broken.add(Messages.CERTIFICATE_SOURCE);
     }
-    Optional.ofNullable(spec.backup()).ifPresent(backup -> broken.addAll(backup(backup)));
-    return broken;
-  }
-
-  /// Settings that the backup agent would exit on.
-  private static List<String> backup(BackupSpec backup) {
-    List<String> broken = new ArrayList<>();
-    try {
-      var _ = Optional.ofNullable(backup.schedule()).map(Schedule::new);
-    } catch (IllegalArgumentException invalid) {
-      broken.add(
-          "backup.schedule '%s' is invalid (%s): give minute, hour, day of month, month and day of week, such as '30 3 * * *'"
-              .formatted(backup.schedule(), invalid.getMessage()));
-    }
-    Optional.ofNullable(backup.retention())
+    Optional.ofNullable(spec.backup())
+        .map(BackupSpec::retention)
         .map(BackupSpec.Retention::age)
         .filter(age -> !age.matches(BackupSpec.AGE))
         .ifPresent(_ -> broken.add(Messages.BACKUP_AGE));

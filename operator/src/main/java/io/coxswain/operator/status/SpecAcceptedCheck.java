@@ -1,7 +1,9 @@
 package io.coxswain.operator.status;
 
+import io.coxswain.operator.backup.BackupSchedule;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.event.Reason;
+import java.util.Optional;
 
 /// `SpecAccepted`: can the spec be carried out at all?
 final class SpecAcceptedCheck implements ConditionCheck {
@@ -14,6 +16,10 @@ final class SpecAcceptedCheck implements ConditionCheck {
   public Finding check(StatusInput input) {
     if (!input.view().specProblems().isEmpty()) {
       return Finding.no(Reason.SPEC_INVALID, String.join("; ", input.view().specProblems()));
+    }
+    Optional<String> schedule = BackupSchedule.problem(input.view());
+    if (schedule.isPresent()) {
+      return Finding.no(Reason.SPEC_INVALID, schedule.get());
     }
     return input.decision() instanceof Decision.Blocked(Reason reason, String message)
             && (reason == Reason.NAME_TAKEN || reason == Reason.VERSION_REFUSED)

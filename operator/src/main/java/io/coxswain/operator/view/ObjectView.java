@@ -1,5 +1,6 @@
 package io.coxswain.operator.view;
 
+import java.util.List;
 import java.util.Optional;
 
 /// One object whose name this cluster needs, as it is now.
@@ -11,6 +12,7 @@ import java.util.Optional;
 /// @param orphan it has this cluster's label and no owner reference: a retained Secret, or what `--cascade=orphan` left
 /// @param resourceVersion changes with every change of it, whoever makes it
 /// @param appliedHash the hash of what the operator applied last
+/// @param arguments those of a Deployment's containers
 public record ObjectView(
     String kind,
     String name,
@@ -18,7 +20,20 @@ public record ObjectView(
     String resourceVersion,
     Optional<String> ownerUid,
     boolean orphan,
-    Optional<String> appliedHash) {
+    Optional<String> appliedHash,
+    List<String> arguments) {
+  /// An object that has no container.
+  public ObjectView(
+      String kind,
+      String name,
+      String uid,
+      String resourceVersion,
+      Optional<String> ownerUid,
+      boolean orphan,
+      Optional<String> appliedHash) {
+    this(kind, name, uid, resourceVersion, ownerUid, orphan, appliedHash, List.of());
+  }
+
   /// Names it among everything that belongs to one cluster.
   public Key key() {
     return new Key(kind, name);

@@ -115,6 +115,35 @@ class BackupsTest {
   }
 
   @Test
+  void anInvalidScheduleStopsNoRepairAndNoOtherChangeOfTheAgent() {
+    helpers.backup = new BackupSpec(RestoresIT.STORAGE, "30 3 * * *", null, null, null);
+    world.pass();
+    assertThat(world.settle()).isTrue();
+    var lost = world.cluster.members.getLast();
+
+    helpers.backup = new BackupSpec(RestoresIT.STORAGE, "61 3 * * *", null, null, true);
+    world.cluster.lost.damage(lost.pod);
+    world.settle();
+
+    assertThat(world.cluster.members).hasSize(3).doesNotContain(lost);
+    assertThat(helpers.deployed).contains("--schedule=30 3 * * *", "--paused=true");
+    assertThat(world.cluster.status.conditions())
+        .anyMatch(found ->
+            found.type().equals("Stalled")
+                && found.status().equals("True")
+                && found.reason().equals("SpecInvalid")
+                && found.message().endsWith("snapshots follow '30 3 * * *'"));
+  }
+
+  @Test
+  void aFirstScheduleThatIsInvalidGivesTheDefault() {
+    helpers.backup = new BackupSpec(RestoresIT.STORAGE, "61 3 * * *", null, null, null);
+    world.pass();
+    world.pass();
+    assertThat(helpers.deployed).contains("run").noneMatch(flag -> flag.startsWith("--schedule"));
+  }
+
+  @Test
   void theAgentGetsAValidScheduleAndWeeksAsDays() {
     helpers.backup =
         new BackupSpec(

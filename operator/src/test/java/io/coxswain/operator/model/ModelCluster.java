@@ -347,7 +347,10 @@ public final class ModelCluster {
             version,
             Optional.of(UID),
             object.getMetadata().getOwnerReferences().isEmpty(),
-            Optional.of(Fingerprint.of(object))));
+            Optional.of(Fingerprint.of(object)),
+            object instanceof Deployment deployment
+                ? ModelHelpers.arguments(deployment)
+                : List.of()));
     if (ConfigMaps.isTaken(object)) {
       return version;
     }

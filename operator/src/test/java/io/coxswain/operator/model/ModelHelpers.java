@@ -128,13 +128,17 @@ public final class ModelHelpers {
 
   /// The operator applies a Deployment. The agent must be able to parse its schedule.
   void deploy(Deployment deployment) {
-    deployed = deployment.getSpec().getTemplate().getSpec().getContainers().getFirst().getArgs();
+    deployed = arguments(deployment);
     deployed.stream()
         .filter(flag -> flag.startsWith("--schedule="))
         .forEach(flag ->
             assertThatCode(() -> new Schedule(flag.substring(flag.indexOf('=') + 1)))
                 .as("a backup agent with %s", flag)
                 .doesNotThrowAnyException());
+  }
+
+  static List<String> arguments(Deployment deployment) {
+    return deployment.getSpec().getTemplate().getSpec().getContainers().getFirst().getArgs();
   }
 
   /// The restore pod as the operator created it; empty if there is none.

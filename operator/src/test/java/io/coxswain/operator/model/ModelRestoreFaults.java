@@ -103,7 +103,7 @@ final class ModelRestoreFaults {
     return "StoreTask: restore to revision " + revision;
   }
 
-  /// A mistyped schedule blocks the operator, so it is corrected soon.
+  /// A mistyped schedule keeps the cluster from being `Ready`, so it is corrected soon.
   private String schedule(@Nullable String cron) {
     cluster.helpers.backup = cron == null ? null : new BackupSpec(STORAGE, cron, null, null, null);
     return "spec.backup.schedule=" + cron;

@@ -1,7 +1,6 @@
 package io.coxswain.operator.model;
 
 import io.coxswain.operator.assess.ByteSize;
-import io.coxswain.operator.schema.BackupProblems;
 import io.coxswain.operator.storeclient.Answer;
 import io.coxswain.operator.storeclient.MemberId;
 import io.coxswain.operator.storeclient.MemberReport;
@@ -43,8 +42,7 @@ public final class ModelViews {
         cluster.generation,
         "rv-" + cluster.setVersion,
         cluster.spec(),
-        Stream.concat(cluster.specProblems.stream(), BackupProblems.of(cluster.spec()).stream())
-            .toList(),
+        cluster.specProblems,
         cluster.status,
         new UserAnnotations(cluster.acceptedClusterId, cluster.restart),
         cluster.tasks.unreadable || failed.equals(FailedRead.TASKS)

@@ -1,0 +1,67 @@
+package io.coxswain.operator.backup;
+
+import io.coxswain.api.schedule.Schedule;
+import io.coxswain.crd.v1alpha1.BackupSpec;
+import io.coxswain.operator.view.AuxiliaryPod;
+import io.coxswain.operator.view.ClusterView;
+import io.coxswain.operator.view.ObjectView;
+import java.util.Optional;
+
+/// The snapshot schedule in force. The API server checks only the shape of `backup.schedule`, so a typo can reach the operator. It must stop
+/// neither the backups nor any other work, such as repairs and certificate renewal.
+public final class BackupSchedule {
+  private static final String FLAG = "--schedule=";
+
+  private BackupSchedule() {}
+
+  /// Why the agent would exit on the spec's schedule; empty if it is valid or absent.
+  public static Optional<String> problem(ClusterView view) {
+    return Optional.ofNullable(view.spec().backup())
+        .map(BackupSpec::schedule)
+        .flatMap(cron ->
+            parseError(cron)
+                .map(error ->
+                    "backup.schedule '%s' is invalid (%s): give minute, hour, day of month, month and day of week, such as '30 3 * * *'; until then, snapshots follow %s"
+                        .formatted(
+                            cron,
+                            error,
+                            deployed(view).map("'%s'"::formatted).orElse("the default schedule"))));
+  }
+
+  /// `spec.backup`, with the agent's current schedule in place of an invalid one.
+  public static Optional<BackupSpec> effectiveSpec(ClusterView view) {
+    return Optional.ofNullable(view.spec().backup())
+        .map(spec ->
+            problem(view).isEmpty()
+                ? spec
+                : new BackupSpec(
+                    spec.storage(),
+                    deployed(view).orElse(null),
+                    spec.retention(),
+                    spec.pointInTime(),
+                    spec.paused(),
+                    spec.scratch()));
+  }
+
+  /// An earlier release may have deployed an invalid schedule.
+  private static Optional<String> deployed(ClusterView view) {
+    ObjectView.Key agent =
+        new ObjectView.Key("Deployment", AuxiliaryPod.BACKUP.objectName(view.names()));
+    return view.objects().stream()
+        .filter(object -> object.key().equals(agent))
+        .flatMap(object -> object.arguments().stream())
+        .filter(argument -> argument.startsWith(FLAG))
+        .map(argument -> argument.substring(FLAG.length()))
+        .filter(cron -> parseError(cron).isEmpty())
+        .findFirst();
+  }
+
+  private static Optional<String> parseError(String cron) {
+    try {
+      var _ = new Schedule(cron);
+      return Optional.empty();
+    } catch (IllegalArgumentException invalid) {
+      return Optional.of(String.valueOf(invalid.getMessage()));
+    }
+  }
+}

@@ -1,0 +1,17 @@
+package io.coxswain.operator.plan;
+
+import io.coxswain.operator.backup.BackupSchedule;
+import io.coxswain.operator.decision.Decision;
+import io.coxswain.operator.decision.Rule;
+import io.coxswain.operator.decision.Situation;
+import io.coxswain.operator.event.Reason;
+import java.util.Optional;
+
+/// Asks for a valid backup schedule, without holding up any other rule.
+final class ReportInvalidSchedule implements Rule {
+  @Override
+  public Optional<Decision> consider(Situation situation) {
+    return BackupSchedule.problem(situation.view())
+        .map(problem -> new Decision.Blocked(Reason.SPEC_INVALID, problem));
+  }
+}
