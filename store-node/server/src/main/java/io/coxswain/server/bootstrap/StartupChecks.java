@@ -5,6 +5,7 @@ import io.coxswain.server.disk.DataLayout;
 import io.coxswain.server.fault.FaultCode;
 import io.coxswain.server.fault.StoreFault;
 import io.coxswain.server.wal.LogSnapshot;
+import io.coxswain.server.world.Disk;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -24,8 +25,16 @@ public final class StartupChecks {
     }
   }
 
-  /// A disk that fails, or has changed a file that only the start reads.
+  /// A disk that is full or fails, or has changed a file that only the start reads.
   public static StoreFault unusable(Path dataDir, IOException failure) {
+    if (isFull(failure)) {
+      return new StoreFault(
+          FaultCode.DATA_DIR_UNUSABLE,
+          "This member cannot start from " + dataDir,
+          "the disk is full (%s)".formatted(failure.getMessage()),
+          "No data is lost. Free disk space or grow the volume, then restart the member.",
+          failure);
+    }
     return new StoreFault(
         FaultCode.DATA_DIR_UNUSABLE,
         "This member cannot start from " + dataDir,
@@ -33,6 +42,13 @@ public final class StartupChecks {
         "If the disk has failed, replace it. If the file is missing or corrupt, remove"
             + " this member from the cluster and add a new one with an empty data directory.",
         failure);
+  }
+
+  /// Only writes raise [Disk.NoSpace]. Creating a file or a directory, for example without a free inode, reports it in words.
+  private static boolean isFull(IOException failure) {
+    return failure instanceof Disk.NoSpace
+        || String.valueOf(failure.getMessage())
+            .matches("(?s).*(No space left|Disk quota exceeded).*");
   }
 
   /// A state that is older than what the log still holds.
