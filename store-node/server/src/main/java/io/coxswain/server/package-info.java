@@ -25,7 +25,7 @@
 /// | `api.response` | responses within a memory budget | api.backend txn lease contract mvcc memory world |
 /// | `api.backend` | what a member supplies to its services | lease auth contract watch mvcc memory |
 /// | `admin` | Coxswain's own gRPC services | apply auth contract timing config world |
-/// | `apply` | the state machine | txn lease auth membership contract watch mvcc metrics fault world |
+/// | `apply` | the state machine | validation txn lease auth membership contract watch mvcc metrics fault world |
 /// | `txn` | all operations on keys, inside and outside of a transaction | lease contract mvcc |
 /// | `validation` | checks of a request that need no state | contract keys world |
 /// | `lease` | leases and their expiry | contract lane memory world |

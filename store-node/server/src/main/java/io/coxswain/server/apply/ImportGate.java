@@ -12,9 +12,11 @@ import io.coxswain.api.migration.ImportRequest;
 import io.coxswain.api.migration.ImportResponse;
 import io.coxswain.api.migration.ImportState;
 import io.coxswain.api.migration.ImportedChange;
+import io.coxswain.server.contract.RequestFailed;
 import io.coxswain.server.fault.StoreFault;
 import io.coxswain.server.lease.LeaseStore;
 import io.coxswain.server.txn.AnswerSpace;
+import io.coxswain.server.validation.RequestChecks;
 import io.coxswain.server.world.StateStore;
 import io.coxswain.server.world.StateStore.Family;
 import java.io.IOException;
@@ -71,7 +73,9 @@ public final class ImportGate implements Executor {
       throw new IllegalArgumentException("imported changes need a separate request");
     }
     for (ImportedChange change : request.getChangesList()) {
-      boolean alone = decoded(change).filter(ImportGate::mayDeleteMany).isPresent();
+      Optional<Command> command = decoded(change);
+      command.ifPresent(found -> validate(found, change.getIndex()));
+      boolean alone = command.filter(ImportGate::mayDeleteMany).isPresent();
       if (!alone || admitted.getChangesCount() == 0) {
         admitted.addChanges(change);
       }
@@ -88,6 +92,21 @@ public final class ImportGate implements Executor {
     } catch (StoreFault unknown) {
       throw new IllegalArgumentException(
           "etcd entry %d has an unknown type".formatted(change.getIndex()), unknown);
+    }
+  }
+
+  private static void validate(Command command, long index) {
+    try {
+      switch (command) {
+        case Command.Put(var request) -> RequestChecks.put(request);
+        case Command.DeleteRange(var request) -> RequestChecks.deleteRange(request);
+        case Command.Txn(var request) -> RequestChecks.importedTxn(request);
+        default -> {} // a client's request of another kind is checked when it is applied
+      }
+    } catch (RequestFailed invalid) {
+      throw new IllegalArgumentException(
+          "etcd entry %d is not a valid request: %s".formatted(index, invalid.getMessage()),
+          invalid);
     }
   }
 

@@ -21,6 +21,9 @@ public final class RequestChecks {
   /// A transaction may hold as many times the operations of one branch, all nested ones and their comparisons counted.
   static final int BRANCHES_MAX = 64;
 
+  /// The deepest nesting that etcd accepts by default. Transactions are applied recursively, so the depth needs a bound.
+  private static final int IMPORTED_DEPTH_MAX = 129;
+
   private RequestChecks() {}
 
   public static void range(RangeRequest request) {
@@ -68,6 +71,25 @@ public final class RequestChecks {
     // After the counts, so that the size of what is compared is bounded.
     TxnOverlaps.check(request.getSuccessList());
     TxnOverlaps.check(request.getFailureList());
+  }
+
+  /// As [#txn] for a transaction that an etcd has applied. That cluster had its own limits, and one revision that is copied from a watch can
+  /// write a key and then delete it.
+  public static void importedTxn(TxnRequest request) {
+    refuseIf(depth(request) > IMPORTED_DEPTH_MAX, WireError.TOO_MANY_OPS);
+    var _ = operations(request, Integer.MAX_VALUE);
+  }
+
+  private static int depth(TxnRequest request) {
+    int below = 0;
+    for (List<RequestOp> branch : List.of(request.getSuccessList(), request.getFailureList())) {
+      for (RequestOp operation : branch) {
+        if (operation.hasRequestTxn()) {
+          below = Math.max(below, depth(operation.getRequestTxn()));
+        }
+      }
+    }
+    return below + 1;
   }
 
   /// Refuses what would make a log entry larger than the limit.

@@ -83,6 +83,15 @@ public final class StateWorld implements AutoCloseable {
     crash();
   }
 
+  /// Puts the state into import mode, as a restore with `--importing` does.
+  void beginImport() throws IOException {
+    try (StateStore.Batch batch = store.newBatch()) {
+      ImportGate.close(batch, 0);
+      store.write(batch);
+    }
+    restart();
+  }
+
   /// Loses what was not flushed, and starts again.
   void crash() throws IOException {
     store.close();
@@ -205,6 +214,13 @@ public final class StateWorld implements AutoCloseable {
   static RequestOp rangeOp(String key, long revision) {
     return RequestOp.newBuilder()
         .setRequestRange(RangeRequest.newBuilder().setKey(bytes(key)).setRevision(revision))
+        .build();
+  }
+
+  /// A range that validation rejects, and that throws when it is applied.
+  static RequestOp invalidRangeOp() {
+    return RequestOp.newBuilder()
+        .setRequestRange(RangeRequest.newBuilder().setKey(bytes("k")).setSortOrderValue(7))
         .build();
   }
 

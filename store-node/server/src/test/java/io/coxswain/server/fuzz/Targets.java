@@ -1,5 +1,6 @@
 package io.coxswain.server.fuzz;
 
+import io.coxswain.server.apply.ImportTarget;
 import io.coxswain.server.backup.SnapshotTarget;
 import io.coxswain.server.config.ConfigTarget;
 import io.coxswain.server.gateway.JsonTarget;
@@ -22,7 +23,8 @@ enum Targets {
   PEERS(500, PeerPortTarget::new),
   LOG(1000, _ -> new LogFileTarget()),
   RECORDS(2000, _ -> new LogRecordsTarget()),
-  SNAPSHOT(500, _ -> new SnapshotTarget());
+  SNAPSHOT(500, _ -> new SnapshotTarget()),
+  IMPORT(10_000, ImportTarget::new);
 
   /// How many mutated inputs `FuzzIT` tries: a few seconds' worth.
   final int inputs;
