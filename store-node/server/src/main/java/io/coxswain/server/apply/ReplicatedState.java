@@ -209,19 +209,26 @@ public final class ReplicatedState implements StateMachine {
               .formatted(entry.index(), working.index()));
     }
     group.begin(entry.index());
-    Outcome outcome =
-        switch (entry.payload()) {
-          case Payload.Empty _ -> new Outcome.Silent();
-          case Payload.Command(Bytes bytes) -> carryOut(bytes, entry, group);
-          case Payload.Membership(ConfChange change) -> change(change, entry);
-          case Payload.Retiming(Timing timing, Bytes context) ->
-              retime(timing, context, entry, group);
-        };
+    Outcome outcome = execute(entry, group);
     working = working.at(entry.index(), entry.term());
     if (group.isInPieces()) {
       publish(group);
     }
     return outcome;
+  }
+
+  private Outcome execute(Entry entry, Group group) {
+    try {
+      return switch (entry.payload()) {
+        case Payload.Empty _ -> new Outcome.Silent();
+        case Payload.Command(Bytes bytes) -> carryOut(bytes, entry, group);
+        case Payload.Membership(ConfChange change) -> change(change, entry);
+        case Payload.Retiming(Timing timing, Bytes context) ->
+            retime(timing, context, entry, group);
+      };
+    } catch (RuntimeException | StackOverflowError | AssertionError failure) {
+      throw ApplyFailure.of(entry, failure);
+    }
   }
 
   private Outcome carryOut(Bytes bytes, Entry entry, Group group) {

@@ -50,6 +50,11 @@ public final class LoadedSnapshot implements Replica {
       ReplayStarts.put(batch, ReplicatedState.standingOf(store, UNUSED), start);
       store.write(batch);
     }
+    this(store, memory, resources);
+  }
+
+  /// @param store one that holds a state already
+  LoadedSnapshot(StateStore store, MemoryPlan memory, Closeable resources) throws IOException {
     this.store = store;
     this.resources = resources;
     this.kv = MvccStore.open(store, new StoreStats(), memory);
@@ -97,7 +102,11 @@ public final class LoadedSnapshot implements Replica {
         throw new IOException("entry %d cannot be read".formatted(index), damaged);
       }
     }
-    var _ = state.apply(group);
+    applyEntries(group);
+  }
+
+  void applyEntries(List<Entry> entries) {
+    var _ = state.apply(entries);
   }
 
   @Override

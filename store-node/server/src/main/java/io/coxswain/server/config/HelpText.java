@@ -28,6 +28,10 @@ public final class HelpText {
               coxswain-store backup run | list | export | restore
                 Back up to an object store and restore to a point in time. Each command has --help.
 
+              coxswain-store export | rebuild
+                Turn the data directory of a stopped member into a snapshot file, or into the data
+                directory of a new cluster. Each command has --help.
+
               coxswain-store import
                 Replicate a running etcd cluster and switch over from it. See import --help.
 

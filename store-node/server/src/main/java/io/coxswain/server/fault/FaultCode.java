@@ -4,6 +4,8 @@ package io.coxswain.server.fault;
 public enum FaultCode {
   /// An address to listen on is not to be had.
   ADDRESS_UNUSABLE,
+  /// Applying a committed entry threw an exception.
+  APPLY_FAILED,
   /// The data are of a cluster that lost its quorum, and another member goes on alone from it.
   CLUSTER_GIVEN_UP,
   /// The data directory belongs to a member of etcd.

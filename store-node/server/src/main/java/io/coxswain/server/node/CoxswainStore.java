@@ -8,6 +8,7 @@ import io.coxswain.server.config.NodeConfig;
 import io.coxswain.server.config.RestoreConfig;
 import io.coxswain.server.config.Version;
 import io.coxswain.server.consensus.ElectionWarmUp;
+import io.coxswain.server.fault.FaultCode;
 import io.coxswain.server.fault.StoreFault;
 import io.coxswain.server.platform.HostAddresses;
 import io.coxswain.server.platform.ServiceManager;
@@ -151,6 +152,10 @@ public final class CoxswainStore {
   private static synchronized void fatal(String where, Throwable failure) {
     Logger log = LoggerFactory.getLogger(CoxswainStore.class);
     if (failure instanceof StoreFault fault) {
+      if (fault.code() == FaultCode.APPLY_FAILED) {
+        // In a record of its own, so that the last one fits into a termination message.
+        log.error("applying a Raft log entry failed", fault.getCause());
+      }
       log.error(fault.getMessage());
     } else {
       log.error("{}: {}", where, failure.toString(), failure);

@@ -1,6 +1,7 @@
 package io.coxswain.server.node;
 
 import com.google.common.io.Closer;
+import io.coxswain.server.backup.DataDirectoryExport;
 import io.coxswain.server.backup.LoadedSnapshot;
 import io.coxswain.server.backup.Replica;
 import io.coxswain.server.config.ApiVersion;
@@ -13,10 +14,15 @@ import io.coxswain.server.rocks.MemoryBudget;
 import io.coxswain.server.rocks.RocksStateStores;
 import io.coxswain.server.world.Disk;
 import io.coxswain.server.world.StateStore;
+import java.io.BufferedOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
 
 /// The server's interface to `store-node/tools`, which runs the state machine outside a member.
 public final class ToolSupport {
@@ -46,6 +52,27 @@ public final class ToolSupport {
   public static String restore(List<String> arguments) {
     return RestoreCommand.run(
         RestoreConfig.read(arguments, System.getenv(), new CoxswainStore.ThisMachine()));
+  }
+
+  /// Writes the data of a stopped member to `file`, and says what it contains; see [DataDirectoryExport].
+  ///
+  /// @param copy a new directory for the working copy
+  public static String exportDataDirectory(
+      Path dataDir,
+      Optional<Path> walDir,
+      OptionalLong beforeIndex,
+      OptionalLong term,
+      Path copy,
+      Path file)
+      throws IOException {
+    DataDirectoryCopy.make(dataDir, walDir, copy);
+    MemoryPlan memory = ProcessWorld.planOfThisProcess();
+    try (RocksStateStores stores =
+            new RocksStateStores(copy, MemoryBudget.of(memory.rocksBytes()));
+        OutputStream out = new BufferedOutputStream(Files.newOutputStream(file))) {
+      return DataDirectoryExport.run(
+          new FileDisk(copy), stores, memory, new DataDirectoryExport.End(beforeIndex, term), out);
+    }
   }
 
   /// Loads a snapshot file into RocksDB; see [Replica.Loader].

@@ -32,14 +32,28 @@ public final class DataDirectoryLock implements Closeable {
   /// @throws StoreFault `DATA_DIR_IN_USE` if another process, or another member in this one, has it;
   ///     `DATA_DIR_UNUSABLE` if it can't be made or written
   public static DataDirectoryLock acquire(Path directory) throws IOException {
-    FileChannel channel = open(directory);
-    if (tryLock(channel) == null) {
+    return lock(directory, open(directory), false);
+  }
+
+  /// Keeps a member from starting in the directory, without writing to it. Null if it has no `LOCK`, so that no member can be running in it.
+  ///
+  /// @throws StoreFault `DATA_DIR_IN_USE` if a member is running in it
+  public static @Nullable DataDirectoryLock acquireForReading(Path directory) throws IOException {
+    Path file = directory.resolve(FILE_NAME);
+    return Files.exists(file) ? lock(directory, FileChannel.open(file, READ), true) : null;
+  }
+
+  private static DataDirectoryLock lock(Path directory, FileChannel channel, boolean shared)
+      throws IOException {
+    if (tryLock(channel, shared) == null) {
       channel.close();
       throw new StoreFault(
           FaultCode.DATA_DIR_IN_USE,
           "The directory " + directory + " cannot be used",
           "another running member holds its lock",
-          "Stop that member, or give this member separate directories.");
+          shared
+              ? "Stop that member, or use etcdctl snapshot save while it runs."
+              : "Stop that member, or give this member separate directories.");
     }
     return new DataDirectoryLock(channel);
   }
@@ -80,9 +94,10 @@ public final class DataDirectoryLock implements Closeable {
     }
   }
 
-  private static @Nullable FileLock tryLock(FileChannel channel) throws IOException {
+  private static @Nullable FileLock tryLock(FileChannel channel, boolean shared)
+      throws IOException {
     try {
-      return channel.tryLock();
+      return channel.tryLock(0, Long.MAX_VALUE, shared);
     } catch (OverlappingFileLockException _) {
       return null;
     }

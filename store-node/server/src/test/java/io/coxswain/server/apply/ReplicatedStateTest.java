@@ -195,6 +195,23 @@ class ReplicatedStateTest {
     assertFault(new byte[] {0x0f}, FaultCode.ENTRY_UNREADABLE, "cannot be decoded as a request");
   }
 
+  @Test
+  void anEntryThatThrowsIsNamedAndChangesNothing() throws IOException {
+    world.put("a", "1");
+    world.restart();
+    InternalRaftRequest.Builder request = InternalRaftRequest.newBuilder();
+    request
+        .getTxnBuilder()
+        .addSuccess(StateWorld.putOp("a", "2"))
+        .addSuccess(StateWorld.invalidRangeOp());
+
+    assertFault(request.build().toByteArray(), FaultCode.APPLY_FAILED, "entry 2 of term 3 (txn)");
+
+    world.restart();
+    assertThat(world.contents()).containsExactly("a=1");
+    assertThat(world.state().standing().index()).isEqualTo(1);
+  }
+
   private void assertFault(byte[] bytes, FaultCode code, String named) {
     assertThatThrownBy(() -> applyOne(new Payload.Command(Bytes.wrap(bytes))))
         .isInstanceOfSatisfying(StoreFault.class, fault -> assertThat(fault.code()).isEqualTo(code))

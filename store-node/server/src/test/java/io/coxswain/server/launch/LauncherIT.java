@@ -89,7 +89,7 @@ class LauncherIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"backup", "import", "diagnose"})
+  @ValueSource(strings = {"backup", "import", "diagnose", "export", "rebuild"})
   void bothGiveAToolItsOwnClassPath(String tool) throws Exception {
     installTools("1");
 

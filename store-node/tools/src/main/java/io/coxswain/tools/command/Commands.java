@@ -8,7 +8,7 @@ import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
-/// The program behind `coxswain-store backup`, `import` and `diagnose`.
+/// The program behind `coxswain-store backup`, `import`, `diagnose`, `export` and `rebuild`.
 public final class Commands {
   private Commands() {}
 
@@ -49,6 +49,8 @@ public final class Commands {
         .addSubcommand("backup", backup)
         .addSubcommand(new ImportCommand())
         .addSubcommand(new DiagnoseCommand())
+        .addSubcommand(new ExportDataDirectoryCommand())
+        .addSubcommand(new RebuildCommand())
         .setExpandAtFiles(false)
         .registerConverter(Schedule.class, Commands::schedule)
         .registerConverter(Duration.class, Commands::duration)

@@ -18,7 +18,7 @@ final class ListCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    try (Scratch scratch = storage.scratch()) {
+    try (Scratch scratch = storage.scratch.open()) {
       List<Archive> archives = Archive.all(storage.store(), storage.codec(), scratch);
       System.out.printf(ROW, "CLUSTER", "BACKUP", "REVISION", "BYTES", "KEY", "NAME");
       for (Archive archive : archives) {

@@ -17,18 +17,13 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /// The flags that say which moment of which cluster is wanted.
-final class RecoveryOptions {
-  private static final Logger LOG = LoggerFactory.getLogger(RecoveryOptions.class);
-
+final class RecoveryOptions implements SnapshotSource {
   @Mixin StorageOptions storage = new StorageOptions();
   @Mixin TokenOptions tokens = new TokenOptions();
 
@@ -70,23 +65,14 @@ final class RecoveryOptions {
               + " relative to --storage.")
   @Nullable String file;
 
-  private final AtomicReference<String> progress = new AtomicReference<>("looking for backups");
-
-  /// @param words what the file holds
-  /// @param revisionsBehind how much later the newest backup of the same name is, under whichever cluster id
-  record Fetched(String words, long revisionsBehind) {}
-
-  String progress() {
-    return String.valueOf(progress.get());
+  @Override
+  public Scratch scratch() throws IOException {
+    return storage.scratch.open();
   }
 
-  void tell(String step) {
-    if (!step.equals(progress.getAndSet(step))) {
-      LOG.atInfo().addKeyValue("action", step).log("starting the next restore step");
-    }
-  }
-
-  Fetched fetch(Scratch scratch, Path target) throws IOException {
+  @Override
+  public Fetched fetch(Scratch scratch, Path target, Progress progress) throws IOException {
+    progress.tell("looking for backups");
     RecoveryTarget wanted = target();
     ObjectStore store = store();
     if (file != null) {
@@ -97,14 +83,15 @@ final class RecoveryOptions {
             "the file %s is outside %s; give a path below that location"
                 .formatted(file, store.locate("")));
       }
-      tell("fetching " + file);
+      progress.tell("fetching " + file);
       store.get(file, target);
       return new Fetched("the file " + file, 0);
     }
     List<Archive> all = Archive.all(store, storage.codec(), scratch);
     Archive archive = choose(all, store);
     PointInTimeRestore.Result result =
-        new PointInTimeRestore(archive, wanted, this::tell).run(ToolSupport::load, scratch, target);
+        new PointInTimeRestore(archive, wanted, progress::tell)
+            .run(ToolSupport::load, scratch, target);
     long highest = result.revision();
     for (Archive other : all) {
       Manifest newest = other.backups().getLast();

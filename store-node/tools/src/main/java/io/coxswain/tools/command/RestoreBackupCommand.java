@@ -1,85 +1,20 @@
 package io.coxswain.tools.command;
 
-import io.coxswain.api.backup.AgentReport;
-import io.coxswain.client.Failures;
-import io.coxswain.server.node.ToolSupport;
-import io.coxswain.tools.archive.Scratch;
-import io.coxswain.tools.process.StatusServer;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
-/// An export and a restore in one, as the operator runs them.
+/// An export from the backups and a restore in one, as the operator runs them.
 @Command(
     name = "restore",
     description = "Create the data directory for a member of a new cluster from a backup.")
 final class RestoreBackupCommand implements Callable<Integer> {
-
-  @Mixin RecoveryOptions recovery = new RecoveryOptions();
-
-  @Option(
-      names = "--bump-revision",
-      description =
-          "Add this number to the revision and mark the history as compacted. 0 keeps the revision"
-              + " and the history. Default: ${DEFAULT-VALUE}.")
-  long bump = 1_000_000_000;
-
-  @Option(
-      names = "--port",
-      description = "HTTP port for /status, which reports the progress. Default: none.")
-  @Nullable Integer port;
-
-  @Mixin ListenAddress listen = new ListenAddress();
-
-  @Option(
-      names = "--result-file",
-      description = "File to which the result or the error is written.")
-  @Nullable Path result;
-
-  @Parameters(
-      description = "Flags for coxswain-store restore, such as --data-dir. Put them after --.")
-  List<String> flags = new ArrayList<>();
+  @Mixin RecoveryOptions source = new RecoveryOptions();
+  @Mixin RestoreOptions target = new RestoreOptions();
 
   @Override
   public Integer call() throws IOException {
-    try (Scratch scratch = recovery.storage.scratch();
-        StatusServer _ =
-            port == null
-                ? null
-                : new StatusServer(
-                    listen.at(port),
-                    () -> AgentReport.newBuilder().setProgress(recovery.progress()))) {
-      Path file = scratch.file("snapshot");
-      RecoveryOptions.Fetched fetched = recovery.fetch(scratch, file);
-      List<String> arguments = new ArrayList<>(List.of("--from=" + file));
-      if (bump != 0) {
-        // Clients may have seen the revisions of an earlier restore.
-        arguments.addAll(
-            List.of("--mark-compacted", "--bump-revision=" + (bump + fetched.revisionsBehind())));
-      }
-      arguments.addAll(flags);
-      recovery.tell("writing the data directory");
-      String words = "From %s.\n%s".formatted(fetched.words(), ToolSupport.restore(arguments));
-      System.out.print(words);
-      leave(words);
-      return 0;
-    } catch (IOException | RuntimeException failed) {
-      leave(Failures.words(failed));
-      throw failed;
-    }
-  }
-
-  private void leave(String words) throws IOException {
-    if (result != null) {
-      Files.writeString(result, words);
-    }
+    return target.run(source);
   }
 }

@@ -91,7 +91,7 @@ final class RunCommand implements Callable<Integer> {
     long known = clusterId == null ? 0 : Long.parseUnsignedLong(clusterId, 16);
     GrpcSource source = new GrpcSource(cluster.endpoints(), known);
     String id = Long.toHexString(known != 0 ? known : source.read(0).getClusterId());
-    Scratch scratch = storage.scratch();
+    Scratch scratch = storage.scratch.open();
     ObjectStore store = storage.store();
     Archive archive = new Archive(store, id, storage.codec(), scratch);
     Policy policy =

@@ -1,7 +1,6 @@
 package io.coxswain.tools.command;
 
 import io.coxswain.tools.archive.Codec;
-import io.coxswain.tools.archive.Scratch;
 import io.coxswain.tools.storage.DirectoryStore;
 import io.coxswain.tools.storage.ObjectStore;
 import io.coxswain.tools.storage.S3Settings;
@@ -12,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /// The flags that say where backups lie.
@@ -62,19 +62,7 @@ final class StorageOptions {
       description = "Key file for client-side encryption, with at least 32 random bytes.")
   @Nullable Path key;
 
-  @Option(
-      names = "--scratch",
-      description =
-          "Directory for temporary files, with free space for three times the data. Default:"
-              + " ${DEFAULT-VALUE}.")
-  Path scratch = Path.of(System.getProperty("java.io.tmpdir"));
-
-  @Option(
-      names = "--own-scratch",
-      description =
-          "Delete the temporary files that earlier runs left in --scratch. Use it only if no other"
-              + " command shares that directory.")
-  boolean ownScratch;
+  @Mixin ScratchOptions scratch = new ScratchOptions();
 
   ObjectStore store() throws IOException {
     if (storage.startsWith(S3)) {
@@ -98,12 +86,5 @@ final class StorageOptions {
 
   Codec codec() throws IOException {
     return key == null ? Codec.PLAIN : Codec.withKey(Files.readAllBytes(key));
-  }
-
-  Scratch scratch() throws IOException {
-    if (ownScratch) {
-      Scratch.removeAllIn(scratch);
-    }
-    return Scratch.in(scratch);
   }
 }

@@ -18,7 +18,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class CommandsTest {
   @ParameterizedTest
-  @ValueSource(strings = {"backup", "backup list", "backup run", "import", "diagnose"})
+  @ValueSource(
+      strings = {"backup", "backup list", "backup run", "import", "diagnose", "export", "rebuild"})
   void everyCommandPrintsTheVersion(String command) {
     StringWriter out = new StringWriter();
 
@@ -41,11 +42,11 @@ class CommandsTest {
       options.storage.storage = storage.toString();
       for (String file : List.of("../storage.db", "a/../../storage.db", outside.toString())) {
         options.file = file;
-        assertThatThrownBy(() -> options.fetch(scratch, scratch.file("out")))
+        assertThatThrownBy(() -> options.fetch(scratch, scratch.file("out"), new Progress()))
             .hasMessageContaining("is outside");
       }
       options.file = "etcd.db";
-      var _ = options.fetch(scratch, scratch.file("out"));
+      var _ = options.fetch(scratch, scratch.file("out"), new Progress());
       assertThat(scratch.file("out")).hasContent("inside");
     }
   }

@@ -1,0 +1,40 @@
+package io.coxswain.server.apply;
+
+import io.coxswain.raft.Bytes;
+import io.coxswain.raft.Entry;
+import io.coxswain.raft.Payload;
+import io.coxswain.server.fault.FaultCode;
+import io.coxswain.server.fault.StoreFault;
+import java.io.UncheckedIOException;
+import java.util.Locale;
+
+/// Names the entry whose application threw. Every member is likely to fail at the same entry, so the message must lead to the way out.
+final class ApplyFailure {
+  private ApplyFailure() {}
+
+  /// A fault with a code of its own, and a failed read of this member's disk, say nothing about the entry and stay as they are.
+  static RuntimeException of(Entry entry, Throwable failure) {
+    if (failure instanceof StoreFault || failure instanceof UncheckedIOException) {
+      return (RuntimeException) failure;
+    }
+    // The operator parses this message and shows it in the status. The failure's own message is
+    // left out, because it may contain a key.
+    return new StoreFault(
+        FaultCode.APPLY_FAILED,
+        "Raft log entry %d of term %d (%s) cannot be applied"
+            .formatted(entry.index(), entry.term(), kind(entry)),
+        "applying it raised " + failure.getClass().getSimpleName(),
+        "Keep the data directory, and follow docs/runbooks/apply-failed.md.",
+        failure);
+  }
+
+  private static String kind(Entry entry) {
+    return switch (entry.payload()) {
+      case Payload.Empty _ -> "empty";
+      case Payload.Command(Bytes bytes) ->
+          Request.decode(bytes, entry.index()).command().kind().name().toLowerCase(Locale.ROOT);
+      case Payload.Membership _ -> "membership change";
+      case Payload.Retiming _ -> "timing change";
+    };
+  }
+}

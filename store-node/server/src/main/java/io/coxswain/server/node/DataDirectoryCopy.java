@@ -1,0 +1,80 @@
+package io.coxswain.server.node;
+
+import io.coxswain.server.disk.DataLayout;
+import io.coxswain.server.platform.DataDirectoryLock;
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Copies the WAL and the state store of a stopped member. The original is only read, so it may be on a read-only or full disk.
+final class DataDirectoryCopy {
+  private DataDirectoryCopy() {}
+
+  /// @param walDir the member's `--wal-dir`, if it has one
+  /// @param target becomes a data directory that contains its WAL
+  static void make(Path dataDir, Optional<Path> walDir, Path target) throws IOException {
+    Path wal = findWal(dataDir, walDir);
+    try (DataDirectoryLock _ = DataDirectoryLock.acquireForReading(dataDir)) {
+      Files.createDirectories(target.resolve(DataLayout.MEMBER));
+      copyTree(wal, target.resolve(DataLayout.WAL));
+      copyTree(dataDir.resolve(DataLayout.STATE), target.resolve(DataLayout.STATE));
+    }
+  }
+
+  private static Path findWal(Path dataDir, Optional<Path> walDir) throws IOException {
+    if (Files.exists(dataDir.resolve(DataLayout.ETCD_DATABASE))) {
+      throw new IOException(
+          "%s belongs to etcd; give its member/snap/db to coxswain-store restore --skip-hash-check"
+              .formatted(dataDir));
+    }
+    if (Files.exists(dataDir.resolve(DataLayout.RESTORING))) {
+      throw new IOException("a restore into %s did not finish; run it again".formatted(dataDir));
+    }
+    if (!Files.isDirectory(dataDir.resolve(DataLayout.STATE))) {
+      throw new IOException(
+          "%s has no readable %s; check --data-dir and its permissions"
+              .formatted(dataDir, DataLayout.STATE));
+    }
+    Path parent = walDir.orElse(dataDir.resolve(DataLayout.MEMBER));
+    // An interrupted quorum recovery leaves the current WAL under the first name.
+    return Stream.of(DataLayout.WAL_RECOVERED, DataLayout.WAL)
+        .map(name -> parent.resolve(Path.of(name).getFileName()))
+        .filter(Files::isDirectory)
+        .findFirst()
+        .orElseThrow(() ->
+            new IOException(
+                "%s contains no WAL; if the member ran with --wal-dir, pass the same directory"
+                    .formatted(parent)));
+  }
+
+  private static void copyTree(Path from, Path to) throws IOException {
+    Path root = from.toRealPath();
+    try (Stream<Path> paths = Files.walk(root)) {
+      for (Path path : paths.toList()) {
+        Path copy = to.resolve(root.relativize(path));
+        if (Files.isDirectory(path)) {
+          Files.createDirectories(copy);
+        } else if (!isImmutable(path) || !link(copy, path)) {
+          Files.copy(path, copy);
+        }
+      }
+    }
+  }
+
+  /// RocksDB never changes a table file, and those hold nearly all of the data.
+  private static boolean isImmutable(Path file) {
+    return file.toString().endsWith(".sst");
+  }
+
+  private static boolean link(Path link, Path file) throws IOException {
+    try {
+      Files.createLink(link, file);
+      return true;
+    } catch (FileSystemException onAnotherDisk) {
+      return false;
+    }
+  }
+}

@@ -1,0 +1,32 @@
+package io.coxswain.tools.command;
+
+import io.coxswain.tools.archive.Scratch;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import picocli.CommandLine.Option;
+
+/// Writes a snapshot to a file of the user's.
+final class ExportOptions {
+  @Option(
+      names = "--out",
+      required = true,
+      description = "Snapshot file to write. It must not exist.")
+  Path out = Path.of("");
+
+  /// Returns the exit code.
+  int run(SnapshotSource source) throws IOException {
+    if (Files.exists(out)) {
+      return Commands.fail(out + " already exists; remove it or choose another --out");
+    }
+    try (Scratch scratch = source.scratch()) {
+      Path file = scratch.file("snapshot");
+      String words = source.fetch(scratch, file, new Progress()).words();
+      Files.move(
+          Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------")), out);
+      System.out.println(out + " contains " + words);
+    }
+    return 0;
+  }
+}

@@ -1,0 +1,21 @@
+package io.coxswain.tools.command;
+
+import java.io.IOException;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/// An export from a data directory and a restore in one, as the operator runs them.
+@Command(
+    name = "rebuild",
+    description =
+        "Create the data directory for a member of a new cluster from that of a stopped member.")
+final class RebuildCommand implements Callable<Integer> {
+  @Mixin DataDirectoryOptions source = new DataDirectoryOptions();
+  @Mixin RestoreOptions target = new RestoreOptions();
+
+  @Override
+  public Integer call() throws IOException {
+    return target.run(source);
+  }
+}

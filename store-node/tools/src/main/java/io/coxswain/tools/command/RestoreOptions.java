@@ -1,0 +1,78 @@
+package io.coxswain.tools.command;
+
+import io.coxswain.api.backup.AgentReport;
+import io.coxswain.client.Failures;
+import io.coxswain.server.node.ToolSupport;
+import io.coxswain.tools.archive.Scratch;
+import io.coxswain.tools.process.StatusServer;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/// Restores a snapshot into a data directory, and reports the progress and the result.
+final class RestoreOptions {
+  @Option(
+      names = "--bump-revision",
+      description =
+          "Add this number to the revision and mark the history as compacted. 0 keeps the revision"
+              + " and the history. Default: ${DEFAULT-VALUE}.")
+  long bump = 1_000_000_000;
+
+  @Option(
+      names = "--port",
+      description = "HTTP port for /status, which reports the progress. Default: none.")
+  @Nullable Integer port;
+
+  @Mixin ListenAddress listen = new ListenAddress();
+
+  @Option(
+      names = "--result-file",
+      description = "File to which the result or the error is written.")
+  @Nullable Path result;
+
+  @Parameters(
+      description = "Flags for coxswain-store restore, such as --data-dir. Put them after --.")
+  List<String> flags = new ArrayList<>();
+
+  /// Returns the exit code.
+  int run(SnapshotSource source) throws IOException {
+    Progress progress = new Progress();
+    try (Scratch scratch = source.scratch();
+        StatusServer _ =
+            port == null
+                ? null
+                : new StatusServer(
+                    listen.at(port),
+                    () -> AgentReport.newBuilder().setProgress(progress.current()))) {
+      Path file = scratch.file("snapshot");
+      SnapshotSource.Fetched fetched = source.fetch(scratch, file, progress);
+      List<String> arguments = new ArrayList<>(List.of("--from=" + file));
+      if (bump != 0) {
+        // Clients may have seen the revisions of an earlier restore.
+        arguments.addAll(
+            List.of("--mark-compacted", "--bump-revision=" + (bump + fetched.revisionsBehind())));
+      }
+      arguments.addAll(flags);
+      progress.tell("writing the data directory");
+      String words = "From %s.\n%s".formatted(fetched.words(), ToolSupport.restore(arguments));
+      System.out.print(words);
+      leave(words);
+      return 0;
+    } catch (IOException | RuntimeException failed) {
+      leave(Failures.words(failed));
+      throw failed;
+    }
+  }
+
+  private void leave(String words) throws IOException {
+    if (result != null) {
+      Files.writeString(result, words);
+    }
+  }
+}
