@@ -20,6 +20,13 @@
     </dependency>
     <dependency>
       <groupId>io.coxswain</groupId>
+      <artifactId>coxswain-store-server</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.coxswain</groupId>
       <artifactId>coxswain-cli</artifactId>
     </dependency>
     <dependency>

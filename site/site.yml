@@ -46,6 +46,7 @@ nav:
           - docs/runbooks/quorum-lost.md
           - docs/runbooks/keys-deleted.md
           - docs/runbooks/pvc-deleted.md
+          - docs/runbooks/apply-failed.md
           - docs/runbooks/everything-lost.md
           - docs/runbooks/restore-elsewhere.md
           - docs/runbooks/more-memory.md

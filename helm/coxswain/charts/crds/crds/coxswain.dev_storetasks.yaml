@@ -118,8 +118,9 @@ spec:
                     type: "array"
                 type: "object"
               restore:
-                description: "Stops all members and restores the cluster from a backup.\
-                  \ The previous data stays on the volumes."
+                description: "Stops all members and restores the cluster from a backup,\
+                  \ or from before a failed entry. The previous data stays on the\
+                  \ volumes."
                 properties:
                   at:
                     description: "The point in time to restore to. Default: the named\
@@ -165,6 +166,24 @@ spec:
                         maxLength: 16
                         pattern: "^[0-9a-f]{1,16}$"
                         type: "string"
+                      failedEntry:
+                        description: "Restores the first member's own data, up to\
+                          \ the Raft log entry at which the members exit with APPLY_FAILED.\
+                          \ Needs no backup. Only in a StoreTask."
+                        properties:
+                          index:
+                            description: "Index of the entry. It and all later entries\
+                              \ are discarded."
+                            minimum: 1.0
+                            type: "integer"
+                          term:
+                            description: "Term of the entry."
+                            minimum: 1.0
+                            type: "integer"
+                        required:
+                        - "index"
+                        - "term"
+                        type: "object"
                       file:
                         description: "Path of a file written by etcdctl snapshot save,\
                           \ relative to the storage prefix."
@@ -263,6 +282,10 @@ spec:
                         \ or file, because a StoreBackup records its own location"
                       rule: "!has(self.backup) || !(has(self.storage) || has(self.clusterId)\
                         \ || has(self.file))"
+                    - message: "failedEntry restores a member's own data, so it cannot\
+                        \ be combined with backup, storage, clusterId or file"
+                      rule: "!has(self.failedEntry) || !(has(self.backup) || has(self.storage)\
+                        \ || has(self.clusterId) || has(self.file))"
                 type: "object"
             required:
             - "cluster"

@@ -92,6 +92,9 @@ public final class Messages {
   public static final String RESTORE_FROM =
       "backup cannot be combined with storage, clusterId or file, because a StoreBackup records its"
           + " own location";
+  public static final String RESTORE_FAILED_ENTRY =
+      "failedEntry restores a member's own data, so it cannot be combined with backup, storage,"
+          + " clusterId or file";
   public static final String RESTORE_AT = "set exactly one of time and revision";
   public static final String RESTORE_AT_BIRTH =
       "restore can be set only when a StoreCluster is created: create a new StoreCluster, or"

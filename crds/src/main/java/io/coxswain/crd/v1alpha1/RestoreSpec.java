@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Pattern;
+import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +32,11 @@ public record RestoreSpec(
   @ValidationRule(
       value = "!has(self.backup) || !(has(self.storage) || has(self.clusterId) || has(self.file))",
       message = Messages.RESTORE_FROM)
+  @ValidationRule(
+      value =
+          "!has(self.failedEntry) || !(has(self.backup) || has(self.storage) || has(self.clusterId)"
+              + " || has(self.file))",
+      message = Messages.RESTORE_FAILED_ENTRY)
   public record From(
       @JsonPropertyDescription("Name of a StoreBackup in this namespace.")
           @Size(max = 253) @Pattern(CertificateSourceSpec.OBJECT_NAME) @Nullable String backup,
@@ -45,7 +51,28 @@ public record RestoreSpec(
           @Size(max = 16) @Pattern("^[0-9a-f]{1,16}$") @Nullable String clusterId,
       @JsonPropertyDescription(
               "Path of a file written by etcdctl snapshot save, relative to the storage prefix.")
-          @Size(max = 253) @Pattern(BackupStorageSpec.PATH) @Nullable String file) {}
+          @Size(max = 253) @Pattern(BackupStorageSpec.PATH) @Nullable String file,
+      @JsonPropertyDescription(
+              "Restores the first member's own data, up to the Raft log entry at which the members"
+                  + " exit with APPLY_FAILED. Needs no backup. Only in a StoreTask.")
+          @Nullable FailedEntry failedEntry) {
+    /// A source among the backups.
+    public From(
+        @Nullable String backup,
+        @Nullable BackupStorageSpec storage,
+        @Nullable String clusterId,
+        @Nullable String file) {
+      this(backup, storage, clusterId, file, null);
+    }
+  }
+
+  /// A Raft log entry that cannot be applied.
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  public record FailedEntry(
+      @JsonPropertyDescription("Index of the entry. It and all later entries are discarded.")
+          @Required
+          @Min(1) long index,
+      @JsonPropertyDescription("Term of the entry.") @Required @Min(1) long term) {}
 
   /// Which moment.
   @JsonIgnoreProperties(ignoreUnknown = true)

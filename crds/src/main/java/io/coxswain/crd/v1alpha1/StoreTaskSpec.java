@@ -48,8 +48,8 @@ public record StoreTaskSpec(
                 + " further step after it. Default: 600, or one day for a restore.")
         @Min(1) @Max(86_400) @Nullable Integer deadlineSeconds,
     @JsonPropertyDescription(
-            "Stops all members and restores the cluster from a backup. The previous data stays on"
-                + " the volumes.")
+            "Stops all members and restores the cluster from a backup, or from before a failed"
+                + " entry. The previous data stays on the volumes.")
         @Nullable RestoreSpec restore,
     @JsonPropertyDescription(
             "Switches over from the etcd in spec.import: etcd stops accepting writes, and this"

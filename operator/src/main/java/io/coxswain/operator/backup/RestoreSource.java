@@ -10,11 +10,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// Where a restore takes its data from.
 public sealed interface RestoreSource {
-  /// @param flags of `coxswain-store backup restore`, which choose among what is in the storage
-  record Found(BackupStorageSpec storage, List<String> flags) implements RestoreSource {}
+  /// @param storage null: the first member's own data directory, read by `coxswain-store rebuild`
+  /// @param flags of that command or of `coxswain-store backup restore`, which choose what is restored
+  record Found(@Nullable BackupStorageSpec storage, List<String> flags) implements RestoreSource {}
 
   /// Nowhere, or not yet.
   record Missing(String why) implements RestoreSource {}
@@ -44,6 +46,9 @@ public sealed interface RestoreSource {
     RestoreSpec.From from =
         Objects.requireNonNullElse(spec.from(), new RestoreSpec.From(null, null, null, null));
     Flags flags = new Flags().add("bump-revision", spec.bumpRevision());
+    if (from.failedEntry() != null) {
+      return ofFirstMember(view, spec, from.failedEntry(), flags);
+    }
     RestoreSpec.At at = Objects.requireNonNullElse(spec.at(), new RestoreSpec.At(null, null));
     Optional<Instant> time = Optional.ofNullable(at.time()).flatMap(RestoreTime::parse);
     if (at.time() != null && time.isEmpty()) {
@@ -72,6 +77,19 @@ public sealed interface RestoreSource {
                     "cluster-id",
                     from.clusterId() == null ? view.status().clusterId() : from.clusterId())
                 .list());
+  }
+
+  private static RestoreSource ofFirstMember(
+      ClusterView view, RestoreSpec spec, RestoreSpec.FailedEntry entry, Flags flags) {
+    if (!view.hasFormed()) {
+      return new Missing(
+          "a new cluster has no data of its own; use restore.from.failedEntry in a StoreTask for"
+              + " the cluster that failed");
+    }
+    return spec.at() != null
+        ? new Missing("restore.from.failedEntry names the point to restore to; remove restore.at")
+        : new Found(
+            null, flags.add("before-index", entry.index()).add("term", entry.term()).list());
   }
 
   private static RestoreSource ofBackup(ClusterView view, String name, Flags flags) {

@@ -1,6 +1,7 @@
 package io.coxswain.operator.resource;
 
 import io.coxswain.crd.v1alpha1.BackupSpec;
+import io.coxswain.crd.v1alpha1.BackupStorageSpec;
 import io.coxswain.crd.v1alpha1.ImportSpec;
 import io.coxswain.crd.v1alpha1.RestoreStatus;
 import io.coxswain.operator.backup.BackupSchedule;
@@ -142,12 +143,7 @@ public final class AuxiliaryObjects {
   public static Pod restoring(ClusterView view, RestoreStatus restore, RestoreSource.Found source) {
     ClusterNames names = view.names();
     String first = names.pod(0);
-    AuxiliaryPodBuilder helper =
-        new AuxiliaryPodBuilder(view, AuxiliaryPod.RESTORE, "backup", "restore");
-    Optional<String> relay = Staging.relay(view, source.storage());
-    relay.ifPresentOrElse(
-        agent -> helper.relayedStorage(source.storage(), agent),
-        () -> helper.storage(source.storage()));
+    AuxiliaryPodBuilder helper = reading(view, source.storage());
     var _ = helper.claim(names.volumeClaimTemplate(), names.volume(first), StoreContainer.MOUNT);
     helper
         .flags
@@ -159,7 +155,7 @@ public final class AuxiliaryObjects {
         .add("name", first)
         .add("initial-cluster", InitialCluster.of(view, List.of(first)))
         .add("initial-cluster-token", restore.id())
-        .add("users", Restores.users(view))
+        .add("users", source.storage() == null ? "keep" : Restores.users(view))
         .add("importing", Imports.isFollowing(view));
     helper.pod.withRestartPolicy("OnFailure");
     if (Imports.isFollowing(view)) {
@@ -177,5 +173,22 @@ public final class AuxiliaryObjects {
         .endMetadata()
         .withSpec(template.getSpec())
         .build();
+  }
+
+  /// A restore pod with its source: a backup storage, or else the first member's data directory.
+  private static AuxiliaryPodBuilder reading(
+      ClusterView view, @Nullable BackupStorageSpec storage) {
+    if (storage == null) {
+      AuxiliaryPodBuilder helper = new AuxiliaryPodBuilder(view, AuxiliaryPod.RESTORE, "rebuild");
+      helper.scratch();
+      helper.flags.add("data-dir", StoreContainer.DATA_DIR);
+      return helper;
+    }
+    AuxiliaryPodBuilder helper =
+        new AuxiliaryPodBuilder(view, AuxiliaryPod.RESTORE, "backup", "restore");
+    Staging.relay(view, storage)
+        .ifPresentOrElse(
+            agent -> helper.relayedStorage(storage, agent), () -> helper.storage(storage));
+    return helper;
   }
 }

@@ -95,9 +95,13 @@ final class AuxiliaryPodBuilder {
     return path;
   }
 
-  void storage(BackupStorageSpec storage) {
+  void scratch() {
     ScratchVolumes.provide(view, pod, container);
     flags.add("scratch", ScratchVolumes.PATH).add("own-scratch", true);
+  }
+
+  void storage(BackupStorageSpec storage) {
+    scratch();
     secret("encryption-key", storage.encryptionSecretName(), "key");
     Optional.ofNullable(storage.claimName())
         .ifPresent(name -> flags.add("storage", claim("storage", name, "/claims/" + name)));

@@ -1,6 +1,8 @@
 package io.coxswain.operator.status;
 
+import io.coxswain.crd.v1alpha1.RestoreSpec;
 import io.coxswain.operator.assess.CorruptAlarms;
+import io.coxswain.operator.assess.FailedEntries;
 import io.coxswain.operator.assess.Health;
 import io.coxswain.operator.assess.QuorumMath;
 import io.coxswain.operator.backup.Imports;
@@ -108,6 +110,13 @@ final class AvailableCheck implements ConditionCheck {
           Reason.UNREACHABLE,
           "the pods are ready, but no member responds to the operator; check the network path to"
               + " their port 2379");
+    }
+    Optional<RestoreSpec.FailedEntry> failed = FailedEntries.reported(view);
+    if (failed.isPresent()) {
+      return Finding.no(
+          Reason.QUORUM_LOST,
+          "members exit with APPLY_FAILED at Raft log entry %d, and new volumes would not help; do not delete any PVC, and follow docs/runbooks/apply-failed.md with failedEntry: %s"
+              .formatted(failed.get().index(), FailedEntries.yaml(failed.get())));
     }
     if (answering < QuorumMath.quorum(voters)) {
       return Finding.no(

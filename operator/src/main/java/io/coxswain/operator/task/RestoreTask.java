@@ -4,6 +4,7 @@ import io.coxswain.crd.v1alpha1.RestoreSpec;
 import io.coxswain.crd.v1alpha1.RestoreStatus;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus.Begun;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus.Phase;
+import io.coxswain.operator.assess.FailedEntries;
 import io.coxswain.operator.assess.TerminatingVolumes;
 import io.coxswain.operator.backup.Imports;
 import io.coxswain.operator.backup.RestoreSource;
@@ -40,11 +41,33 @@ record RestoreTask(String uid, RestoreSpec asked) implements TaskAct {
     return switch (RestoreSource.of(view, asked)) {
       case RestoreSource.Missing(String why) -> TaskVerdict.reject(why);
       case RestoreSource.Unknown(String why) -> TaskVerdict.hold(why);
+      case RestoreSource.Found found when found.storage() == null -> rebuild(view);
       case RestoreSource.Found found ->
           Staging.pod(view, Restores.id(uid))
               .map(pod -> watch(view, pod))
               .orElseGet(() -> stage(view, found));
     };
+  }
+
+  /// The first member's data can be read only while it is stopped, so nothing is staged first. A wrong index would discard acknowledged writes.
+  private TaskVerdict rebuild(ClusterView view) {
+    Optional<RestoreSpec.FailedEntry> reported = FailedEntries.reported(view);
+    if (Staging.serves(view)) {
+      return reject("the cluster is serving; replace the member that fails instead");
+    }
+    if (reported.isEmpty()) {
+      return reject("no member has exited with APPLY_FAILED");
+    }
+    if (!reported.get().equals(Objects.requireNonNull(asked.from()).failedEntry())) {
+      return reject(
+          "the members fail at another entry; set restore.from.failedEntry to "
+              + FailedEntries.yaml(reported.get()));
+    }
+    return Staging.hasVolume(view)
+        ? start(view, "stopping all members to restore the data of " + view.names().pod(0))
+        : reject(
+            "%s has no volume; export another member's data as docs/runbooks/apply-failed.md describes"
+                .formatted(view.names().pod(0)));
   }
 
   private TaskVerdict stage(ClusterView view, RestoreSource.Found source) {

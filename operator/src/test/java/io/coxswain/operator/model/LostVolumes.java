@@ -26,6 +26,8 @@ public final class LostVolumes {
   /// The pods whose container is in the middle of another attempt to start, by name, with their UIDs.
   private final Map<String, String> attempts = new HashMap<>();
 
+  private boolean failsToApply;
+
   LostVolumes(ModelCluster cluster) {
     this.cluster = cluster;
   }
@@ -43,6 +45,20 @@ public final class LostVolumes {
     Optional.ofNullable(cluster.volumes.get(cluster.names.volume(pod)))
         .ifPresent(volume -> damaged.add(volume.uid()));
     cluster.member(pod).ifPresent(member -> member.up = false);
+  }
+
+  /// A pod's member exits at a Raft log entry, at every start from this volume.
+  public void failToApply(String pod) {
+    damage(pod);
+    failsToApply = true;
+  }
+
+  /// The termination message of a member with a damaged volume.
+  String lastWords() {
+    return failsToApply
+        ? "exit code 1: Raft log entry 42 of term 3 (txn) cannot be applied, because applying it"
+            + " raised X. [APPLY_FAILED]"
+        : "exit code 1: a record can't be used. Keep the directory. [LOG_DAMAGED]";
   }
 
   /// A restore puts other data on the PVC with this UID.

@@ -86,8 +86,7 @@ public final class ModelViews {
         cluster.lost.isEmptied(name)
             ? Optional.of("exit code 1: the data directory is empty. [DATA_MISSING]")
             : cluster.lost.isDamaged(name)
-                ? Optional.of(
-                    "exit code 1: a record can't be used. Keep the directory. [LOG_DAMAGED]")
+                ? Optional.of(cluster.lost.lastWords())
                 : cluster.recovery.isAway(made)
                     ? Optional.of("exit code 1: another member goes on alone. [CLUSTER_GIVEN_UP]")
                     : cluster.crashing.contains(name)
