@@ -3,7 +3,6 @@ package io.coxswain.tools.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.hash.Hashing;
-import io.coxswain.api.etcd.DefragmentRequest;
 import io.coxswain.api.etcd.LeaseGrantRequest;
 import io.coxswain.api.etcd.LeaseLeasesRequest;
 import io.coxswain.harness.MemberProcess;
@@ -26,6 +25,10 @@ import org.junit.jupiter.api.io.TempDir;
 /// The data comes out of members that cannot start, as `docs/runbooks/apply-failed.md` describes it for hosts.
 @Timeout(300)
 class ApplyFailedIT {
+  private static final int FLUSH_ENTRIES = 30;
+  private static final String FLUSH_OFTEN = "--snapshot-count=" + FLUSH_ENTRIES;
+  private static final String DEBUG = "--log-level=debug";
+
   @TempDir Path directory;
   private int runs;
 
@@ -44,11 +47,10 @@ class ApplyFailedIT {
   @Test
   void aClusterComesBackWithEveryAcknowledgedWrite() throws Exception {
     try (ProcessCluster cluster =
-        new ProcessCluster(directory, List.of("a", "b", "c"), List.of())) {
+        new ProcessCluster(directory, List.of("a", "b", "c"), List.of(FLUSH_OFTEN, DEBUG))) {
       cluster.start();
       MemberProcess first = cluster.member("a");
-      first.put("flushed", "1");
-      cluster.members().forEach(ApplyFailedIT::flush);
+      putAndFlush(cluster, "flushed");
       var _ = first.lease().leaseGrant(LeaseGrantRequest.newBuilder().setID(7).setTTL(900).build());
       long revision = first.put("only in the WAL", "2");
       int hash = first.hash(revision).getHash();
@@ -103,13 +105,13 @@ class ApplyFailedIT {
   void aMemberWithItsOwnWalDirectoryIsRebuilt() throws Exception {
     String wal = "--wal-dir=" + directory.resolve("wal");
     try (ProcessCluster old =
-            new ProcessCluster(directory.resolve("old"), List.of("a"), List.of(wal));
+            new ProcessCluster(
+                directory.resolve("old"), List.of("a"), List.of(wal, FLUSH_OFTEN, DEBUG));
         ProcessCluster next =
             new ProcessCluster(directory.resolve("next"), List.of("a"), List.of())) {
       old.start();
       MemberProcess member = old.member("a");
-      member.put("key", "value");
-      flush(member);
+      putAndFlush(old, "key");
       member.stop();
 
       export(member).failsWith("pass the same directory");
@@ -132,8 +134,13 @@ class ApplyFailedIT {
     }
   }
 
-  private static void flush(MemberProcess member) {
-    var _ = member.maintenance().defragment(DefragmentRequest.getDefaultInstance());
+  private static void putAndFlush(ProcessCluster cluster, String key) throws InterruptedException {
+    for (int put = 0; put < FLUSH_ENTRIES; put++) {
+      cluster.member("a").put(key, "value");
+    }
+    for (MemberProcess member : cluster.members()) {
+      member.await("a flush", () -> member.log().contains("flushed the state store"));
+    }
   }
 
   private Path snapshot() {
