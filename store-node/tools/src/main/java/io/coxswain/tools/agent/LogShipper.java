@@ -156,6 +156,7 @@ final class LogShipper {
     if (answer.getEntriesCount() > 0) {
       append(
           LogBatch.newBuilder()
+              .setClusterId(archive.clusterId())
               .setFirstIndex(lastIndex + 1)
               .addAllEntries(answer.getEntriesList())
               .setRevision(level ? answer.getRevision() : 0)

@@ -1,11 +1,7 @@
 package io.coxswain.tools.archive;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.google.common.hash.Hashing;
 import com.google.common.io.MoreFiles;
-import com.google.protobuf.InvalidProtocolBufferException;
-import com.google.protobuf.util.JsonFormat;
 import io.coxswain.api.backup.Manifest;
 import io.coxswain.tools.storage.ObjectStore;
 import java.io.IOException;
@@ -14,13 +10,16 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -50,8 +49,13 @@ public final class Archive {
   private final String snapshots;
   private final String log;
 
+  private final ManifestFormat format;
+
   /// They never change, so each is read once.
-  private final Map<String, Optional<Manifest>> manifests = new ConcurrentHashMap<>();
+  private final Map<String, Manifest> manifests = new ConcurrentHashMap<>();
+
+  /// Why a manifest must not be used, by name.
+  private final NavigableMap<String, String> rejected = new ConcurrentSkipListMap<>();
 
   /// @param clusterId in hex
   public Archive(ObjectStore store, String clusterId, Codec codec, Scratch scratch) {
@@ -61,15 +65,17 @@ public final class Archive {
     this.scratch = scratch;
     this.snapshots = clusterId + "/snapshots/";
     this.log = clusterId + "/log/";
+    this.format = new ManifestFormat(clusterId, codec);
   }
 
-  /// Those of all clusters that have a backup in a store.
+  /// Those of all clusters that have a manifest in a store, even if it is rejected.
   public static List<Archive> all(ObjectStore store, Codec codec, Scratch scratch)
       throws IOException {
     List<Archive> found = new ArrayList<>();
     for (String name : store.list("")) {
       Archive archive = new Archive(store, name.replace("/", ""), codec, scratch);
-      if (name.matches("[0-9a-f]{1,16}/") && !archive.backups().isEmpty()) {
+      if (name.matches("[0-9a-f]{1,16}/")
+          && (!archive.backups().isEmpty() || !archive.rejected.isEmpty())) {
         found.add(archive);
       }
     }
@@ -98,6 +104,7 @@ public final class Archive {
   public List<Manifest> backups() throws IOException {
     List<String> names = store.list(snapshots);
     manifests.keySet().retainAll(Set.copyOf(names));
+    rejected.keySet().retainAll(Set.copyOf(names));
     List<Manifest> found = new ArrayList<>();
     for (String name : names) {
       String data = name.replace(MANIFEST, SNAPSHOT);
@@ -110,25 +117,36 @@ public final class Archive {
   }
 
   private Optional<Manifest> manifest(String name) throws IOException {
-    if (!manifests.containsKey(name)) {
-      Manifest.Builder read = Manifest.newBuilder();
+    Matcher id = OF_A_BACKUP.matcher(name);
+    if (!manifests.containsKey(name) && !rejected.containsKey(name) && id.matches()) {
       try (Scratch work = scratch.child()) {
         store.get(snapshots + name, work.file("manifest"));
-        JsonFormat.parser()
-            .ignoringUnknownFields()
-            .merge(new String(Files.readAllBytes(work.file("manifest")), UTF_8), read);
-      } catch (InvalidProtocolBufferException damaged) {
-        LOG.atWarn()
-            .addKeyValue("path", store.locate(snapshots + name))
-            .addKeyValue("reason", damaged.getMessage())
-            .log("ignoring a backup because its manifest is damaged");
-        read.clear();
+        read(name, id.group(1), work.file("manifest"));
       }
-      manifests.put(
-          name,
-          Optional.of(read.build()).filter(manifest -> name.equals(manifest.getId() + MANIFEST)));
     }
-    return manifests.getOrDefault(name, Optional.empty());
+    return Optional.ofNullable(manifests.get(name));
+  }
+
+  private void read(String name, String id, Path file) {
+    try {
+      if (!name.equals(id + MANIFEST)) {
+        return; // somebody's copy
+      }
+      manifests.put(name, format.decode(snapshots + name, id, TIME.parse(id, Instant::from), file));
+    } catch (IOException | DateTimeParseException unusable) {
+      rejected.put(name, String.valueOf(unusable.getMessage()));
+      LOG.atWarn()
+          .addKeyValue("path", store.locate(snapshots + name))
+          .addKeyValue("reason", unusable.getMessage())
+          .log("ignoring a backup because its manifest cannot be used");
+    }
+  }
+
+  /// Describes the newest manifest that [#backups()] has rejected, if its backup began after `time`.
+  public Optional<String> rejectedAfter(Instant time) {
+    return Optional.ofNullable(rejected.tailMap(idAt(time) + MANIFEST, false).lastEntry())
+        .map(last ->
+            "the manifest %s cannot be used, because %s".formatted(last.getKey(), last.getValue()));
   }
 
   /// Brings a snapshot file into the form in which it is stored.
@@ -143,9 +161,8 @@ public final class Archive {
   /// Makes the snapshot count.
   public void putManifest(Manifest manifest) throws IOException {
     try (Scratch work = scratch.child()) {
-      store.put(
-          snapshots + manifest.getId() + MANIFEST,
-          Files.writeString(work.file("manifest"), JsonFormat.printer().print(manifest) + "\n"));
+      String key = snapshots + manifest.getId() + MANIFEST;
+      store.put(key, Files.writeString(work.file("manifest"), format.encode(key, manifest)));
     }
   }
 

@@ -1,10 +1,13 @@
 package io.coxswain.tools.archive;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 
 import com.google.crypto.tink.StreamingAead;
 import com.google.crypto.tink.subtle.AesGcmHkdfStreaming;
 import com.google.crypto.tink.subtle.Hkdf;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -93,6 +96,28 @@ public final class Codec {
           "%s cannot be decoded (%s): it is damaged or was encrypted with another key"
               .formatted(key, String.valueOf(failed.getMessage()).lines().findFirst().orElse("")),
           failed);
+    }
+  }
+
+  /// Encrypts a few bytes that belong to the object `key`. Only with an encryption key.
+  byte[] seal(String key, byte[] plain) throws IOException {
+    ByteArrayOutputStream sealed = new ByteArrayOutputStream();
+    try (OutputStream out =
+        requireNonNull(cipher).newEncryptingStream(sealed, key.getBytes(UTF_8))) {
+      out.write(plain);
+    } catch (GeneralSecurityException failed) {
+      throw new IOException(key + " cannot be encrypted", failed);
+    }
+    return sealed.toByteArray();
+  }
+
+  byte[] unseal(String key, byte[] sealed) throws IOException {
+    try (InputStream in =
+        requireNonNull(cipher)
+            .newDecryptingStream(new ByteArrayInputStream(sealed), key.getBytes(UTF_8))) {
+      return in.readAllBytes();
+    } catch (GeneralSecurityException | IOException failed) {
+      throw new IOException("it cannot be authenticated with the encryption key", failed);
     }
   }
 

@@ -94,22 +94,21 @@ final class RecoveryOptions implements SnapshotSource {
             .run(ToolSupport::load, scratch, target);
     long highest = result.revision();
     for (Archive other : all) {
-      Manifest newest = other.backups().getLast();
+      Manifest newest = newest(other);
       if (!other.equals(archive)
           && newest.getClusterName().equals(result.base().getClusterName())) {
         highest = Math.max(highest, newest.getRevision());
       }
     }
     return new Fetched(
-        "cluster %s at revision %d, as of %s%s"
-            .formatted(
-                archive.clusterId(),
-                result.revision(),
-                result.moment(),
-                result.cutShort()
-                    ? "; later writes are not restored, because the archived Raft log has a gap"
-                    : ""),
+        "cluster %s at revision %d, as of %s"
+            .formatted(archive.clusterId(), result.revision(), result.moment()),
         highest - result.revision());
+  }
+
+  private static Manifest newest(Archive archive) throws IOException {
+    List<Manifest> backups = archive.backups();
+    return backups.isEmpty() ? Manifest.newBuilder().setId("unusable").build() : backups.getLast();
   }
 
   private ObjectStore store() throws IOException {
@@ -150,7 +149,7 @@ final class RecoveryOptions implements SnapshotSource {
     }
     List<String> known = new ArrayList<>();
     for (Archive one : all) {
-      Manifest newest = one.backups().getLast();
+      Manifest newest = newest(one);
       known.add(
           "%s (%s, last backup %s)"
               .formatted(one.clusterId(), newest.getClusterName(), newest.getId()));

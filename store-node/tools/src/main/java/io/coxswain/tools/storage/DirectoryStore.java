@@ -1,12 +1,15 @@
 package io.coxswain.tools.storage;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -25,11 +28,15 @@ public record DirectoryStore(Path root) implements ObjectStore {
     Path directory = Objects.requireNonNull(target.getParent());
     try {
       Path part =
-          Files.createDirectories(directory.resolve(UNFINISHED))
+          Files.createDirectories(directory.resolve(UNFINISHED), permissions("rwxrwx---"))
               .resolve(UUID.randomUUID().toString());
       removeAbandoned(directory.resolve(UNFINISHED));
       try {
-        sync(Files.copy(content, part));
+        try (OutputStream out =
+            Files.newOutputStream(Files.createFile(part, permissions("rw-rw----")))) {
+          Files.copy(content, out);
+        }
+        sync(part);
         Files.move(part, target, StandardCopyOption.ATOMIC_MOVE);
       } finally {
         Files.deleteIfExists(part);
@@ -42,6 +49,11 @@ public record DirectoryStore(Path root) implements ObjectStore {
     } catch (IOException failed) {
       throw failure("written", failed);
     }
+  }
+
+  /// Backups hold values and password hashes. The group keeps what the umask leaves it, because pods share a volume through `fsGroup`.
+  private static FileAttribute<?> permissions(String mode) {
+    return PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(mode));
   }
 
   private static void sync(Path path) throws IOException {

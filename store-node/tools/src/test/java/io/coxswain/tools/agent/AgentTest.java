@@ -221,7 +221,8 @@ class AgentTest {
   void aSegmentThatSomebodyHasDeletedIsNoticed() throws IOException {
     rounds(3);
     Files.delete(storage.resolve("c0/log/" + names("c0/log/").getFirst()));
-    assertThat(recover(null).cutShort()).isTrue();
+    assertThatThrownBy(() -> recover(null))
+        .hasMessageContainingAll("is missing", "restore that revision");
     rounds(2);
     assertThat(recover(null).revision()).isEqualTo(cluster.index);
   }

@@ -46,6 +46,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Three members under faults and clients, and an agent that is killed, and whose store fails. Checked:
@@ -180,7 +182,7 @@ final class BackupWorld {
             .mapToLong(one -> one.keys().revision())
             .max()
             .orElse(0);
-    assertThat(recover(LATEST).revision()).isGreaterThanOrEqualTo(promised);
+    assertThat(latestRestorable().revision()).isGreaterThanOrEqualTo(promised);
     Moment past = moments.reversed().get(random.below(Math.min(60, moments.size())));
     try {
       assertThat(
@@ -197,6 +199,23 @@ final class BackupWorld {
       seen.merge("time", 1, Integer::sum);
     } catch (IOException refused) {
       assertThat(refused).hasMessageFindingMatch("the recovery target");
+    }
+  }
+
+  /// While a gap is open, a user requests the revision that the error names.
+  private RangeAnswer latestRestorable() throws IOException {
+    try {
+      return recover(LATEST);
+    } catch (IOException refused) {
+      Matcher last =
+          Pattern.compile("ends at revision (\\d+), .* is missing")
+              .matcher(String.valueOf(refused.getMessage()));
+      if (!last.find()) {
+        throw refused;
+      }
+      return recover(
+          new RecoveryTarget(
+              Optional.empty(), Optional.empty(), OptionalLong.of(Long.parseLong(last.group(1)))));
     }
   }
 
