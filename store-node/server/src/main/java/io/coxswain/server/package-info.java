@@ -10,7 +10,7 @@
 /// | `forward` | requests that are forwarded to another member | consensus lease membership peer contract timing mvcc |
 /// | `consensus` | the only caller of `RaftNode`; proposals, reads and leader transfers in flight | state apply lease membership contract timing wal disk lane world |
 /// | `bootstrap` | bootstrap, join, restart, quorum recovery and restore | backup state apply auth membership peer contract timing wal disk config memory fault world |
-/// | `backup` | export and import of etcd's snapshot file | state apply lease auth membership contract watch wal mvcc bbolt disk lane memory fault wire world |
+/// | `backup` | export and import of etcd's snapshot file | state apply lease auth membership contract watch wal mvcc bbolt lane memory fault wire world |
 /// | `state` | the applied state: apply lane, flushes, sending and installing snapshots | apply lease auth membership peer contract watch wal mvcc disk lane memory fault wire world |
 /// | `gateway` | one port for gRPC, HTTP/1.1 and JSON | gateway.health gateway.json gateway.http gateway.limits concurrency api api.response api.backend auth contract tls grpc platform config metrics world |
 /// | `gateway.health` | health probes and status pages | gateway.json gateway.http api.response contract mvcc metrics |
@@ -41,7 +41,7 @@
 /// | `mvcc.index` | the in-memory key index | keys memory |
 /// | `keys` | ranges of keys |  |
 /// | `bbolt` | the file format of etcd's database | world |
-/// | `rocks` | `StateStore` on RocksDB | world |
+/// | `rocks` | `StateStore` on RocksDB | platform world |
 /// | `disk` | the data directory | world |
 /// | `tls` | TLS contexts and checks of client and peer certificates | grpc config world |
 /// | `grpc` | access to gRPC's internal classes |  |

@@ -10,15 +10,14 @@ import io.coxswain.server.config.RestoreConfig;
 import io.coxswain.server.config.Version;
 import io.coxswain.server.memory.MemoryPlan;
 import io.coxswain.server.platform.FileDisk;
+import io.coxswain.server.rocks.DataDirectoryCopy;
 import io.coxswain.server.rocks.MemoryBudget;
 import io.coxswain.server.rocks.RocksStateStores;
 import io.coxswain.server.world.Disk;
 import io.coxswain.server.world.StateStore;
-import java.io.BufferedOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -63,15 +62,14 @@ public final class ToolSupport {
       OptionalLong beforeIndex,
       OptionalLong term,
       Path copy,
-      Path file)
+      OutputStream file)
       throws IOException {
     DataDirectoryCopy.make(dataDir, walDir, copy);
     MemoryPlan memory = ProcessWorld.planOfThisProcess();
     try (RocksStateStores stores =
-            new RocksStateStores(copy, MemoryBudget.of(memory.rocksBytes()));
-        OutputStream out = new BufferedOutputStream(Files.newOutputStream(file))) {
+        new RocksStateStores(copy, MemoryBudget.of(memory.rocksBytes()))) {
       return DataDirectoryExport.run(
-          new FileDisk(copy), stores, memory, new DataDirectoryExport.End(beforeIndex, term), out);
+          new FileDisk(copy), stores, memory, new DataDirectoryExport.End(beforeIndex, term), file);
     }
   }
 

@@ -2,7 +2,10 @@ package io.coxswain.tools.command;
 
 import io.coxswain.server.node.ToolSupport;
 import io.coxswain.tools.archive.Scratch;
+import java.io.BufferedOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -47,7 +50,8 @@ final class DataDirectoryOptions implements SnapshotSource {
       throw new IOException("--before-index must be the index in the member's error, 1 or higher");
     }
     progress.tell("reading " + dataDir);
-    try (Scratch copy = space.child()) {
+    try (Scratch copy = space.child();
+        OutputStream out = new BufferedOutputStream(Files.newOutputStream(file))) {
       String words =
           ToolSupport.exportDataDirectory(
               dataDir,
@@ -55,7 +59,7 @@ final class DataDirectoryOptions implements SnapshotSource {
               optional(beforeIndex),
               optional(term),
               copy.directory().toAbsolutePath(),
-              file);
+              out);
       return new Fetched(words, 0);
     }
   }

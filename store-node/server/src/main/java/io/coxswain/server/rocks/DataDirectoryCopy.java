@@ -1,4 +1,4 @@
-package io.coxswain.server.node;
+package io.coxswain.server.rocks;
 
 import io.coxswain.server.disk.DataLayout;
 import io.coxswain.server.platform.DataDirectoryLock;
@@ -10,12 +10,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Copies the WAL and the state store of a stopped member. The original is only read, so it may be on a read-only or full disk.
-final class DataDirectoryCopy {
+public final class DataDirectoryCopy {
   private DataDirectoryCopy() {}
 
   /// @param walDir the member's `--wal-dir`, if it has one
   /// @param target becomes a data directory that contains its WAL
-  static void make(Path dataDir, Optional<Path> walDir, Path target) throws IOException {
+  public static void make(Path dataDir, Optional<Path> walDir, Path target) throws IOException {
     Path wal = findWal(dataDir, walDir);
     try (DataDirectoryLock _ = DataDirectoryLock.acquireForReading(dataDir)) {
       Files.createDirectories(target.resolve(DataLayout.MEMBER));
