@@ -121,6 +121,10 @@ final class ClusterRows {
             Messages.BACKUP_AGE),
         refused("twice", sized + "restore: {from: {backup: a, file: b}}", Messages.RESTORE_FROM),
         refused(
+            "a failed entry and a backup",
+            sized + "restore: {from: {backup: a, failedEntry: {index: 1, term: 1}}}",
+            Messages.RESTORE_FAILED_ENTRY),
+        refused(
             "both",
             sized + "restore: {}\nimport: {endpoints: ['http://a']}",
             Messages.RESTORE_OR_IMPORT));
