@@ -44,7 +44,12 @@ class LargeEventsTest {
   @BeforeEach
   void open() throws IOException {
     server = new GatewayUnderTest();
-    channel = NettyChannelBuilder.forAddress(server.port.address()).usePlaintext().build();
+    // By default gRPC grows the window with the measured bandwidth, until a whole event fits in it.
+    channel =
+        NettyChannelBuilder.forAddress(server.port.address())
+            .flowControlWindow(MIB)
+            .usePlaintext()
+            .build();
   }
 
   @AfterEach
