@@ -2373,9 +2373,9 @@ metadata:
   labels:
     app.kubernetes.io/name: coxswain-operator
     app.kubernetes.io/instance: coxswain
-    app.kubernetes.io/version: "0.2.0-SNAPSHOT"
+    app.kubernetes.io/version: "0.3.0-SNAPSHOT"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: coxswain-0.2.0-SNAPSHOT
+    helm.sh/chart: coxswain-0.3.0-SNAPSHOT
 ---
 # Source: coxswain/templates/rbac.yaml
 apiVersion: rbac.authorization.k8s.io/v1
@@ -2385,9 +2385,9 @@ metadata:
   labels:
     app.kubernetes.io/name: coxswain-operator
     app.kubernetes.io/instance: coxswain
-    app.kubernetes.io/version: "0.2.0-SNAPSHOT"
+    app.kubernetes.io/version: "0.3.0-SNAPSHOT"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: coxswain-0.2.0-SNAPSHOT
+    helm.sh/chart: coxswain-0.3.0-SNAPSHOT
 rules:
   - apiGroups: [coxswain.dev]
     resources: [storeclusters]
@@ -2452,9 +2452,9 @@ metadata:
     rbac.authorization.k8s.io/aggregate-to-edit: "true"
     app.kubernetes.io/name: coxswain-operator
     app.kubernetes.io/instance: coxswain
-    app.kubernetes.io/version: "0.2.0-SNAPSHOT"
+    app.kubernetes.io/version: "0.3.0-SNAPSHOT"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: coxswain-0.2.0-SNAPSHOT
+    helm.sh/chart: coxswain-0.3.0-SNAPSHOT
 rules:
   - apiGroups: [coxswain.dev]
     resources: [storeclusters, storeclusters/scale, storetasks, storebackups]
@@ -2469,9 +2469,9 @@ metadata:
     rbac.authorization.k8s.io/aggregate-to-view: "true"
     app.kubernetes.io/name: coxswain-operator
     app.kubernetes.io/instance: coxswain
-    app.kubernetes.io/version: "0.2.0-SNAPSHOT"
+    app.kubernetes.io/version: "0.3.0-SNAPSHOT"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: coxswain-0.2.0-SNAPSHOT
+    helm.sh/chart: coxswain-0.3.0-SNAPSHOT
 rules:
   - apiGroups: [coxswain.dev]
     resources: [storeclusters, storetasks, storebackups]
@@ -2486,9 +2486,9 @@ metadata:
   labels:
     app.kubernetes.io/name: coxswain-operator
     app.kubernetes.io/instance: coxswain
-    app.kubernetes.io/version: "0.2.0-SNAPSHOT"
+    app.kubernetes.io/version: "0.3.0-SNAPSHOT"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: coxswain-0.2.0-SNAPSHOT
+    helm.sh/chart: coxswain-0.3.0-SNAPSHOT
 rules:
   - apiGroups: [""]
     resources: [nodes]
@@ -2505,9 +2505,9 @@ metadata:
   labels:
     app.kubernetes.io/name: coxswain-operator
     app.kubernetes.io/instance: coxswain
-    app.kubernetes.io/version: "0.2.0-SNAPSHOT"
+    app.kubernetes.io/version: "0.3.0-SNAPSHOT"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: coxswain-0.2.0-SNAPSHOT
+    helm.sh/chart: coxswain-0.3.0-SNAPSHOT
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -2525,9 +2525,9 @@ metadata:
   labels:
     app.kubernetes.io/name: coxswain-operator
     app.kubernetes.io/instance: coxswain
-    app.kubernetes.io/version: "0.2.0-SNAPSHOT"
+    app.kubernetes.io/version: "0.3.0-SNAPSHOT"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: coxswain-0.2.0-SNAPSHOT
+    helm.sh/chart: coxswain-0.3.0-SNAPSHOT
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -2547,9 +2547,9 @@ metadata:
   labels:
     app.kubernetes.io/name: coxswain-operator
     app.kubernetes.io/instance: coxswain
-    app.kubernetes.io/version: "0.2.0-SNAPSHOT"
+    app.kubernetes.io/version: "0.3.0-SNAPSHOT"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: coxswain-0.2.0-SNAPSHOT
+    helm.sh/chart: coxswain-0.3.0-SNAPSHOT
 rules:
   - apiGroups: [coordination.k8s.io]
     resources: [leases]
@@ -2568,9 +2568,9 @@ metadata:
   labels:
     app.kubernetes.io/name: coxswain-operator
     app.kubernetes.io/instance: coxswain
-    app.kubernetes.io/version: "0.2.0-SNAPSHOT"
+    app.kubernetes.io/version: "0.3.0-SNAPSHOT"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: coxswain-0.2.0-SNAPSHOT
+    helm.sh/chart: coxswain-0.3.0-SNAPSHOT
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -2589,9 +2589,9 @@ metadata:
   labels:
     app.kubernetes.io/name: coxswain-operator
     app.kubernetes.io/instance: coxswain
-    app.kubernetes.io/version: "0.2.0-SNAPSHOT"
+    app.kubernetes.io/version: "0.3.0-SNAPSHOT"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: coxswain-0.2.0-SNAPSHOT
+    helm.sh/chart: coxswain-0.3.0-SNAPSHOT
 spec:
   replicas: 1
   selector:
@@ -2603,9 +2603,9 @@ spec:
       labels:
         app.kubernetes.io/name: coxswain-operator
         app.kubernetes.io/instance: coxswain
-        app.kubernetes.io/version: "0.2.0-SNAPSHOT"
+        app.kubernetes.io/version: "0.3.0-SNAPSHOT"
         app.kubernetes.io/managed-by: Helm
-        helm.sh/chart: coxswain-0.2.0-SNAPSHOT
+        helm.sh/chart: coxswain-0.3.0-SNAPSHOT
     spec:
       serviceAccountName: coxswain
       # It ends at once when told to.
@@ -2619,7 +2619,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: operator
-          image: coxswain/operator:0.2.0-SNAPSHOT
+          image: coxswain/operator:0.3.0-SNAPSHOT
           imagePullPolicy: IfNotPresent
           env:
             - name: POD_NAME
@@ -2640,7 +2640,7 @@ spec:
             - name: COXSWAIN_STORE_IMAGE
               value: "coxswain/store-node"
             - name: COXSWAIN_STORE_VERSION
-              value: "0.2.0-SNAPSHOT"
+              value: "0.3.0-SNAPSHOT"
             - name: COXSWAIN_USER_IDS
               value: "auto"
           ports:
