@@ -3,15 +3,15 @@
 ///
 /// | package | job | uses |
 /// |---|---|---|
-/// | `node` | `main`, wiring, ports, life cycle | tuning monitor forward consensus bootstrap backup state gateway api api.backend admin apply validation lease auth membership peer contract watch timing wal mvcc bbolt rocks disk tls lane platform config memory metrics fault world |
+/// | `node` | `main`, wiring, ports, life cycle | tuning monitor forward consensus bootstrap backup state gateway api api.backend admin apply validation lease auth membership peer contract watch timing wal mvcc bbolt rocks version disk tls lane platform config memory metrics fault world |
 /// | `launch` | the launcher for images without a shell | memory |
 /// | `tuning` | timeout tuning, diagnosis and leader placement | forward consensus peer contract timing lane metrics world |
-/// | `monitor` | periodic checks: disk space, corruption, cluster version, compaction | forward consensus state apply lease membership contract mvcc disk lane config fault world |
+/// | `monitor` | periodic checks: disk space, corruption, cluster version, feature level, compaction | forward consensus state apply lease membership contract mvcc version disk lane config fault world |
 /// | `forward` | requests that are forwarded to another member | consensus lease membership peer contract timing mvcc |
-/// | `consensus` | the only caller of `RaftNode`; proposals, reads and leader transfers in flight | state apply lease membership contract timing wal disk lane world |
-/// | `bootstrap` | bootstrap, join, restart, quorum recovery and restore | backup state apply auth membership peer contract timing wal disk config memory fault world |
-/// | `backup` | export and import of etcd's snapshot file | state apply lease auth membership contract watch wal mvcc bbolt lane memory fault wire world |
-/// | `state` | the applied state: apply lane, flushes, sending and installing snapshots | apply lease auth membership peer contract watch wal mvcc disk lane memory fault wire world |
+/// | `consensus` | the only caller of `RaftNode`; proposals, reads and leader transfers in flight | state apply lease membership contract timing wal version disk lane world |
+/// | `bootstrap` | bootstrap, join, restart, quorum recovery and restore | backup state apply auth membership peer contract timing wal version disk config memory fault world |
+/// | `backup` | export and import of etcd's snapshot file | state apply lease auth membership contract watch wal mvcc bbolt version lane memory fault wire world |
+/// | `state` | the applied state: apply lane, flushes, sending and installing snapshots | apply lease auth membership peer contract watch wal mvcc version disk lane memory fault wire world |
 /// | `gateway` | one port for gRPC, HTTP/1.1 and JSON | gateway.health gateway.json gateway.http gateway.limits concurrency api api.response api.backend auth contract tls grpc platform config metrics world |
 /// | `gateway.health` | health probes and status pages | gateway.json gateway.http api.response contract mvcc metrics |
 /// | `gateway.json` | the JSON form of the gRPC services | gateway.http api.access api.response |
@@ -24,15 +24,15 @@
 /// | `api.metrics` | counts and durations of calls | api.response api.backend txn usage watch mvcc metrics world |
 /// | `api.response` | responses within a memory budget | api.backend txn lease contract mvcc memory world |
 /// | `api.backend` | what a member supplies to its services | lease auth contract watch mvcc memory |
-/// | `admin` | Coxswain's own gRPC services | apply auth contract timing config world |
-/// | `apply` | the state machine | validation txn lease auth membership contract watch mvcc metrics fault world |
+/// | `admin` | Coxswain's own gRPC services | apply auth contract timing version config world |
+/// | `apply` | the state machine | txn validation lease auth membership contract watch mvcc version metrics fault world |
 /// | `txn` | all operations on keys, inside and outside of a transaction | lease contract mvcc |
 /// | `validation` | checks of a request that need no state | contract keys world |
 /// | `lease` | leases and their expiry | contract lane memory world |
 /// | `auth` | users, roles and permissions | contract keys tls config world |
 /// | `membership` | the member list | contract |
-/// | `peer` | the connections to the other members | timing tls grpc lane platform metrics fault wire world |
-/// | `contract` | interfaces between the client API and the member | watch mvcc |
+/// | `peer` | the connections to the other members | timing version tls grpc lane platform metrics fault wire world |
+/// | `contract` | interfaces between the client API and the member | watch mvcc version |
 /// | `usage` | traffic by user and size by prefix |  |
 /// | `watch` | watchers and their events | mvcc mvcc.index keys lane memory world |
 /// | `timing` | measurements of round trips, fsync and pauses, and the deadlines that follow them | lane world |
@@ -42,6 +42,7 @@
 /// | `keys` | ranges of keys |  |
 /// | `bbolt` | the file format of etcd's database | world |
 /// | `rocks` | `StateStore` on RocksDB | platform world |
+/// | `version` | feature levels and data formats | disk fault world |
 /// | `disk` | the data directory | world |
 /// | `tls` | TLS contexts and checks of client and peer certificates | grpc config world |
 /// | `grpc` | access to gRPC's internal classes |  |

@@ -7,9 +7,11 @@ import io.coxswain.server.contract.LeaderFeed;
 import io.coxswain.server.contract.Leadership;
 import io.coxswain.server.contract.Membership;
 import io.coxswain.server.timing.Meters;
+import io.coxswain.server.version.FeatureLevel;
 import io.coxswain.server.world.Clock;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -18,6 +20,8 @@ import java.util.function.Supplier;
 /// @param raft asks the consensus lane how things stand
 /// @param appliedIndex how far the state machine is
 /// @param links the ways to the other members, measured; empty if there are none
+/// @param featureLevel the one in force
+/// @param raiseFeatureLevel returns the level in force afterwards
 /// @param auth the users and roles in force: an installed snapshot brings others
 /// @param plaintextClients addresses of those that came without TLS of late, although it is to be had
 public record AdminBackend(
@@ -31,6 +35,8 @@ public record AdminBackend(
     Timings timings,
     LeaderFeed leaders,
     SpaceControl space,
+    Supplier<FeatureLevel> featureLevel,
+    Function<FeatureLevel, CompletableFuture<FeatureLevel>> raiseFeatureLevel,
     Supplier<AuthReads> auth,
     Supplier<List<String>> plaintextClients,
     Clock clock) {

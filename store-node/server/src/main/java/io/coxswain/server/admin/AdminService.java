@@ -11,6 +11,8 @@ import io.coxswain.api.admin.DescribeRequest;
 import io.coxswain.api.admin.DescribeResponse;
 import io.coxswain.api.admin.DescribeTimingHistoryRequest;
 import io.coxswain.api.admin.DescribeTimingHistoryResponse;
+import io.coxswain.api.admin.RaiseFeatureLevelRequest;
+import io.coxswain.api.admin.RaiseFeatureLevelResponse;
 import io.coxswain.api.admin.SetTimingPolicyRequest;
 import io.coxswain.api.admin.SetTimingPolicyResponse;
 import io.coxswain.api.admin.SetTimingRequest;
@@ -30,6 +32,7 @@ import io.coxswain.server.contract.LeaderFeed;
 import io.coxswain.server.contract.Membership.Change;
 import io.coxswain.server.contract.RequestFailed;
 import io.coxswain.server.timing.TimingFloor;
+import io.coxswain.server.version.FeatureLevel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCallStreamObserver;
@@ -217,6 +220,31 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
     } catch (IllegalArgumentException unsound) {
       throw Status.INVALID_ARGUMENT.withDescription(unsound.getMessage()).asRuntimeException();
     }
+  }
+
+  @Override
+  public void raiseFeatureLevel(
+      RaiseFeatureLevelRequest request, StreamObserver<RaiseFeatureLevelResponse> client) {
+    Answers.send(
+        client,
+        CompletableFuture.completedFuture(request)
+            .thenApply(AdminService::wanted)
+            .thenCompose(backend.raiseFeatureLevel())
+            .thenApply(
+                now -> RaiseFeatureLevelResponse.newBuilder().setLevel(now.number()).build()));
+  }
+
+  private static FeatureLevel wanted(RaiseFeatureLevelRequest request) {
+    int level = request.getLevel();
+    return level == 0
+        ? FeatureLevel.HIGHEST
+        : FeatureLevel.find(level)
+            .orElseThrow(() ->
+                Status.FAILED_PRECONDITION
+                    .withDescription(
+                        "cannot raise the feature level to %d: the called member supports only level %d; upgrade it first"
+                            .formatted(FeatureLevel.numberOf(level), FeatureLevel.HIGHEST.number()))
+                    .asRuntimeException());
   }
 
   @Override

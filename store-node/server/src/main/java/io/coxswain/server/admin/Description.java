@@ -17,12 +17,10 @@ import io.coxswain.server.apply.ReplayStarts;
 import io.coxswain.server.config.ApiVersion;
 import io.coxswain.server.contract.Membership;
 import io.coxswain.server.timing.Figures;
+import io.coxswain.server.version.FeatureLevel;
 
 /// Puts one moment of a member into the wire's words.
 final class Description {
-  /// The kinds of log entry that this version understands; grows when one is added.
-  private static final int FEATURE_LEVEL = 1;
-
   private final AdminBackend backend;
 
   Description(AdminBackend backend) {
@@ -56,7 +54,8 @@ final class Description {
         .setVersion(own.version())
         .setApiVersion(ApiVersion.SERVER)
         .setUptimeNanos(backend.clock().nanoTime() - own.startNanos())
-        .setFeatureLevel(FEATURE_LEVEL)
+        .setFeatureLevel(FeatureLevel.HIGHEST.number())
+        .setClusterFeatureLevel(backend.featureLevel().get().number())
         .build();
   }
 

@@ -12,11 +12,12 @@ import io.coxswain.api.etcd.TxnRequest;
 import io.coxswain.api.membership.ClusterMemberAttrSetRequest;
 import io.coxswain.api.membership.ClusterVersionSetRequest;
 import io.coxswain.api.migration.ImportRequest;
+import io.coxswain.api.raftpb.FeatureLevelChange;
 import io.coxswain.server.contract.RequestKind;
 import java.util.List;
 
-/// A command to the state, decoded from an entry. A new kind must be decided wherever this is switched over, and may
-/// be proposed only when every member knows it.
+/// A command to the state, decoded from an entry. A new kind must be decided wherever this is switched over, and needs
+/// a feature level ([RequestKind#level()]).
 sealed interface Command {
 
   /// Which field of etcd's request it came in.
@@ -34,6 +35,7 @@ sealed interface Command {
       case PublishMember _ -> RequestKind.CLUSTER_MEMBER_ATTR_SET;
       case ChangeAuth(var kind, _) -> kind;
       case Import _ -> RequestKind.IMPORT;
+      case RaiseFeatureLevel _ -> RequestKind.FEATURE_LEVEL;
     };
   }
 
@@ -57,6 +59,8 @@ sealed interface Command {
   record Alarm(AlarmRequest request) implements Command {}
 
   record SetClusterVersion(ClusterVersionSetRequest request) implements Command {}
+
+  record RaiseFeatureLevel(FeatureLevelChange request) implements Command {}
 
   /// A change of users or roles, or a login.
   ///

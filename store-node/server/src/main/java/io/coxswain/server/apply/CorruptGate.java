@@ -26,6 +26,7 @@ record CorruptGate(Predicate<AlarmType> raised, Executor next) implements Execut
               case Command.CheckpointLeases _,
                   Command.Alarm _,
                   Command.SetClusterVersion _,
+                  Command.RaiseFeatureLevel _,
                   Command.PublishMember _,
                   Command.ChangeAuth _ ->
                   false;

@@ -77,7 +77,7 @@ public final class ImportGate implements Executor {
       command.ifPresent(found -> validate(found, change.getIndex()));
       boolean alone = command.filter(ImportGate::mayDeleteMany).isPresent();
       if (!alone || admitted.getChangesCount() == 0) {
-        admitted.addChanges(change);
+        admitted.addChanges(Request.withoutUnknownFields(change));
       }
       if (alone) {
         break;
@@ -122,7 +122,10 @@ public final class ImportGate implements Executor {
           Command.Alarm _,
           Command.ChangeAuth _ ->
           false;
-      case Command.SetClusterVersion _, Command.PublishMember _, Command.Import _ ->
+      case Command.SetClusterVersion _,
+          Command.RaiseFeatureLevel _,
+          Command.PublishMember _,
+          Command.Import _ ->
           throw new IllegalArgumentException(command.kind() + " can't be imported");
     };
   }
@@ -149,7 +152,13 @@ public final class ImportGate implements Executor {
 
   private static boolean changesData(Command command) {
     return switch (command.kind()) {
-      case IMPORT, ALARM, AUTHENTICATE, CLUSTER_VERSION_SET, CLUSTER_MEMBER_ATTR_SET -> false;
+      case IMPORT,
+          ALARM,
+          AUTHENTICATE,
+          CLUSTER_VERSION_SET,
+          CLUSTER_MEMBER_ATTR_SET,
+          FEATURE_LEVEL ->
+          false;
       default -> true;
     };
   }

@@ -32,6 +32,7 @@ final class LargeRequests {
           Command.CheckpointLeases _,
           Command.Alarm _,
           Command.SetClusterVersion _,
+          Command.RaiseFeatureLevel _,
           Command.PublishMember _,
           Command.ChangeAuth _ ->
           false;

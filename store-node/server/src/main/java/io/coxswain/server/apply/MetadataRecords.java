@@ -5,6 +5,8 @@ import io.coxswain.raft.ConfState;
 import io.coxswain.raft.Timing;
 import io.coxswain.raft.TimingHistory;
 import io.coxswain.server.membership.MemberList;
+import io.coxswain.server.version.ClusterLevel;
+import io.coxswain.server.version.FeatureLevel;
 import io.coxswain.server.world.StateStore;
 import io.coxswain.server.world.StateStore.Family;
 import java.io.IOException;
@@ -19,12 +21,14 @@ import org.jspecify.annotations.Nullable;
 /// |---|---|
 /// | `applied` | index, term: in every batch |
 /// | `conf` | index of the change, then a `raftpb.ConfState` |
+/// | `level` | feature level, incarnation ID; absent at the lowest level |
 /// | `members` | a `MemberRegister` |
 /// | `timing` | epoch, heartbeat, election, jitter of the current and of the previous timing |
 /// | `version` | cluster version, text |
 public final class MetadataRecords {
   private static final byte[] APPLIED = key("applied");
   private static final byte[] CONF = key("conf");
+  private static final byte[] LEVEL = key("level");
   private static final byte[] MEMBERS = key("members");
   private static final byte[] TIMING = key("timing");
   private static final byte[] VERSION = key("version");
@@ -37,6 +41,9 @@ public final class MetadataRecords {
   ///
   /// @param configured the timing to answer while none was ever replicated
   public static AppliedMetadata load(StateStore.View view, Timing configured) throws IOException {
+    byte[] level = view.get(Family.META, LEVEL);
+    // First, because a newer level may encode the other records differently.
+    ClusterLevel features = level == null ? ClusterLevel.INITIAL : decodeLevel(level);
     byte[] applied = view.get(Family.META, APPLIED);
     byte[] conf = view.get(Family.META, CONF);
     byte[] members = view.get(Family.META, MEMBERS);
@@ -46,7 +53,8 @@ public final class MetadataRecords {
         applied == null ? 0 : ByteBuffer.wrap(applied).getLong(Long.BYTES),
         conf == null ? new ConfState(0, List.of(), List.of()) : decodeConf(conf),
         timing == null ? TimingHistory.of(configured) : decodeTiming(timing),
-        members == null ? MemberList.EMPTY : MemberList.decode(members));
+        members == null ? MemberList.EMPTY : MemberList.decode(members),
+        features);
   }
 
   static String loadVersion(StateStore.View view) throws IOException {
@@ -66,10 +74,20 @@ public final class MetadataRecords {
     if (!now.members().equals(before.members())) {
       batch.put(Family.META, MEMBERS, now.members().encode());
     }
+    ClusterLevel features = now.features();
+    if (!features.equals(before.features())) {
+      batch.put(Family.META, LEVEL, longs(features.level().number(), features.incarnation()));
+    }
   }
 
   static void putVersion(StateStore.Batch batch, String version) {
     batch.put(Family.META, VERSION, version.getBytes(StandardCharsets.UTF_8));
+  }
+
+  private static ClusterLevel decodeLevel(byte[] bytes) {
+    ByteBuffer fields = ByteBuffer.wrap(bytes);
+    FeatureLevel level = FeatureLevel.require((int) fields.getLong(), "The state store");
+    return new ClusterLevel(level, fields.getLong());
   }
 
   private static byte[] encode(ConfState conf) {

@@ -31,6 +31,7 @@ record NoSpaceGate(Predicate<AlarmType> raised, Executor next) implements Execut
           Command.CheckpointLeases _,
           Command.Alarm _,
           Command.SetClusterVersion _,
+          Command.RaiseFeatureLevel _,
           Command.PublishMember _,
           Command.ChangeAuth _ ->
           false;

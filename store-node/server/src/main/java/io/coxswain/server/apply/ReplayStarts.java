@@ -3,6 +3,8 @@ package io.coxswain.server.apply;
 import io.coxswain.api.backup.ReplayStart;
 import io.coxswain.raft.Timing;
 import io.coxswain.raft.TimingHistory;
+import io.coxswain.server.version.ClusterLevel;
+import io.coxswain.server.version.FeatureLevel;
 import io.coxswain.server.world.StateStore;
 import java.io.IOException;
 
@@ -15,6 +17,8 @@ public final class ReplayStarts {
         .setIndex(applied.index())
         .addAllAlarms(AlarmStore.load(view).raised())
         .setTiming(toWire(applied.timing().current()))
+        .setFeatureLevel(applied.features().level().number())
+        .setIncarnation(applied.features().incarnation())
         .build();
   }
 
@@ -30,8 +34,16 @@ public final class ReplayStarts {
                     wire.getHeartbeatNanos(),
                     wire.getElectionNanos(),
                     wire.getJitterNanos()));
-    MetadataRecords.put(batch, empty, empty.at(start.getIndex(), 1).with(timing));
+    ClusterLevel features = new ClusterLevel(levelOf(start), start.getIncarnation());
+    MetadataRecords.put(batch, empty, empty.at(start.getIndex(), 1).with(timing).with(features));
     start.getAlarmsList().forEach(alarm -> AlarmStore.put(batch, alarm));
+  }
+
+  /// The feature level of the cluster that a snapshot is from.
+  ///
+  /// @throws io.coxswain.server.fault.StoreFault `FORMAT_TOO_NEW` if this version does not support it
+  public static FeatureLevel levelOf(ReplayStart start) {
+    return FeatureLevel.require(start.getFeatureLevel(), "The snapshot");
   }
 
   /// In the words of `coxswain.admin.v1`.

@@ -7,6 +7,7 @@ import io.coxswain.api.etcd.AlarmMember;
 import io.coxswain.api.etcd.EmptyResponse;
 import io.coxswain.api.membership.ClusterMemberAttrSetRequest;
 import io.coxswain.api.migration.ImportState;
+import io.coxswain.api.raftpb.FeatureLevelChange;
 import io.coxswain.raft.Bytes;
 import io.coxswain.raft.ConfChange;
 import io.coxswain.raft.Entry;
@@ -21,6 +22,7 @@ import io.coxswain.server.lease.LeaseStore;
 import io.coxswain.server.membership.ConfigChangeContext;
 import io.coxswain.server.membership.MemberList;
 import io.coxswain.server.mvcc.KvWrites;
+import io.coxswain.server.version.FeatureLevel;
 import io.coxswain.server.watch.WatchFeed;
 import io.coxswain.server.world.StateStore;
 import java.io.IOException;
@@ -282,6 +284,7 @@ public final class ReplicatedState implements StateMachine {
         MetadataRecords.putVersion(group.batch(), clusterVersion);
         yield nothing(group);
       }
+      case Command.RaiseFeatureLevel(var request) -> raise(request, group);
       case Command.PublishMember(var request) -> publish(request, group);
       case Command.ChangeAuth(_, var request) -> changeAuth(request, group);
       case Command.Import changes -> imports.carryOut(changes, group);
@@ -304,6 +307,13 @@ public final class ReplicatedState implements StateMachine {
             .members()
             .published(request.getMemberID(), attributes.getName(), attributes.getClientUrlsList());
     working = working.with(working.conf(), members);
+    return nothing(group);
+  }
+
+  private Result raise(FeatureLevelChange request, Group group) {
+    FeatureLevel level =
+        FeatureLevel.require(request.getLevel(), "Raft log entry " + group.index());
+    working = working.with(working.features().raisedTo(level, request.getIncarnation()));
     return nothing(group);
   }
 

@@ -47,6 +47,15 @@ record Request(long proposer, long requestId, Caller caller, Command command) {
         .map(bytes -> decode(Bytes.wrap(bytes.toByteArray()), index));
   }
 
+  /// The change without the fields of its request that this version does not know.
+  static ImportedChange withoutUnknownFields(ImportedChange change) {
+    InternalRaftRequest message =
+        parse(Bytes.wrap(change.getRequest().toByteArray()), change.getIndex());
+    return UnknownFields.areIn(message)
+        ? change.toBuilder().setRequest(UnknownFields.drop(message).toByteString()).build()
+        : change;
+  }
+
   /// Who waits for an entry whose command lies elsewhere.
   static Request.Origin originOf(Bytes header, long index) {
     InternalRaftRequest message = parse(header, index);
@@ -113,6 +122,8 @@ record Request(long proposer, long requestId, Caller caller, Command command) {
       return new Command.SetClusterVersion(message.getClusterVersionSet());
     } else if (message.hasClusterMemberAttrSet()) {
       return new Command.PublishMember(message.getClusterMemberAttrSet());
+    } else if (message.hasCoxswainFeatureLevel()) {
+      return new Command.RaiseFeatureLevel(message.getCoxswainFeatureLevel());
     } else if (message.hasCoxswainImport()) {
       ImportRequest request = message.getCoxswainImport();
       return new Command.Import(

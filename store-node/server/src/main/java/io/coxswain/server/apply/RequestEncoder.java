@@ -1,12 +1,16 @@
 package io.coxswain.server.apply;
 
 import com.google.protobuf.CodedOutputStream;
+import com.google.protobuf.Message;
 import com.google.protobuf.MessageLite;
+import io.coxswain.api.error.WireError;
 import io.coxswain.api.etcd.InternalRaftRequest;
 import io.coxswain.api.etcd.RequestHeader;
 import io.coxswain.raft.Bytes;
 import io.coxswain.server.contract.Caller;
+import io.coxswain.server.contract.RequestFailed;
 import io.coxswain.server.contract.RequestKind;
+import io.coxswain.server.version.FeatureLevel;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
@@ -33,9 +37,28 @@ public final class RequestEncoder {
         : header.setUsername(caller.user()).setAuthRevision(caller.authRevision()).build();
   }
 
-  /// @param caller who is judged when the entry is applied
+  /// Encodes a request that members of every feature level can apply.
   public static Bytes encode(
       long requestId, long memberId, Caller caller, RequestKind kind, MessageLite request) {
+    return encode(FeatureLevel.LOWEST, requestId, memberId, caller, kind, request);
+  }
+
+  /// Encodes a request without its unknown fields.
+  ///
+  /// @param level that every member supports
+  /// @param caller who is authorized when the entry is applied
+  /// @throws RequestFailed `NOT_CAPABLE` if the kind needs a higher level
+  public static Bytes encode(
+      FeatureLevel level,
+      long requestId,
+      long memberId,
+      Caller caller,
+      RequestKind kind,
+      MessageLite received) {
+    if (level.isBelow(kind.level())) {
+      throw new RequestFailed(WireError.NOT_CAPABLE);
+    }
+    Message request = UnknownFields.drop((Message) received);
     RequestHeader header = header(requestId, memberId, caller);
     byte[] bytes =
         new byte

@@ -4,6 +4,7 @@ import io.coxswain.raft.Entry;
 import io.coxswain.server.disk.DataLayout;
 import io.coxswain.server.memory.MemoryPlan;
 import io.coxswain.server.state.StateDirectory;
+import io.coxswain.server.version.FormatFile;
 import io.coxswain.server.wal.RecoveredLog;
 import io.coxswain.server.wal.WriteAheadLog;
 import io.coxswain.server.world.Disk;
@@ -38,6 +39,7 @@ public final class DataDirectoryExport {
   public static String run(
       Disk copy, StateStore.Opener stores, MemoryPlan memory, End end, OutputStream file)
       throws IOException {
+    var _ = new FormatFile(copy).read();
     WriteAheadLog.Opened opened = WriteAheadLog.open(copy, DataLayout.WAL);
     String state = new StateDirectory(copy).current(opened.recovered().snapshot().index());
     try (WriteAheadLog wal = opened.log();
@@ -57,6 +59,10 @@ public final class DataDirectoryExport {
     }
     while (state.index() < last) {
       List<Entry> entries = wal.read(state.index() + 1, BATCH_BYTES);
+      if (entries.isEmpty()) {
+        throw new IOException(
+            "this member's WAL lacks entry %d; export another member".formatted(state.index() + 1));
+      }
       state.applyEntries(entries.stream().filter(entry -> entry.index() <= last).toList());
     }
     state.save(file);

@@ -7,6 +7,7 @@ import io.coxswain.api.auth.User;
 import io.coxswain.api.backup.ReplayStart;
 import io.coxswain.api.leasepb.Lease;
 import io.coxswain.api.mvcc.KeyValue;
+import io.coxswain.server.apply.ReplayStarts;
 import io.coxswain.server.auth.StoredAuth;
 import io.coxswain.server.bbolt.BoltReader;
 import io.coxswain.server.bbolt.BucketEntry;
@@ -67,7 +68,7 @@ public final class SnapshotImport {
   ///
   /// @param bump added to the revision, which is then marked compacted; 0: neither
   /// @throws MalformedFile if the file holds what no etcd writes
-  /// @throws StoreFault `RESTORE_REFUSED` if a member with this memory could not hold it
+  /// @throws StoreFault `RESTORE_REFUSED` if a member with this memory could not hold it, `FORMAT_TOO_NEW` if a newer version wrote it
   public static Summary run(SnapshotFile file, StateStore store, MemoryPlan memory, long bump)
       throws IOException {
     SnapshotImport work = new SnapshotImport(file, store, memory);
@@ -82,6 +83,7 @@ public final class SnapshotImport {
 
   private Summary readAll(long bump) throws IOException {
     read(EtcdSchema.META, this::takeMeta);
+    var _ = ReplayStarts.levelOf(start);
     read(EtcdSchema.AUTH, this::takeAuth);
     read(EtcdSchema.ROLES, this::takeRole);
     read(EtcdSchema.USERS, this::takeUser);

@@ -1,5 +1,6 @@
 package io.coxswain.server.bootstrap;
 
+import io.coxswain.api.backup.ReplayStart;
 import io.coxswain.raft.ConfChange;
 import io.coxswain.raft.ConfState;
 import io.coxswain.raft.Entry;
@@ -8,6 +9,7 @@ import io.coxswain.raft.Timing;
 import io.coxswain.server.apply.AppliedMetadata;
 import io.coxswain.server.apply.ImportGate;
 import io.coxswain.server.apply.MetadataRecords;
+import io.coxswain.server.apply.ReplayStarts;
 import io.coxswain.server.apply.ReplicatedState;
 import io.coxswain.server.auth.StoredAuth;
 import io.coxswain.server.backup.SnapshotFile;
@@ -20,6 +22,8 @@ import io.coxswain.server.fault.StoreFault;
 import io.coxswain.server.membership.MemberList;
 import io.coxswain.server.memory.MemoryPlan;
 import io.coxswain.server.state.StateDirectory;
+import io.coxswain.server.version.FeatureLevel;
+import io.coxswain.server.version.FormatFile;
 import io.coxswain.server.wal.LogIdentity;
 import io.coxswain.server.wal.LogSnapshot;
 import io.coxswain.server.wal.WriteAheadLog;
@@ -86,10 +90,19 @@ public final class Restore {
       }
       writeLog(identity, cluster, found(store, cluster));
     }
+    new FormatFile(disk).raiseTo(initialLevel(content.start()));
     DirectoryIds.registerFounders(disk, cluster);
     disk.delete(DataLayout.RESTORING);
     disk.syncDirectory("");
     return new Restored(identity, content, locked);
+  }
+
+  /// A restore keeps the level of the cluster that the snapshot is from, so that it does not rule out a rollback. With a snapshot of
+  /// etcd there is no release to go back to.
+  private static FeatureLevel initialLevel(ReplayStart start) {
+    return start.equals(ReplayStart.getDefaultInstance())
+        ? FeatureLevel.HIGHEST
+        : ReplayStarts.levelOf(start);
   }
 
   private static List<String> resetUsers(
@@ -139,7 +152,12 @@ public final class Restore {
           batch,
           empty,
           new AppliedMetadata(
-              conf.index(), cluster.hardState().term(), conf, empty.timing(), members));
+              conf.index(),
+              cluster.hardState().term(),
+              conf,
+              empty.timing(),
+              members,
+              empty.features()));
       store.write(batch);
     }
     store.flush();

@@ -5,6 +5,8 @@ import io.coxswain.server.disk.DataLayout;
 import io.coxswain.server.fault.FaultCode;
 import io.coxswain.server.fault.StoreFault;
 import io.coxswain.server.state.StateDirectory;
+import io.coxswain.server.version.FeatureLevel;
+import io.coxswain.server.version.FormatFile;
 import io.coxswain.server.wal.LogIdentity;
 import io.coxswain.server.wal.WriteAheadLog;
 import io.coxswain.server.world.Disk;
@@ -60,6 +62,7 @@ public final class WalBootstrap {
   public WriteAheadLog.Opened bear(NewCluster genesis, long memberId) throws IOException {
     refuseStateWithoutLog();
     disk.createDirectories(DataLayout.MEMBER);
+    new FormatFile(disk).raiseTo(FeatureLevel.HIGHEST);
     return written(
         WriteAheadLog.create(disk, DataLayout.WAL, new LogIdentity(memberId, genesis.clusterId())),
         genesis);

@@ -3,6 +3,7 @@ package io.coxswain.server.consensus;
 import com.google.protobuf.MessageLite;
 import io.coxswain.api.admin.SetTimingResponse;
 import io.coxswain.api.error.WireError;
+import io.coxswain.api.raftpb.FeatureLevelChange;
 import io.coxswain.raft.Bytes;
 import io.coxswain.raft.Payload;
 import io.coxswain.raft.Timing;
@@ -13,6 +14,7 @@ import io.coxswain.server.contract.Reads;
 import io.coxswain.server.contract.RequestFailed;
 import io.coxswain.server.contract.RequestKind;
 import io.coxswain.server.lane.Mailbox;
+import io.coxswain.server.version.FeatureLevel;
 import io.coxswain.server.world.Clock;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -32,6 +34,7 @@ public final class RequestProposer implements Proposals, Reads {
   private final PendingCalls pending;
   private final Mailbox<ConsensusEvent> consensus;
   private final Supplier<Backlog> backlog;
+  private final Supplier<FeatureLevel> level;
   private volatile boolean closed;
 
   /// How far applying lags behind.
@@ -44,7 +47,8 @@ public final class RequestProposer implements Proposals, Reads {
       RequestIds ids,
       PendingCalls pending,
       Mailbox<ConsensusEvent> consensus,
-      Supplier<Backlog> backlog) {
+      Supplier<Backlog> backlog,
+      Supplier<FeatureLevel> level) {
     this.memberId = memberId;
     this.requestBytesMax = requestBytesMax;
     this.clock = clock;
@@ -52,6 +56,7 @@ public final class RequestProposer implements Proposals, Reads {
     this.pending = pending;
     this.consensus = consensus;
     this.backlog = backlog;
+    this.level = level;
   }
 
   @Override
@@ -64,7 +69,12 @@ public final class RequestProposer implements Proposals, Reads {
       return failed(WireError.TOO_MANY_REQUESTS);
     }
     long id = ids.next();
-    Bytes bytes = RequestEncoder.encode(id, memberId, caller, kind, request);
+    Bytes bytes;
+    try {
+      bytes = RequestEncoder.encode(level.get(), id, memberId, caller, kind, request);
+    } catch (RequestFailed refused) {
+      return CompletableFuture.failedFuture(refused);
+    }
     // A member's word of itself is none of its clients' requests: it can't serve before it is
     // through. An import wraps requests of the largest size; gRPC bounds it.
     if (bytes.size() > requestBytesMax
@@ -96,6 +106,21 @@ public final class RequestProposer implements Proposals, Reads {
     long id = ids.next();
     return hand(id, new Payload.Retiming(next, RequestEncoder.origin(id, memberId)))
         .thenApply(applied -> (SetTimingResponse) applied.response());
+  }
+
+  /// Proposes a feature level. The caller has checked that every member supports it.
+  public CompletableFuture<Applied> raiseFeatureLevel(FeatureLevel supported, long incarnation) {
+    long id = ids.next();
+    FeatureLevelChange change =
+        FeatureLevelChange.newBuilder()
+            .setLevel(supported.number())
+            .setIncarnation(incarnation)
+            .build();
+    return hand(
+        id,
+        new Payload.Command(
+            RequestEncoder.encode(
+                supported, id, memberId, Caller.MEMBER, RequestKind.FEATURE_LEVEL, change)));
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.coxswain.server.contract;
 
 import com.google.common.base.CaseFormat;
+import io.coxswain.server.version.FeatureLevel;
 
 /// The kinds of request that travel through the log: each is a field of etcd's `InternalRaftRequest`
 /// (api/etcdserverpb/raft_internal.proto) or, from 1000 on, one of ours.
@@ -30,12 +31,22 @@ public enum RequestKind {
   /// Ours: heartbeat interval and election timeout of the whole cluster, compare-and-set on the epoch.
   TIMING(20000),
   /// Ours: changes of the etcd that this cluster takes over from.
-  IMPORT(20001);
+  IMPORT(20001),
+  /// Ours: raises the feature level.
+  FEATURE_LEVEL(20002);
 
   private final int fieldNumber;
 
   RequestKind(int fieldNumber) {
     this.fieldNumber = fieldNumber;
+  }
+
+  /// The lowest feature level whose members can apply it.
+  public FeatureLevel level() {
+    return switch (this) {
+      case FEATURE_LEVEL -> FeatureLevel.TWO;
+      default -> FeatureLevel.ONE;
+    };
   }
 
   /// Field number inside `InternalRaftRequest`.

@@ -9,6 +9,7 @@ package io.coxswain.server.disk;
 /// replaced/NAME/            the data directory that it has replaced; never removed
 /// pairing                   names the --wal-dir, which then holds wal* and reserve in the place of `member`
 /// member/
+///   format                  the data format; absent in formats 1 and 2
 ///   wal/                    the log, in etcd's format
 ///   wal.recovering/         a log that is being written anew after a lost quorum
 ///   wal.recovered/          ... and is complete, but not in place yet
@@ -27,6 +28,7 @@ public final class DataLayout {
   public static final String STAGING_LOCK = "staging";
   public static final String REPLACED = "replaced";
   public static final String MEMBER = "member";
+  public static final String FORMAT_FILE = "format";
   public static final String WAL = MEMBER + "/wal";
   public static final String WAL_RECOVERING = WAL + ".recovering";
   public static final String WAL_RECOVERED = WAL + ".recovered";

@@ -20,6 +20,8 @@ public enum FaultCode {
   ENTRY_UNKNOWN,
   /// A committed entry holds bytes that are no entry.
   ENTRY_UNREADABLE,
+  /// A newer version wrote the data, in a format that this one cannot read.
+  FORMAT_TOO_NEW,
   /// The log holds bytes that no crash of ours can have left behind.
   LOG_DAMAGED,
   /// The log couldn't be written or synced; what is on disk is unknown from here on.

@@ -1,6 +1,7 @@
 package io.coxswain.server.forward;
 
 import io.coxswain.api.error.WireError;
+import io.coxswain.api.peer.FeatureSupport;
 import io.coxswain.api.peer.ForwardReply;
 import io.coxswain.api.peer.ForwardRequest;
 import io.coxswain.api.telemetry.Assessment;
@@ -53,6 +54,13 @@ public final class ForwardClient implements PeerCalls {
                 ForwardRequest.newBuilder().setAssessment(assessment).build(),
                 Deadlines.FIRST_RESPONSE))
         .thenApply(ForwardReply::getTelemetry);
+  }
+
+  @Override
+  public CompletableFuture<FeatureSupport> features(long member) {
+    return transport
+        .forward(member, ForwardCodec.featureInspection(), deadlines.call(member))
+        .thenApply(ForwardCodec::featureSupport);
   }
 
   @Override

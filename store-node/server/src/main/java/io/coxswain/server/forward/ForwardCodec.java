@@ -1,6 +1,8 @@
 package io.coxswain.server.forward;
 
 import io.coxswain.api.error.WireError;
+import io.coxswain.api.peer.FeatureInspection;
+import io.coxswain.api.peer.FeatureSupport;
 import io.coxswain.api.peer.ForwardReply;
 import io.coxswain.api.peer.ForwardRequest;
 import io.coxswain.api.peer.HashInspection;
@@ -34,6 +36,20 @@ public final class ForwardCodec {
     return ForwardRequest.newBuilder()
         .setLeaseRenewal(LeaseRenewal.newBuilder().addLeaseIds(leaseId))
         .build();
+  }
+
+  static ForwardRequest featureInspection() {
+    return ForwardRequest.newBuilder()
+        .setFeatureInspection(FeatureInspection.getDefaultInstance())
+        .build();
+  }
+
+  /// A member without feature levels does not know the question and returns an error, which stands for the empty response.
+  static FeatureSupport featureSupport(ForwardReply reply) {
+    if (reply.getError().equals(WireError.UNHEALTHY.name())) {
+      throw new RequestFailed(WireError.UNHEALTHY);
+    }
+    return reply.getFeatureSupport();
   }
 
   static ForwardRequest inspection(long leaseId) {

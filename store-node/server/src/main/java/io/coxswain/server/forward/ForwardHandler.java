@@ -1,6 +1,7 @@
 package io.coxswain.server.forward;
 
 import io.coxswain.api.error.WireError;
+import io.coxswain.api.peer.FeatureSupport;
 import io.coxswain.api.peer.ForwardReply;
 import io.coxswain.api.peer.ForwardRequest;
 import io.coxswain.api.peer.MembershipChange;
@@ -14,6 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /// Answers requests that other members forward to this one, most of which only the leader can answer. Thread-safe; nothing blocks.
 ///
@@ -24,11 +26,13 @@ public record ForwardHandler(
     Lessor lessor,
     MembershipProposer membership,
     Hashes hashes,
-    BiFunction<Long, Assessment, Telemetry> telemetry) {
+    BiFunction<Long, Assessment, Telemetry> telemetry,
+    Supplier<FeatureSupport> features) {
 
   /// A failure becomes an answer that names it.
   public CompletableFuture<ForwardReply> answer(ForwardRequest request) {
-    boolean ofAnyMember = request.hasHashInspection() || request.hasAssessment();
+    boolean ofAnyMember =
+        request.hasHashInspection() || request.hasAssessment() || request.hasFeatureInspection();
     return ofAnyMember || leads.getAsBoolean()
         ? carryOut(request).exceptionally(ForwardCodec::failed)
         : CompletableFuture.completedFuture(ForwardCodec.failed(WireError.NOT_LEADER));
@@ -50,6 +54,9 @@ public record ForwardHandler(
                   .setTelemetry(
                       telemetry.apply(request.getRoute().getFromId(), request.getAssessment()))
                   .build());
+      case FEATURE_INSPECTION ->
+          CompletableFuture.completedFuture(
+              ForwardReply.newBuilder().setFeatureSupport(features.get()).build());
       case MEMBERSHIP_CHANGE -> judge(request);
       case QUESTION_NOT_SET -> notCapable();
     };

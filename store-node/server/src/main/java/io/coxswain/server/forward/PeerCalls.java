@@ -1,5 +1,6 @@
 package io.coxswain.server.forward;
 
+import io.coxswain.api.peer.FeatureSupport;
 import io.coxswain.api.telemetry.Assessment;
 import io.coxswain.api.telemetry.Telemetry;
 import io.coxswain.server.consensus.MembershipProposer;
@@ -23,4 +24,7 @@ public interface PeerCalls extends MembershipProposer.ToLeader {
 
   /// Asks a member for its telemetry, and shows it an assessment.
   CompletableFuture<Telemetry> telemetry(long member, Assessment assessment);
+
+  /// Asks a member which feature level it supports.
+  CompletableFuture<FeatureSupport> features(long member);
 }

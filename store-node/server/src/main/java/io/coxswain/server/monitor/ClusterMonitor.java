@@ -30,7 +30,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// The lane that sees to what must become true sooner or later: that this member's announcement is in the
-/// log, that a cluster has a replicated timing and version, that no full disk of a removed member keeps it
+/// log, that a cluster has a replicated timing, version and feature level, that no full disk of a removed member keeps it
 /// from writing, that streams which demand a leader end when there is none. Looks again twice a second; what it proposes may be lost and is proposed again.
 public final class ClusterMonitor implements Lane<ClusterMonitor.Event> {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterMonitor.class);
@@ -83,6 +83,7 @@ public final class ClusterMonitor implements Lane<ClusterMonitor.Event> {
       RequestIds ids,
       RequestProposer requests,
       AppliedState state,
+      FeatureLevels levels,
       Supplier<ConsensusView> view,
       Runnable endStreamsThatRequireLeader) {}
 
@@ -198,6 +199,7 @@ public final class ClusterMonitor implements Lane<ClusterMonitor.Event> {
   }
 
   private void proposeWhatIsMissing() {
+    member.levels().maintain(actingTerm != 0);
     if (actingTerm == 0) {
       return;
     }

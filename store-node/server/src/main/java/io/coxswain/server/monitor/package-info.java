@@ -4,6 +4,7 @@
 /// - [CorruptionChecker] compares the members' data hashes.
 /// - [AutoCompactor] compacts old revisions.
 /// - [ClusterMonitor] publishes this member's attributes and maintains the cluster's version, timeouts and alarms.
+/// - [FeatureLevels] raises the feature level.
 ///
 /// The jobs do not access the Raft core or the WAL. A job changes replicated state only through proposals. After a loss of leadership, it keeps
 /// checking and stops proposing.

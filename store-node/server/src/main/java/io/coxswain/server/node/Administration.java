@@ -91,6 +91,8 @@ final class Administration {
                 new Retimer(),
                 core.leaders(),
                 new SpaceReport(core.space(), core.state(), memory),
+                () -> core.state().standing().features().level(),
+                core.levels()::raise,
                 core.state()::auth,
                 plaintextClients::recent,
                 clock))

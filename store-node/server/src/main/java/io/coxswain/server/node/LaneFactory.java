@@ -18,6 +18,7 @@ import io.coxswain.server.monitor.AutoCompactor;
 import io.coxswain.server.monitor.ClusterMonitor;
 import io.coxswain.server.monitor.CorruptionChecker;
 import io.coxswain.server.monitor.DiskSpaceMonitor;
+import io.coxswain.server.monitor.FeatureLevels;
 import io.coxswain.server.monitor.LeadershipNotifier;
 import io.coxswain.server.monitor.StateFiles;
 import io.coxswain.server.state.AppliedState;
@@ -28,9 +29,11 @@ import io.coxswain.server.state.StateDirectory;
 import io.coxswain.server.state.StateFlusher;
 import io.coxswain.server.tuning.OwnTelemetry;
 import io.coxswain.server.tuning.Tuner;
+import io.coxswain.server.version.FormatFile;
 import io.coxswain.server.wal.LogWriter;
 import io.coxswain.server.wal.WriteAheadLog;
 import io.coxswain.server.watch.WatchLane;
+import java.io.IOException;
 import java.net.URI;
 
 /// Makes the lanes of a member, each with the mailboxes and parts that it uses; [MemberCore] starts them.
@@ -68,7 +71,8 @@ final class LaneFactory {
             found.ids(),
             found.pending(),
             lanes.consensus(),
-            () -> new RequestProposer.Backlog(views.view().commit(), state.standing().index()));
+            () -> new RequestProposer.Backlog(views.view().commit(), state.standing().index()),
+            () -> state.standing().features().level());
   }
 
   RequestProposer requests() {
@@ -200,7 +204,15 @@ final class LaneFactory {
             peers.asked()));
   }
 
-  ClusterMonitor monitor() {
+  FeatureLevels featureLevels() throws IOException {
+    return new FeatureLevels(
+        new FeatureLevels.Context(
+            found.memberId(), state::standing, requests, outside.peers().asked()::features),
+        new FormatFile(world.disk()),
+        world.randomness());
+  }
+
+  ClusterMonitor monitor(FeatureLevels levels) {
     return new ClusterMonitor(
         lanes.monitor(),
         lanes.consensus(),
@@ -212,6 +224,7 @@ final class LaneFactory {
             found.ids(),
             requests,
             state,
+            levels,
             views::view,
             outside.endStreamsThatRequireLeader()),
         world.clock());

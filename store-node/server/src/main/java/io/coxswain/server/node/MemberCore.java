@@ -18,6 +18,7 @@ import io.coxswain.server.lease.Lessor;
 import io.coxswain.server.monitor.ClusterMonitor;
 import io.coxswain.server.monitor.CorruptionChecker;
 import io.coxswain.server.monitor.DiskSpaceMonitor;
+import io.coxswain.server.monitor.FeatureLevels;
 import io.coxswain.server.monitor.LeadershipNotifier;
 import io.coxswain.server.state.AppliedLog;
 import io.coxswain.server.state.AppliedState;
@@ -72,6 +73,7 @@ public final class MemberCore {
       Mailbox<ConsensusEvent> consensusBox,
       ConsensusLoop consensus,
       ClusterMonitor monitor,
+      FeatureLevels levels,
       DiskSpaceMonitor space,
       CorruptionChecker corruption,
       Hashes hashes,
@@ -106,6 +108,7 @@ public final class MemberCore {
             lanes.lessor(), lanes.monitor(), found.state()::isImporting, world.clock());
     Lessor lessor = parts.lessor();
     DiskSpaceMonitor space = parts.spaceWatch();
+    FeatureLevels levels = parts.featureLevels();
     Running running =
         new Running(
             found.memberId(),
@@ -114,7 +117,8 @@ public final class MemberCore {
             found.pending(),
             lanes.consensus(),
             parts.consensusLoop(outlets(world, lanes, found.state(), notifier, leaders, outside)),
-            parts.monitor(),
+            parts.monitor(levels),
+            levels,
             space,
             parts.corruptionWatch(hashes),
             hashes,

@@ -14,10 +14,12 @@ import io.coxswain.server.forward.ForwardHandler;
 import io.coxswain.server.lane.Mailbox;
 import io.coxswain.server.peer.PeerHandler;
 import io.coxswain.server.state.IncomingSnapshots;
+import io.coxswain.server.version.FeatureLevel;
 import io.coxswain.server.world.Network.Purpose;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Hands what comes from the other members to who deals with it: messages to the consensus lane, forwarded requests to [ForwardHandler],
@@ -29,6 +31,7 @@ public final class PeerRequests implements PeerHandler {
   private volatile @Nullable ForwardHandler forwarded;
   private volatile @Nullable Mailbox<ConsensusEvent> consensus;
   private volatile LongSupplier appliedIndex = () -> 0;
+  private volatile Supplier<FeatureLevel> level = () -> FeatureLevel.LOWEST;
 
   /// @param onRemoved told, perhaps several times, that a peer says that this member was removed
   public PeerRequests(BootstrapAnswers bootstrap, IncomingSnapshots snapshots, Runnable onRemoved) {
@@ -46,7 +49,9 @@ public final class PeerRequests implements PeerHandler {
             core.lessor(),
             core.membership(),
             core.hashes(),
-            core.tuner()::exchange);
+            core.tuner()::exchange,
+            core.levels()::support);
+    level = () -> core.state().standing().features().level();
   }
 
   /// From here on this member takes part.
@@ -101,9 +106,13 @@ public final class PeerRequests implements PeerHandler {
   @Override
   public CompletableFuture<ForwardReply> onForward(ForwardRequest request) {
     ForwardHandler handler = forwarded;
-    return handler == null
-        ? CompletableFuture.completedFuture(ForwardCodec.failed(WireError.NOT_LEADER))
-        : handler.answer(request);
+    if (handler != null) {
+      return handler.answer(request);
+    }
+    // NOT_LEADER would pass for the response of a member without feature levels.
+    return CompletableFuture.completedFuture(
+        ForwardCodec.failed(
+            request.hasFeatureInspection() ? WireError.UNHEALTHY : WireError.NOT_LEADER));
   }
 
   @Override
@@ -128,6 +137,11 @@ public final class PeerRequests implements PeerHandler {
     } catch (IOException refused) {
       return CompletableFuture.failedFuture(refused);
     }
+  }
+
+  @Override
+  public FeatureLevel featureLevel() {
+    return level.get();
   }
 
   @Override

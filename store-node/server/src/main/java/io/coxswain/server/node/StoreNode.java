@@ -27,6 +27,7 @@ import io.coxswain.server.platform.SecretRandomness;
 import io.coxswain.server.platform.SystemFiles;
 import io.coxswain.server.state.DamagedSnapshots;
 import io.coxswain.server.timing.Deadlines;
+import io.coxswain.server.version.FormatFile;
 import io.coxswain.server.world.Clock;
 import io.coxswain.server.world.Randomness;
 import java.io.IOException;
@@ -92,6 +93,7 @@ public final class StoreNode {
         new PeerNetwork(config, world, world.peerTls(config.tls().peers()), fatal);
     Environment around = world.environment();
     RestoreCommand.takeStaged(around.disk(), dataDir, config.bootstrap().stagedRestore());
+    var _ = new FormatFile(around.disk()).read();
     new QuorumRecovery(
             around.disk(),
             world.stores(),

@@ -80,6 +80,12 @@ final class IncomingStream implements StreamObserver<Envelope> {
       turnAway(Refusal.forgotten(peer));
       return;
     }
+    Optional<Status> conflict = self.levelConflict(route);
+    if (conflict.isPresent()) {
+      // The level has risen since this stream was opened.
+      turnAway(conflict.get());
+      return;
+    }
     witness.received(peer, envelope.getSerializedSize());
     if (purpose == Purpose.CONTROL && !envelope.getCallerAddress().isEmpty()) {
       origin

@@ -346,6 +346,11 @@ final class Link {
                       MemberId.format(route.getFromId()), Long.toHexString(route.getClusterId()))));
       return;
     }
+    Optional<Status> conflict = context.self().levelConflict(route);
+    if (conflict.isPresent()) {
+      broken(from, conflict.get());
+      return;
+    }
     if (bootId != 0 && bootId != route.getBootId()) {
       listener.onGone();
     }

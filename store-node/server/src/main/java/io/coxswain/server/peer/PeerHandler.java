@@ -5,6 +5,7 @@ import io.coxswain.api.peer.ForwardRequest;
 import io.coxswain.api.peer.RecallReply;
 import io.coxswain.api.peer.RecallRequest;
 import io.coxswain.raft.Message;
+import io.coxswain.server.version.FeatureLevel;
 import io.coxswain.server.world.Network.Purpose;
 import java.util.concurrent.CompletableFuture;
 
@@ -37,6 +38,9 @@ public interface PeerHandler {
   /// out when the future completes: normally if consensus was told, else with the reason of the failure,
   /// [SnapshotDamaged] if the files are not what was once written.
   CompletableFuture<Void> onSnapshot(Message.InstallSnapshot message, String directory);
+
+  /// The feature level in force at this member.
+  FeatureLevel featureLevel();
 
   /// Whether this id was a member and was removed: it is turned away.
   boolean isRemoved(long memberId);

@@ -1,13 +1,28 @@
 package io.coxswain.server.peer;
 
 import io.coxswain.api.peer.Route;
+import io.coxswain.server.version.FeatureLevel;
+import io.grpc.Status;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /// Identity of a member process.
 ///
 /// @param clusterId uint64
 /// @param memberId uint64
 /// @param bootId drawn at every process start: tells a restart from a reconnect
-public record PeerIdentity(long clusterId, long memberId, long bootId) {
+/// @param level the feature level in force at it
+public record PeerIdentity(
+    long clusterId, long memberId, long bootId, Supplier<FeatureLevel> level) {
+
+  /// A process that has not opened its state yet.
+  public PeerIdentity(long clusterId, long memberId, long bootId) {
+    this(clusterId, memberId, bootId, () -> FeatureLevel.LOWEST);
+  }
+
+  PeerIdentity withLevel(Supplier<FeatureLevel> inForce) {
+    return new PeerIdentity(clusterId, memberId, bootId, inForce);
+  }
 
   /// The envelope address of what this member says to `to`.
   Route routeTo(long to) {
@@ -16,6 +31,21 @@ public record PeerIdentity(long clusterId, long memberId, long bootId) {
         .setFromId(memberId)
         .setToId(to)
         .setBootId(bootId)
+        .setSupportedFeatureLevel(FeatureLevel.HIGHEST.number())
+        .setFeatureLevel(level.get().number())
         .build();
+  }
+
+  /// Why this member and the sender of `route` must not talk: one of them does not support the feature level in force at the other.
+  Optional<Status> levelConflict(Route route) {
+    long theirs = FeatureLevel.numberOf(route.getSupportedFeatureLevel());
+    int inForce = level.get().number();
+    if (theirs < inForce) {
+      return Optional.of(Refusal.tooOld(route.getFromId(), theirs, inForce));
+    }
+    long needed = FeatureLevel.numberOf(route.getFeatureLevel());
+    return FeatureLevel.HIGHEST.number() < needed
+        ? Optional.of(Refusal.tooOld(memberId, FeatureLevel.HIGHEST.number(), needed))
+        : Optional.empty();
   }
 }

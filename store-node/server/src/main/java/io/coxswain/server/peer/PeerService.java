@@ -92,7 +92,7 @@ final class PeerService extends PeerGrpc.PeerImplBase {
 
   /// Why a stream or call is not for this member, if so.
   Optional<Status> check(Route route) {
-    Optional<Status> refusal = Optional.empty();
+    Optional<Status> refusal;
     if (route.getClusterId() != self.clusterId()) {
       refusal = Optional.of(foreign(route.getClusterId()));
     } else if (route.getToId() != self.memberId()) {
@@ -105,6 +105,8 @@ final class PeerService extends PeerGrpc.PeerImplBase {
       refusal = Optional.of(Refusal.removed(route.getFromId()));
     } else if (handler.hasForgotten(route.getFromId())) {
       refusal = Optional.of(Refusal.forgotten(route.getFromId()));
+    } else {
+      refusal = self.levelConflict(route);
     }
     refusal.ifPresent(status ->
         log.warn(

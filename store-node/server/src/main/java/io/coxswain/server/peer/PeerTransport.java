@@ -78,7 +78,9 @@ public final class PeerTransport implements MemberNetwork {
   private record Peer(List<URI> addresses, Link control, Link append, LinkMeter meter) {}
 
   /// Opens the lanes for snapshots; dials and listens only when told.
-  public PeerTransport(PeerIdentity self, PeerSettings settings, World world, PeerHandler handler) {
+  public PeerTransport(
+      PeerIdentity identity, PeerSettings settings, World world, PeerHandler handler) {
+    PeerIdentity self = identity.withLevel(handler::featureLevel);
     this.addresses = new AddressBook(self);
     this.world = world;
     this.settings = settings;

@@ -1,6 +1,7 @@
 package io.coxswain.server.peer;
 
 import io.coxswain.raft.MemberId;
+import io.coxswain.server.fault.FaultCode;
 import io.grpc.Status;
 
 /// Why a member doesn't talk to another one. A mistake may be corrected; who was removed never comes back, and
@@ -21,6 +22,12 @@ final class Refusal {
     return of(
         "the called member has lost its data, or it would know member %s"
             .formatted(MemberId.format(memberId)));
+  }
+
+  static Status tooOld(long memberId, long supported, long inForce) {
+    return of(
+        "member %s supports only feature level %d, and the cluster is at level %d; upgrade that member [%s]"
+            .formatted(MemberId.format(memberId), supported, inForce, FaultCode.FORMAT_TOO_NEW));
   }
 
   static boolean isRefusal(Status status) {

@@ -19,6 +19,10 @@ public final class DataDirectoryCopy {
     Path wal = findWal(dataDir, walDir);
     try (DataDirectoryLock _ = DataDirectoryLock.acquireForReading(dataDir)) {
       Files.createDirectories(target.resolve(DataLayout.MEMBER));
+      Path format = Path.of(DataLayout.MEMBER, DataLayout.FORMAT_FILE);
+      if (Files.exists(dataDir.resolve(format))) {
+        Files.copy(dataDir.resolve(format), target.resolve(format));
+      }
       copyTree(wal, target.resolve(DataLayout.WAL));
       copyTree(dataDir.resolve(DataLayout.STATE), target.resolve(DataLayout.STATE));
     }

@@ -49,6 +49,8 @@ public final class AppliedLog {
               ReadLogResponse.newBuilder()
                   .setAppliedIndex(applied.index())
                   .setRevision(applied.revision())
+                  .setFormat(applied.features().level().format())
+                  .setIncarnation(applied.features().incarnation())
                   .addAllEntries(
                       found.stream()
                           .filter(entry -> entry.index() <= applied.index())

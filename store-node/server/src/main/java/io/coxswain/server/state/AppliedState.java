@@ -26,6 +26,7 @@ import io.coxswain.server.mvcc.RangeScan;
 import io.coxswain.server.mvcc.ReadCost;
 import io.coxswain.server.mvcc.Scan;
 import io.coxswain.server.mvcc.StoreStats;
+import io.coxswain.server.version.ClusterLevel;
 import io.coxswain.server.watch.PastChanges;
 import io.coxswain.server.world.Disk;
 import io.coxswain.server.world.StateStore;
@@ -194,15 +195,16 @@ public final class AppliedState implements StateMachine, KvReads, PastChanges, A
     return open.state.isImporting();
   }
 
-  /// An applied index, and the revision after it.
-  public record Position(long index, long revision) {}
+  /// An applied index, and the revision and feature level after it.
+  public record Position(long index, long revision, ClusterLevel features) {}
 
-  /// Both at one moment; any thread.
+  /// All at one moment; any thread.
   public Position position() throws IOException {
     return ask(now -> {
       try (StateStore.View view = now.store.view()) {
+        AppliedMetadata applied = MetadataRecords.load(view, configured);
         return new Position(
-            MetadataRecords.load(view, configured).index(), new HistoryExport(view).revision());
+            applied.index(), new HistoryExport(view).revision(), applied.features());
       }
     });
   }

@@ -35,6 +35,7 @@ import io.coxswain.server.contract.LeaderFeed;
 import io.coxswain.server.contract.Membership;
 import io.coxswain.server.contract.MembershipMoved;
 import io.coxswain.server.timing.Meters;
+import io.coxswain.server.version.FeatureLevel;
 import io.coxswain.server.world.FakeClock;
 import io.grpc.ManagedChannel;
 import io.grpc.Server;
@@ -239,6 +240,8 @@ class AdminServiceTest {
         new FakeTimings(),
         leaders,
         new FakeSpace(),
+        () -> FeatureLevel.LOWEST,
+        CompletableFuture::completedFuture,
         AuthStore::new,
         List::of,
         clock);

@@ -3,8 +3,13 @@ package io.coxswain.server.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.primitives.Bytes;
 import com.google.protobuf.ByteString;
 import io.coxswain.api.auth.User;
+import io.coxswain.api.backup.ReplayStart;
+import io.coxswain.server.apply.AppliedMetadata;
+import io.coxswain.server.apply.ReplayStarts;
+import io.coxswain.server.apply.ReplicatedState;
 import io.coxswain.server.auth.AuthReads;
 import io.coxswain.server.auth.StoredAuth;
 import io.coxswain.server.bootstrap.Bootstrap;
@@ -24,6 +29,9 @@ import io.coxswain.server.sim.PowerCut;
 import io.coxswain.server.sim.SeededRandomness;
 import io.coxswain.server.sim.SimulatedDisk;
 import io.coxswain.server.state.StateDirectory;
+import io.coxswain.server.version.FeatureLevel;
+import io.coxswain.server.version.FormatFile;
+import io.coxswain.server.world.StateStore;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
@@ -34,6 +42,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class RestoreTest {
   private final ExportedStore source = new ExportedStore();
@@ -147,6 +156,38 @@ class RestoreTest {
         .isNotEqualTo(clusterOf(snapshot, "--bump-revision", "5", "--mark-compacted"))
         .isNotEqualTo(clusterOf(new ExportedStore().snapshot()))
         .isNotEqualTo(NewCluster.of(flags.cluster(), flags.token()).clusterId());
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void theNewClusterGetsTheFeatureLevelOfTheSnapshot(FeatureLevel level) throws IOException {
+    AppliedMetadata empty = ReplicatedState.standingOf(source.store, ExportedStore.TIMING);
+    ReplayStart start =
+        ReplayStart.newBuilder().setFeatureLevel(level.number()).setIncarnation(7).build();
+    source.apply(batch -> ReplayStarts.put(batch, empty, start));
+
+    restore(source.snapshot());
+
+    assertThat(new FormatFile(disk).read()).isEqualTo(level);
+    StateStore state = ModelStateStore.on(disk, random).open(new StateDirectory(disk).current(2));
+    assertThat(ReplicatedState.standingOf(state, ExportedStore.TIMING).features().incarnation())
+        .as("its first leader draws another incarnation ID")
+        .isZero();
+  }
+
+  @Test
+  void aSnapshotOfANewerFeatureLevelIsRefused() throws IOException {
+    byte[] snapshot = source.snapshot();
+    byte[] start =
+        ReplayStart.newBuilder()
+            .setTiming(ReplayStarts.toWire(ExportedStore.TIMING))
+            .setFeatureLevel(1)
+            .build()
+            .toByteArray();
+    snapshot[Bytes.indexOf(snapshot, start) + start.length - 1] = 99;
+
+    assertThatThrownBy(() -> restore(snapshot, "--skip-hash-check"))
+        .hasMessageContainingAll("it has feature level 99", "[FORMAT_TOO_NEW]");
   }
 
   @Test

@@ -19,6 +19,7 @@ import io.coxswain.raft.TimingHistory;
 import io.coxswain.server.lane.Crank;
 import io.coxswain.server.state.ApplierEvent;
 import io.coxswain.server.timing.Deadlines;
+import io.coxswain.server.version.FeatureLevel;
 import io.coxswain.server.world.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -87,7 +88,8 @@ final class LoopUnderTest {
             ids,
             pending,
             lane,
-            () -> new RequestProposer.Backlog(loop.view().commit(), loop.view().commit()));
+            () -> new RequestProposer.Backlog(loop.view().commit(), loop.view().commit()),
+            () -> FeatureLevel.LOWEST);
   }
 
   final class RecordingOutlets implements ConsensusLoop.Outlets {

@@ -7,6 +7,7 @@ import io.coxswain.api.error.WireError;
 import io.coxswain.api.etcd.AlarmMember;
 import io.coxswain.api.etcd.AlarmRequest;
 import io.coxswain.api.etcd.AlarmType;
+import io.coxswain.api.peer.FeatureSupport;
 import io.coxswain.api.telemetry.Assessment;
 import io.coxswain.api.telemetry.Telemetry;
 import io.coxswain.server.config.NodeConfig.Checks;
@@ -206,6 +207,11 @@ class CorruptionCheckerTest {
   private final class Others implements PeerCalls {
     @Override
     public CompletableFuture<Telemetry> telemetry(long member, Assessment assessment) {
+      throw new AssertionError("only hashes are asked for");
+    }
+
+    @Override
+    public CompletableFuture<FeatureSupport> features(long member) {
       throw new AssertionError("only hashes are asked for");
     }
 

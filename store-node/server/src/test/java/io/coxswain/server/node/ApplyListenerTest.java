@@ -15,6 +15,7 @@ import io.coxswain.server.monitor.LeadershipNotifier;
 import io.coxswain.server.peer.LinkFigures;
 import io.coxswain.server.state.StateFlusher;
 import io.coxswain.server.timing.Deadlines;
+import io.coxswain.server.version.ClusterLevel;
 import io.coxswain.server.world.FakeClock;
 import java.time.Duration;
 import java.util.List;
@@ -104,6 +105,11 @@ class ApplyListenerTest {
   private static AppliedMetadata at(long index) {
     TimingHistory timing = TimingHistory.of(new Timing(0, 100_000_000L, 1_000_000_000L, 0));
     return new AppliedMetadata(
-        index, 1, new ConfState(0, List.of(1L), List.of()), timing, MemberList.EMPTY);
+        index,
+        1,
+        new ConfState(0, List.of(1L), List.of()),
+        timing,
+        MemberList.EMPTY,
+        ClusterLevel.INITIAL);
   }
 }

@@ -40,6 +40,7 @@ import io.coxswain.server.state.AppliedState;
 import io.coxswain.server.state.SnapshotInstaller;
 import io.coxswain.server.state.StateDirectory;
 import io.coxswain.server.state.StateFlusher;
+import io.coxswain.server.version.ClusterLevel;
 import io.coxswain.server.wal.LogCommand;
 import io.coxswain.server.wal.LogIdentity;
 import io.coxswain.server.wal.LogSnapshot;
@@ -90,7 +91,12 @@ class DataDirectoryRulesTest {
   void aLogWithoutTheStateItBeginsBehindIsRefused() {
     AppliedMetadata empty =
         new AppliedMetadata(
-            0, 0, new ConfState(0, List.of(), List.of()), timing(), MemberList.EMPTY);
+            0,
+            0,
+            new ConfState(0, List.of(), List.of()),
+            timing(),
+            MemberList.EMPTY,
+            ClusterLevel.INITIAL);
 
     assertThatThrownBy(() ->
             StartupChecks.lostState(empty, new LogSnapshot(INSTALLED, 2, List.of(1L), List.of())))

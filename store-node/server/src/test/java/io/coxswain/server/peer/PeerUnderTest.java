@@ -13,6 +13,7 @@ import io.coxswain.server.platform.SystemClock;
 import io.coxswain.server.platform.SystemRandomness;
 import io.coxswain.server.timing.Deadlines;
 import io.coxswain.server.tls.PortSecurity;
+import io.coxswain.server.version.FeatureLevel;
 import io.coxswain.server.world.Network.Purpose;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -73,6 +74,7 @@ final class PeerUnderTest implements PeerHandler, AutoCloseable {
   private final ThreadLanes lanes;
   private final BlockingQueue<Happening> happened = new LinkedBlockingQueue<>();
   private int port;
+  volatile FeatureLevel level = FeatureLevel.LOWEST;
   volatile long removed;
   volatile long forgotten;
   volatile CompletableFuture<Void> snapshotVerdict = CompletableFuture.completedFuture(null);
@@ -209,6 +211,11 @@ final class PeerUnderTest implements PeerHandler, AutoCloseable {
   public CompletableFuture<Void> onSnapshot(Message.InstallSnapshot message, String directory) {
     happened.add(new Happening.Snapshot(message, directory));
     return snapshotVerdict;
+  }
+
+  @Override
+  public FeatureLevel featureLevel() {
+    return level;
   }
 
   @Override

@@ -21,6 +21,7 @@ import io.coxswain.server.fault.StoreFault;
 import io.coxswain.server.peer.PeerUnderTest.Happening;
 import io.coxswain.server.sim.SeededRandomness;
 import io.coxswain.server.sim.SimulatedDisk;
+import io.coxswain.server.version.FeatureLevel;
 import io.coxswain.server.world.Disk;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
@@ -182,6 +183,15 @@ class SnapshotTransferTest {
     refused("f was corrupted in transit", head("f", 5), chunk(good.toBuilder()), tail(77));
     refused("'../f' is not a valid file name", head("../f", 5));
     refused("does not fit on the disk", head("f", Long.MAX_VALUE));
+    assertThat(receiver.disk.list("incoming")).isEmpty();
+  }
+
+  @Test
+  void aSnapshotOfANewerFeatureLevelIsRefusedBeforeItsFirstByte() throws Exception {
+    SnapshotChunk.Builder head = head("f", 5);
+    head.getHeadBuilder().getRouteBuilder().setFeatureLevel(FeatureLevel.HIGHEST.number() + 1);
+
+    assertThatThrownBy(() -> refused("", head)).hasMessageContaining("[FORMAT_TOO_NEW]");
     assertThat(receiver.disk.list("incoming")).isEmpty();
   }
 

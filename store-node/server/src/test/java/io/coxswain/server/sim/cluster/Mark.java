@@ -25,6 +25,7 @@ public enum Mark {
   FOUNDER_CALLED("founders of a cluster of one stopped after the loss of their disk"),
   FOUNDED_AGAIN("clusters of one founded a second time by who was cut off"),
   QUORUM_RECOVERED("lost quorums recovered from one member"),
+  LEVEL_RAISED_AFTER_UPGRADE("feature levels raised after an upgrade"),
   OLD_CLUSTER_GOES_ON("old clusters that went on beside a recovered one"),
   READ_PAUSED("pauses between the check of a quorum and the answer"),
   ALARM_DISARMED("alarms that a person had to disarm"),

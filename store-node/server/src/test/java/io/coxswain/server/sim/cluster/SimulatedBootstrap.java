@@ -9,6 +9,7 @@ import io.coxswain.server.bootstrap.DirectoryIds;
 import io.coxswain.server.bootstrap.RemotePeers;
 import io.coxswain.server.config.NodeConfig;
 import io.coxswain.server.consensus.LeadershipRequests;
+import io.coxswain.server.disk.AtomicFile;
 import io.coxswain.server.disk.DataLayout;
 import io.coxswain.server.disk.ReservedDisk;
 import io.coxswain.server.node.Environment;
@@ -27,6 +28,7 @@ import io.coxswain.server.state.IncomingSnapshots;
 import io.coxswain.server.state.StateDirectory;
 import io.coxswain.server.timing.Deadlines;
 import io.coxswain.server.timing.Meters;
+import io.coxswain.server.version.FeatureLevel;
 import io.coxswain.server.wal.LogIdentity;
 import io.coxswain.server.wal.WriteAheadLog;
 import java.io.IOException;
@@ -125,6 +127,9 @@ final class SimulatedBootstrap {
     Meters measured = Meters.of(begun.clock, path -> cluster.kernels().read(host.name(), path));
     long self = begun.identity.memberId();
     WriteAheadLog.Opened log = begun.plan.open();
+    if (host.supportedLevel() == FeatureLevel.LOWEST) {
+      new AtomicFile(begun.disk, DataLayout.MEMBER, DataLayout.FORMAT_FILE).delete();
+    }
     SafetyObserver judge = host.hasLostItsDisk() ? new SafetyObserver(_ -> {}) : host.witness();
     judge.opened(log.recovered());
     requireZerosBehind(log.log());

@@ -13,6 +13,7 @@ import io.coxswain.server.node.MemberCore;
 import io.coxswain.server.sim.ModelStateStore;
 import io.coxswain.server.sim.SeededRandomness;
 import io.coxswain.server.sim.SimulatedDisk;
+import io.coxswain.server.version.FeatureLevel;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,6 +41,7 @@ public final class SimulatedHost {
   private final SimulatedBootstrap birth;
   private SimulatedDisk disk;
   private @Nullable SimulatedLife life;
+  private FeatureLevel supportedLevel = FeatureLevel.HIGHEST;
   private boolean aside;
   private boolean gone;
   private Optional<String> recovery = Optional.empty();
@@ -126,6 +128,18 @@ public final class SimulatedHost {
 
   public void recovered() {
     recovery = Optional.empty();
+  }
+
+  public FeatureLevel supportedLevel() {
+    return supportedLevel;
+  }
+
+  /// Upgrades or rolls back. At the lowest level the member behaves like a release without levels: it has no format file and does not know
+  /// the question for its level.
+  public void restartAt(FeatureLevel supported) {
+    kill();
+    supportedLevel = supported;
+    start();
   }
 
   /// Somebody wants the lead to be elsewhere, or this member to be removed.

@@ -13,6 +13,7 @@ import io.coxswain.server.peer.MemberNetwork;
 import io.coxswain.server.peer.MessagePurpose;
 import io.coxswain.server.peer.PeerIdentity;
 import io.coxswain.server.sim.SeededRandomness;
+import io.coxswain.server.version.FeatureLevel;
 import io.coxswain.server.world.Network.Purpose;
 import java.io.IOException;
 import java.net.URI;
@@ -221,10 +222,11 @@ final class SimulatedLinks implements MemberNetwork {
       SimulatedLife other,
       ForwardRequest addressed,
       CompletableFuture<ForwardReply> answer) {
+    boolean old = cluster.host(name).orElseThrow().supportedLevel() == FeatureLevel.LOWEST;
     var _ =
         other
             .inbox
-            .onForward(addressed)
+            .onForward(old ? addressed.toBuilder().clearFeatureInspection().build() : addressed)
             .thenAccept(reply ->
                 cluster
                     .network()

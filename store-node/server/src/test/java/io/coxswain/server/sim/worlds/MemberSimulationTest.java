@@ -24,6 +24,7 @@ class MemberSimulationTest {
           Mark.SNAPSHOT_INSTALLED,
           Mark.TORN_TAIL_CUT,
           Mark.LEASE_ENDED,
+          Mark.LEVEL_RAISED_AFTER_UPGRADE,
           Mark.HISTORY_COMPACTED);
 
   @Test

@@ -34,7 +34,7 @@ import java.util.stream.Collectors;
 /// - a member stops by itself only for a reason, and says which; one that lost its disk doesn't come back;
 /// - once nothing goes wrong any more, all come together in time, with one hash.
 ///
-/// Some worlds are of another kind: [LostQuorumWorld], [ChangedState].
+/// Some worlds are of another kind: [LostQuorumWorld], [ChangedState], [TwoLevelWorld].
 final class Simulation {
   private static final Duration TROUBLE = Duration.ofSeconds(150);
   private static final Duration CALM = Duration.ofSeconds(10);
@@ -65,6 +65,8 @@ final class Simulation {
         new LostQuorumWorld(cluster).run();
       } else if (ChangedState.isOf(seed)) {
         new ChangedState(cluster).run();
+      } else if (TwoLevelWorld.isOf(seed)) {
+        new TwoLevelWorld(cluster).run();
       } else {
         runWorld();
       }

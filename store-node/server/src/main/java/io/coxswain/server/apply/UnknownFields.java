@@ -1,0 +1,71 @@
+package io.coxswain.server.apply;
+
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Message;
+import com.google.protobuf.UnknownFieldSet;
+import io.coxswain.api.etcd.Compare;
+import io.coxswain.api.etcd.DeleteRangeRequest;
+import io.coxswain.api.etcd.PutRequest;
+import io.coxswain.api.etcd.RangeRequest;
+import io.coxswain.api.etcd.RequestOp;
+import io.coxswain.api.etcd.TxnRequest;
+import java.util.List;
+
+/// Keeps fields that this version does not know out of the Raft log. It would ignore them, while a newer member might obey them.
+final class UnknownFields {
+  private UnknownFields() {}
+
+  /// The message without unknown fields at any depth; the same object if it has none.
+  static Message drop(Message message) {
+    if (!areIn(message)) {
+      return message;
+    }
+    Message.Builder known =
+        message.toBuilder().setUnknownFields(UnknownFieldSet.getDefaultInstance());
+    message
+        .getAllFields()
+        .forEach((field, value) -> {
+          if (field.getJavaType() == FieldDescriptor.JavaType.MESSAGE) {
+            List<Message> parts = parts(value).stream().map(UnknownFields::drop).toList();
+            known.setField(field, field.isRepeated() ? parts : parts.getFirst());
+          }
+        });
+    return known.build();
+  }
+
+  /// Avoids reflection for the requests that clients send most.
+  static boolean areIn(Message message) {
+    if (!message.getUnknownFields().isEmpty()) {
+      return true;
+    }
+    return switch (message) {
+      case PutRequest _, DeleteRangeRequest _, RangeRequest _, Compare _ -> false;
+      case TxnRequest txn ->
+          areIn(txn.getCompareList()) || areIn(txn.getSuccessList()) || areIn(txn.getFailureList());
+      case RequestOp op ->
+          switch (op.getRequestCase()) {
+            case REQUEST_PUT -> areIn(op.getRequestPut());
+            case REQUEST_DELETE_RANGE -> areIn(op.getRequestDeleteRange());
+            case REQUEST_RANGE -> areIn(op.getRequestRange());
+            case REQUEST_TXN -> areIn(op.getRequestTxn());
+            case REQUEST_NOT_SET -> false;
+          };
+      default -> message.getAllFields().values().stream().anyMatch(value -> areIn(parts(value)));
+    };
+  }
+
+  private static boolean areIn(List<? extends Message> messages) {
+    for (Message message : messages) {
+      if (areIn(message)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /// The messages in the value of a field.
+  private static List<Message> parts(Object value) {
+    List<?> values = value instanceof List<?> repeated ? repeated : List.of(value);
+    return values.stream().filter(Message.class::isInstance).map(Message.class::cast).toList();
+  }
+}

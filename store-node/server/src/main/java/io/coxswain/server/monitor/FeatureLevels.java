@@ -1,0 +1,176 @@
+package io.coxswain.server.monitor;
+
+import io.coxswain.api.peer.FeatureSupport;
+import io.coxswain.raft.MemberId;
+import io.coxswain.server.apply.AppliedMetadata;
+import io.coxswain.server.consensus.RequestProposer;
+import io.coxswain.server.contract.Membership.Member;
+import io.coxswain.server.version.FeatureLevel;
+import io.coxswain.server.version.FormatFile;
+import io.coxswain.server.world.Randomness;
+import io.grpc.Status;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongFunction;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Raises the cluster's feature level, and keeps this member's format file in step with it.
+///
+/// Before a raise, every member is asked what it supports. The replicated state cannot tell: older members do not record it, and a member
+/// may have been rolled back since it last published anything.
+public final class FeatureLevels {
+  private static final Logger LOG = LoggerFactory.getLogger(FeatureLevels.class);
+
+  private final Context member;
+  private final FormatFile file;
+  private final long drawnIncarnation;
+
+  /// The level of the data directory's format. It is above the cluster's level only in a new cluster.
+  private volatile FeatureLevel marked;
+
+  /// An automatic raise is under way, or has found that the cluster is not new.
+  private volatile boolean raisingOrNotNew;
+
+  private boolean markFailed;
+
+  /// The member that it works for.
+  ///
+  /// @param ask asks another member what it supports
+  public record Context(
+      long id,
+      Supplier<AppliedMetadata> state,
+      RequestProposer requests,
+      LongFunction<CompletableFuture<FeatureSupport>> ask) {}
+
+  /// @param support empty if the member did not respond
+  private record Response(Member member, Optional<FeatureSupport> support) {
+    boolean supports(FeatureLevel level) {
+      return support
+          .filter(it -> FeatureLevel.numberOf(it.getLevel()) >= level.number())
+          .isPresent();
+    }
+
+    boolean hasOlderFormat(FeatureLevel level) {
+      return support.filter(it -> it.getDataFormat() < level.format()).isPresent();
+    }
+
+    String describe() {
+      String id = MemberId.format(member.id());
+      return "member %s %s"
+          .formatted(
+              member.name().isEmpty() ? id : "%s (%s)".formatted(member.name(), id),
+              support
+                  .map(it -> "supports only level " + FeatureLevel.numberOf(it.getLevel()))
+                  .orElse("does not respond"));
+    }
+  }
+
+  public FeatureLevels(Context member, FormatFile file, Randomness randomness) throws IOException {
+    this.member = member;
+    this.file = file;
+    this.marked = file.read();
+    this.drawnIncarnation = randomness.nextLong() | 1; // 0 stands for none
+  }
+
+  /// What this member tells another that asks. Any thread.
+  public FeatureSupport support() {
+    return FeatureSupport.newBuilder()
+        .setLevel(FeatureLevel.HIGHEST.number())
+        .setDataFormat(marked.format())
+        .build();
+  }
+
+  /// Raises the level if every member supports it, and returns the level in force. Any thread.
+  public CompletableFuture<FeatureLevel> raise(FeatureLevel wanted) {
+    return member
+        .requests()
+        .linearizable()
+        .thenCompose(_ ->
+            inForce().isBelow(wanted)
+                ? askAll().thenCompose(responses -> propose(wanted, responses))
+                : CompletableFuture.completedFuture(inForce()));
+  }
+
+  /// Called regularly by the monitor lane.
+  void maintain(boolean leads) {
+    FeatureLevel level = inForce();
+    if (marked.isBelow(level)) {
+      mark(level);
+    } else if (leads && level.isBelow(marked) && !raisingOrNotNew) {
+      raiseNewCluster(marked);
+    }
+  }
+
+  private void mark(FeatureLevel level) {
+    try {
+      file.raiseTo(level);
+      marked = level;
+    } catch (IOException failure) {
+      if (!markFailed) {
+        LOG.atWarn()
+            .addKeyValue("reason", failure.getMessage())
+            .log("failed to write the data directory's format number; retrying");
+      }
+      markFailed = true;
+    }
+  }
+
+  /// A cluster is new if every member's directory was created in the format of that level: none of them has a release to go back to.
+  private void raiseNewCluster(FeatureLevel level) {
+    raisingOrNotNew = true;
+    var _ =
+        askAll()
+            .thenAccept(responses -> {
+              if (responses.stream().noneMatch(response -> response.hasOlderFormat(level))) {
+                var _ = propose(level, responses).whenComplete((_, _) -> raisingOrNotNew = false);
+              }
+            });
+  }
+
+  private CompletableFuture<FeatureLevel> propose(FeatureLevel level, List<Response> responses) {
+    String obstacles =
+        responses.stream()
+            .filter(response -> !response.supports(level))
+            .map(Response::describe)
+            .collect(Collectors.joining(", "));
+    if (!obstacles.isEmpty()) {
+      return CompletableFuture.failedFuture(
+          Status.FAILED_PRECONDITION
+              .withDescription(
+                  "cannot raise the feature level to %d: %s; upgrade and start every member, or remove it, and try again"
+                      .formatted(level.number(), obstacles))
+              .asRuntimeException());
+    }
+    return member
+        .requests()
+        .raiseFeatureLevel(level, drawnIncarnation)
+        .thenApply(_ -> {
+          LOG.atInfo().addKeyValue("feature-level", level.number()).log("raised the feature level");
+          return inForce();
+        });
+  }
+
+  /// Asks the other members, learners included.
+  private CompletableFuture<List<Response>> askAll() {
+    List<CompletableFuture<Response>> responses =
+        member.state().get().members().members().stream()
+            .filter(other -> other.id() != member.id())
+            .map(other ->
+                member
+                    .ask()
+                    .apply(other.id())
+                    .handle((support, _) -> new Response(other, Optional.ofNullable(support))))
+            .toList();
+    return CompletableFuture.allOf(responses.toArray(CompletableFuture[]::new))
+        .thenApply(_ -> responses.stream().map(CompletableFuture::join).toList());
+  }
+
+  private FeatureLevel inForce() {
+    return member.state().get().features().level();
+  }
+}
