@@ -32,6 +32,9 @@ public final class HelpText {
                 Turn the data directory of a stopped member into a snapshot file, or into the data
                 directory of a new cluster. Each command has --help.
 
+              coxswain-store feature-level --endpoints URLS [--raise]
+                Show the cluster's feature level, or raise it after an upgrade. See docs/upgrade.md.
+
               coxswain-store import
                 Replicate a running etcd cluster and switch over from it. See import --help.
 

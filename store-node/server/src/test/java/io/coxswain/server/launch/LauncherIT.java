@@ -89,7 +89,7 @@ class LauncherIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"backup", "import", "diagnose", "export", "rebuild"})
+  @ValueSource(strings = {"backup", "import", "diagnose", "export", "rebuild", "feature-level"})
   void bothGiveAToolItsOwnClassPath(String tool) throws Exception {
     installTools("1");
 

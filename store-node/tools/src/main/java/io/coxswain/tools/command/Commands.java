@@ -8,7 +8,7 @@ import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
-/// The program behind `coxswain-store backup`, `import`, `diagnose`, `export` and `rebuild`.
+/// The program behind `coxswain-store backup`, `import`, `diagnose`, `export`, `rebuild` and `feature-level`.
 public final class Commands {
   private Commands() {}
 
@@ -51,6 +51,7 @@ public final class Commands {
         .addSubcommand(new DiagnoseCommand())
         .addSubcommand(new ExportDataDirectoryCommand())
         .addSubcommand(new RebuildCommand())
+        .addSubcommand(new FeatureLevelCommand())
         .setExpandAtFiles(false)
         .registerConverter(Schedule.class, Commands::schedule)
         .registerConverter(Duration.class, Commands::duration)

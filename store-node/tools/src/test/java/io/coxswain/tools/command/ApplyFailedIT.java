@@ -1,22 +1,19 @@
 package io.coxswain.tools.command;
 
+import static io.coxswain.tools.command.CommandRunner.contents;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.common.hash.Hashing;
 import io.coxswain.api.etcd.LeaseGrantRequest;
 import io.coxswain.api.etcd.LeaseLeasesRequest;
 import io.coxswain.harness.MemberProcess;
 import io.coxswain.harness.Poller;
 import io.coxswain.harness.ProcessCluster;
-import io.coxswain.harness.StoreProcess;
 import io.coxswain.raft.Entry;
 import io.coxswain.server.wal.PoisonEntry;
-import java.io.IOException;
-import java.nio.file.Files;
+import io.coxswain.tools.command.CommandRunner.Run;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -30,19 +27,6 @@ class ApplyFailedIT {
   private static final String DEBUG = "--log-level=debug";
 
   @TempDir Path directory;
-  private int runs;
-
-  private record Run(int exitCode, String output) {
-    void failsWith(String words) {
-      assertThat(output).contains(words);
-      assertThat(exitCode).isEqualTo(1);
-    }
-
-    void succeedsWith(String words) {
-      assertThat(output).contains(words);
-      assertThat(exitCode).isZero();
-    }
-  }
 
   @Test
   void aClusterComesBackWithEveryAcknowledgedWrite() throws Exception {
@@ -160,24 +144,6 @@ class ApplyFailedIT {
   }
 
   private Run run(List<String> arguments) throws Exception {
-    try (StoreProcess command =
-        new StoreProcess(arguments.getFirst(), directory.resolve(runs++ + ".log"), arguments)) {
-      command.start();
-      return new Run(command.awaitExit(), command.log());
-    }
-  }
-
-  private static Map<Path, String> contents(Path directory) throws IOException {
-    Map<Path, String> hashes = new TreeMap<>();
-    try (Stream<Path> paths = Files.walk(directory)) {
-      for (Path file : paths.filter(Files::isRegularFile).toList()) {
-        hashes.put(
-            file,
-            com.google.common.io.Files.asByteSource(file.toFile())
-                .hash(Hashing.crc32c())
-                .toString());
-      }
-    }
-    return hashes;
+    return new CommandRunner(directory).run(arguments);
   }
 }

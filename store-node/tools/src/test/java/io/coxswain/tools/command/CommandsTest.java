@@ -19,7 +19,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CommandsTest {
   @ParameterizedTest
   @ValueSource(
-      strings = {"backup", "backup list", "backup run", "import", "diagnose", "export", "rebuild"})
+      strings = {
+        "backup",
+        "backup list",
+        "backup run",
+        "import",
+        "diagnose",
+        "export",
+        "rebuild",
+        "feature-level"
+      })
   void everyCommandPrintsTheVersion(String command) {
     StringWriter out = new StringWriter();
 

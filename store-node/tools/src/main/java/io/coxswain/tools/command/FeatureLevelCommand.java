@@ -1,0 +1,101 @@
+package io.coxswain.tools.command;
+
+import io.coxswain.api.admin.AdminGrpc;
+import io.coxswain.api.admin.DescribeRequest;
+import io.coxswain.api.admin.Identity;
+import io.coxswain.api.admin.RaiseFeatureLevelRequest;
+import io.coxswain.client.Connection;
+import io.coxswain.client.Endpoints;
+import io.coxswain.client.Failures;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/// Shows or raises the cluster's feature level.
+@Command(
+    name = "feature-level",
+    description =
+        "Show the cluster's feature level and the level that each listed member supports, or raise"
+            + " it after an upgrade. See docs/upgrade.md.")
+final class FeatureLevelCommand implements Callable<Integer> {
+  private static final Duration DESCRIBE_MAX = Duration.ofSeconds(10);
+
+  /// A raise takes a linearizable read, a question to every member and a write.
+  private static final Duration RAISE_MAX = Duration.ofMinutes(2);
+
+  @Mixin EndpointOptions cluster = new EndpointOptions();
+
+  @Option(
+      names = "--raise",
+      description =
+          "Raise the level to the highest that the members support. This cannot be undone: earlier"
+              + " releases cannot run in the cluster afterwards.")
+  boolean raise;
+
+  @Override
+  public Integer call() throws IOException {
+    return raise ? raise() : show();
+  }
+
+  private int show() {
+    int exitCode = 0;
+    for (URI url : cluster.urls) {
+      try (Connection connection = connect(url)) {
+        Identity member =
+            connection
+                .call(channel ->
+                    AdminGrpc.newBlockingStub(channel)
+                        .withDeadlineAfter(DESCRIBE_MAX)
+                        .describe(DescribeRequest.getDefaultInstance()))
+                .getIdentity();
+        System.out.printf(
+            "%s: member %s, version %s, supports level %d, the cluster is at level %d%n",
+            url,
+            member.getName(),
+            member.getVersion(),
+            member.getFeatureLevel(),
+            Math.max(1, member.getClusterFeatureLevel()));
+      } catch (IOException failed) {
+        exitCode = Commands.fail(Failures.words(failed));
+      }
+    }
+    return exitCode;
+  }
+
+  /// One member is enough to ask, because the raise needs all of them to respond anyway.
+  private int raise() throws IOException {
+    URI url = cluster.urls.getFirst();
+    try (Connection connection = connect(url)) {
+      int level =
+          connection
+              .call(channel ->
+                  AdminGrpc.newBlockingStub(channel)
+                      .withDeadlineAfter(RAISE_MAX)
+                      .raiseFeatureLevel(RaiseFeatureLevelRequest.getDefaultInstance()))
+              .getLevel();
+      System.out.printf("The cluster is at feature level %d.%n", level);
+      return 0;
+    } catch (IOException failed) {
+      if (failed.getCause() instanceof StatusRuntimeException refused
+          && refused.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
+        return Commands.fail(
+            "cannot raise the feature level: the member at %s supports only level 1; upgrade every member first"
+                .formatted(url));
+      }
+      throw failed;
+    }
+  }
+
+  private Connection connect(URI url) {
+    Endpoints all = cluster.endpoints();
+    return new Connection(
+        url.toString(), new Endpoints(List.of(url), all.credentials(), all.serverName()));
+  }
+}
