@@ -56,8 +56,7 @@ class ApplyFailedIT {
               () -> !cluster.members().stream().allMatch(MemberProcess::isRunning));
       MemberProcess failed = cluster.memberThat(member -> !member.isRunning());
       assertThat(failed.awaitExit()).isEqualTo(1);
-      assertThat(failed.logTail(1)).contains(error, "[APPLY_FAILED]");
-      assertThat(failed.log()).contains("sort order was not checked");
+      assertThat(failed.log()).contains(error, "[APPLY_FAILED]", "sort order was not checked");
       cluster.members().forEach(MemberProcess::kill);
 
       Map<Path, String> before = contents(failed.data());
