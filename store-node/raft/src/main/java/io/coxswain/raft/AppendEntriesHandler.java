@@ -80,6 +80,7 @@ final class AppendEntriesHandler {
     if (index > core.log.lastIndex()) {
       // We acknowledged more than we hold: this disk has lost what it promised to keep. Who opened
       // the disk decides whether to go on; taking the leader's word would be worse.
+      core.lostIndex = index;
       core.ignore();
       return;
     }

@@ -44,6 +44,9 @@ final class Core {
   private List<Long> rankedLast = List.of();
   private long ignoredMessages;
 
+  /// See [RaftNode#lostIndex()].
+  long lostIndex;
+
   Core(RaftConfig config, Recovered recovered, RandomSource random, long nowNanos) {
     this.config = config;
     this.random = random;

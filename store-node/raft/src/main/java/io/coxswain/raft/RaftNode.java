@@ -98,6 +98,11 @@ public final class RaftNode {
     return core.role() instanceof Leader leader ? leader.peers.quorumContactGapNanos() : 0;
   }
 
+  /// An index that this member has acknowledged, according to a leader's heartbeat, and that was missing from its log; 0 if there was none.
+  public long lostIndex() {
+    return core.lostIndex;
+  }
+
   /// Whether this member is a quorum by itself.
   public boolean isOnlyVoter() {
     return core.conf().voters().size() == 1 && core.conf().isVoter(core.id());

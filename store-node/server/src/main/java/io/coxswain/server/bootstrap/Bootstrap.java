@@ -7,6 +7,7 @@ import io.coxswain.server.config.NodeConfig;
 import io.coxswain.server.contract.Membership.Member;
 import io.coxswain.server.membership.MemberList;
 import io.coxswain.server.wal.LogIdentity;
+import io.coxswain.server.wal.RecoveredLog;
 import io.coxswain.server.wal.WriteAheadLog;
 import io.coxswain.server.world.Disk;
 import io.coxswain.server.world.Randomness;
@@ -37,12 +38,14 @@ public final class Bootstrap {
 
   private final WalBootstrap origin;
   private final DirectoryId mark;
+  private final SetBackMarker setBack;
   private final NodeConfig config;
   private final UrlComparison urls;
 
   public Bootstrap(Disk disk, NodeConfig config, Randomness randomness, UrlComparison urls) {
     this.origin = new WalBootstrap(disk);
     this.mark = new DirectoryId(disk, randomness);
+    this.setBack = new SetBackMarker(disk);
     this.config = config;
     this.urls = urls;
   }
@@ -50,7 +53,7 @@ public final class Bootstrap {
   /// Who this member is, and what is still to be done before it may take part.
   ///
   /// @param others addresses of the members to ask first; empty if there is nothing to ask
-  /// @param answersNeeded how many of them must have answered, to each of the two questions
+  /// @param answersNeeded how many of them must have answered, to each of the two questions; 0 after a restore
   /// @param genesisMember one of those that the cluster was founded with
   /// @param known whom a joiner can talk to before its own log tells it; else empty
   /// @param founder detects that the founder of a single-member cluster has lost its disk
@@ -102,6 +105,7 @@ public final class Bootstrap {
   /// @param census asks members of a running cluster, if this one joins it
   public Plan plan(Census census) throws IOException, InterruptedException {
     if (origin.exists()) {
+      setBack.requireAbsent();
       WriteAheadLog.Opened opened = origin.reopen(config);
       MemberList known = MemberList.EMPTY;
       if (opened.recovered().lastIndex() == 0) {
@@ -114,7 +118,7 @@ public final class Bootstrap {
       }
       return new Plan(
           opened.recovered().identity(),
-          List.of(),
+          isNewlyRestored(opened.recovered()) ? listedOthers() : List.of(),
           0,
           false,
           known,
@@ -131,6 +135,11 @@ public final class Bootstrap {
       }
       case EXISTING -> joins(own, census);
     };
+  }
+
+  /// A restore leaves a log that begins at a snapshot, in term 1. The first election ends that term.
+  private static boolean isNewlyRestored(RecoveredLog log) {
+    return log.snapshot().index() > 0 && log.hardState().term() == 1;
   }
 
   /// Whoever starts a member under another one's name is stopped here.

@@ -3,6 +3,7 @@ package io.coxswain.server.bootstrap;
 import io.coxswain.api.peer.RecallReply;
 import io.coxswain.api.peer.RecallRequest;
 import io.coxswain.api.peer.Recollection;
+import io.coxswain.raft.quorum.Quorum;
 import io.coxswain.server.config.ConfigRefused;
 import io.coxswain.server.fault.FaultCode;
 import io.coxswain.server.fault.StoreFault;
@@ -30,6 +31,7 @@ public final class RemotePeers implements Bootstrap.Census {
   public static final Duration CALLED_WITHIN = Duration.ofMillis(1200);
 
   private static final int ROUNDS_PER_NOTICE = 50;
+  private static final int BRIEF_ROUNDS_MAX = 3;
 
   private final MemberNetwork transport;
 
@@ -82,13 +84,46 @@ public final class RemotePeers implements Bootstrap.Census {
   /// registered its data directory. The founder of a single-member cluster has nobody to ask: it listens for a moment whether somebody
   /// calls it who can't be there ([SingleMemberGuard]), so that no client is served if it has lost its disk.
   ///
-  /// @throws StoreFault if one of them remembers it: its data directory should not be empty
+  /// @throws StoreFault if one of them remembers it: its data directory should not be empty; or if it was restored beside its running cluster
   public void admit(Bootstrap.Plan plan) throws IOException, InterruptedException {
     if (plan.answersNeeded() > 0) {
       ask(plan, plan.question());
       ask(plan, plan.registration());
     } else if (plan.foundsAlone()) {
       Thread.sleep(CALLED_WITHIN.toMillis());
+    } else if (!plan.others().isEmpty()) {
+      requireNoOtherCluster(plan, askBriefly(plan.others()));
+    }
+  }
+
+  /// The responses of the addresses that are up. A host that is down delays the start by a few rounds at most.
+  private List<RecallReply> askBriefly(List<List<URI>> addresses) throws InterruptedException {
+    RepeatedRecall recall = recall(addresses, RecallRequest.getDefaultInstance());
+    List<RecallReply> replies = recall.round();
+    for (int round = 1; round < BRIEF_ROUNDS_MAX && recall.isWaiting(); round++) {
+      replies = recall.round();
+    }
+    return replies;
+  }
+
+  /// A restore creates a new cluster. If the old one still runs at so many of its addresses that no quorum is left, somebody has restored
+  /// one member to repair it.
+  private static void requireNoOtherCluster(Bootstrap.Plan plan, List<RecallReply> replies) {
+    List<RecallReply> foreign =
+        replies.stream()
+            .filter(reply -> reply.getClusterId() != plan.identity().clusterId())
+            .toList();
+    int members = plan.others().size() + 1;
+    if (members - foreign.size() < Quorum.of(members)) {
+      throw new StoreFault(
+          FaultCode.DATA_SET_BACK,
+          "This member was restored from a snapshot and cannot join its running cluster",
+          "a restore creates the new cluster %x, and %d of the other members belong to cluster %x"
+              .formatted(
+                  plan.identity().clusterId(), foreign.size(), foreign.getFirst().getClusterId()),
+          "To repair this member, remove it from the cluster and add a new one with an empty data"
+              + " directory. To restore the whole cluster, stop all members, restore each from"
+              + " the same file and start them.");
     }
   }
 

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 /// One request of a starting member, which it repeats to the same addresses until enough have responded.
@@ -71,6 +72,11 @@ final class RepeatedRecall {
       }
     }
     failures.add(address + ": no response yet");
+  }
+
+  /// Whether an address has neither responded nor failed yet.
+  boolean isWaiting() {
+    return attempts.values().stream().anyMatch(made -> made.stream().noneMatch(Future::isDone));
   }
 
   /// Why addresses have not responded, in parentheses for the end of a message; empty if all have.

@@ -63,6 +63,9 @@ public final class ConsensusLoop implements Lane<ConsensusEvent> {
     /// The state is to be replaced by a snapshot whose files are here.
     void installSnapshot(SnapshotMeta meta);
 
+    /// The leader knows that this member has acknowledged an entry that its log lacks. The member must not go on.
+    void onLostEntry(long leader, long index);
+
     /// Role, term or leader changed.
     void onConsensus(ConsensusView view);
 
@@ -228,6 +231,9 @@ public final class ConsensusLoop implements Lane<ConsensusEvent> {
     long gapBefore = answer ? raft.quorumContactGapNanos() : 0;
     long stepBefore = steppedAtNanos;
     step(input);
+    if (raft.lostIndex() > 0 && input instanceof Input.Receive(Message.Heartbeat beat)) {
+      outlets.onLostEntry(beat.from(), raft.lostIndex());
+    }
     outlets.onInput(input, steppedAtNanos);
     if (answer && !raft.isOnlyVoter()) {
       // The core's time had stood still since its last step.

@@ -3,6 +3,8 @@ package io.coxswain.server.node;
 import io.coxswain.raft.Timing;
 import io.coxswain.server.apply.ApplyObserver;
 import io.coxswain.server.apply.WorkObserver;
+import io.coxswain.server.bootstrap.SetBackGuard;
+import io.coxswain.server.bootstrap.SetBackMarker;
 import io.coxswain.server.config.NodeConfig;
 import io.coxswain.server.consensus.ConsensusEvent;
 import io.coxswain.server.consensus.ConsensusLoop;
@@ -68,6 +70,7 @@ public final class MemberCore {
   public record Running(
       long memberId,
       long clusterId,
+      SetBackGuard.Start logAtStart,
       AppliedState state,
       PendingCalls pending,
       Mailbox<ConsensusEvent> consensusBox,
@@ -97,6 +100,8 @@ public final class MemberCore {
       WriteAheadLog.Opened log,
       Outside outside)
       throws IOException {
+    // Read first, because the Raft core takes over the entries.
+    SetBackGuard.Start logAtStart = SetBackGuard.Start.of(log.recovered());
     LateWatchFeed watchers = new LateWatchFeed();
     RecoveredMember found =
         RecoveredMember.read(world, lanes, config, log.recovered(), watchers, outside);
@@ -113,6 +118,7 @@ public final class MemberCore {
         new Running(
             found.memberId(),
             log.recovered().identity().clusterId(),
+            logAtStart,
             found.state(),
             found.pending(),
             lanes.consensus(),
@@ -161,6 +167,7 @@ public final class MemberCore {
         new ApplierDoor(lanes.applier(), () -> state.standing().index()),
         outside.peers(),
         notifier,
+        new SetBackMarker(world.disk()),
         new ReadyHandler.Witnesses(outside.measured(), leaders, world.memory()));
   }
 

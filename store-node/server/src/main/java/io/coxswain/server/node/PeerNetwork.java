@@ -4,6 +4,8 @@ import io.coxswain.server.bootstrap.Bootstrap;
 import io.coxswain.server.bootstrap.BootstrapAnswers;
 import io.coxswain.server.bootstrap.DirectoryIds;
 import io.coxswain.server.bootstrap.RemotePeers;
+import io.coxswain.server.bootstrap.SetBackGuard;
+import io.coxswain.server.bootstrap.SetBackMarker;
 import io.coxswain.server.config.NodeConfig;
 import io.coxswain.server.disk.DataLayout;
 import io.coxswain.server.fault.StoreFault;
@@ -91,6 +93,7 @@ final class PeerNetwork {
                 new PeerRequests(
                     answers(nobody, BootstrapAnswers.Origin.NOBODY, _ -> {}),
                     new IncomingSnapshots(new StateDirectory(world.disk()), _ -> {}),
+                    setBackGuard(_ -> {}),
                     () -> {}))) {
       return new RemotePeers(transport).find(addresses);
     }
@@ -105,7 +108,12 @@ final class PeerNetwork {
     return new PeerRequests(
         answers(identity(plan), BootstrapAnswers.Origin.of(plan), onLost),
         new IncomingSnapshots(new StateDirectory(world.disk()), check),
+        setBackGuard(onLost),
         onRemoved);
+  }
+
+  private SetBackGuard setBackGuard(Consumer<StoreFault> onSetBack) {
+    return new SetBackGuard(process.bootId(), new SetBackMarker(world.disk()), onSetBack);
   }
 
   private BootstrapAnswers answers(

@@ -1,6 +1,7 @@
 package io.coxswain.server.node;
 
 import io.coxswain.api.error.WireError;
+import io.coxswain.api.peer.AppliedProgress;
 import io.coxswain.api.peer.ForwardReply;
 import io.coxswain.api.peer.ForwardRequest;
 import io.coxswain.api.peer.RecallReply;
@@ -8,6 +9,7 @@ import io.coxswain.api.peer.RecallRequest;
 import io.coxswain.raft.Input;
 import io.coxswain.raft.Message;
 import io.coxswain.server.bootstrap.BootstrapAnswers;
+import io.coxswain.server.bootstrap.SetBackGuard;
 import io.coxswain.server.consensus.ConsensusEvent;
 import io.coxswain.server.forward.ForwardCodec;
 import io.coxswain.server.forward.ForwardHandler;
@@ -18,7 +20,6 @@ import io.coxswain.server.version.FeatureLevel;
 import io.coxswain.server.world.Network.Purpose;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -27,16 +28,21 @@ import org.jspecify.annotations.Nullable;
 public final class PeerRequests implements PeerHandler {
   private final BootstrapAnswers bootstrap;
   private final IncomingSnapshots snapshots;
+  private final SetBackGuard setBack;
   private final Runnable onRemoved;
   private volatile @Nullable ForwardHandler forwarded;
   private volatile @Nullable Mailbox<ConsensusEvent> consensus;
-  private volatile LongSupplier appliedIndex = () -> 0;
   private volatile Supplier<FeatureLevel> level = () -> FeatureLevel.LOWEST;
 
   /// @param onRemoved told, perhaps several times, that a peer says that this member was removed
-  public PeerRequests(BootstrapAnswers bootstrap, IncomingSnapshots snapshots, Runnable onRemoved) {
+  public PeerRequests(
+      BootstrapAnswers bootstrap,
+      IncomingSnapshots snapshots,
+      SetBackGuard setBack,
+      Runnable onRemoved) {
     this.bootstrap = bootstrap;
     this.snapshots = snapshots;
+    this.setBack = setBack;
     this.onRemoved = onRemoved;
   }
 
@@ -58,7 +64,7 @@ public final class PeerRequests implements PeerHandler {
   public void open(MemberCore.Running core) {
     answerForwarded(core);
     bootstrap.open(() -> core.consensus().view().term(), core.state()::standing);
-    appliedIndex = () -> core.state().standing().index();
+    setBack.open(core.logAtStart(), () -> core.state().standing().index());
     consensus = core.consensusBox();
   }
 
@@ -131,12 +137,22 @@ public final class PeerRequests implements PeerHandler {
       snapshots.take(
           message,
           directory,
-          appliedIndex.getAsLong(),
+          appliedIndex(),
           discard -> lane.offer(new ConsensusEvent.OfferSnapshot(message, discard)));
       return CompletableFuture.completedFuture(null);
     } catch (IOException refused) {
       return CompletableFuture.failedFuture(refused);
     }
+  }
+
+  @Override
+  public long appliedIndex() {
+    return setBack.appliedIndex();
+  }
+
+  @Override
+  public void onRemembered(long peer, AppliedProgress progress) {
+    setBack.check(peer, progress);
   }
 
   @Override

@@ -5,6 +5,7 @@ import io.coxswain.raft.Message;
 import io.coxswain.raft.Ready;
 import io.coxswain.raft.RoleKind;
 import io.coxswain.raft.SnapshotMeta;
+import io.coxswain.server.bootstrap.SetBackMarker;
 import io.coxswain.server.consensus.ConsensusLoop;
 import io.coxswain.server.consensus.ConsensusView;
 import io.coxswain.server.contract.LeaderFeed;
@@ -27,6 +28,7 @@ final class ReadyHandler implements ConsensusLoop.Outlets {
   private final ApplierDoor applier;
   private final PeerLinks peers;
   private final LeadershipNotifier notifier;
+  private final SetBackMarker setBack;
   private final Witnesses witnesses;
 
   /// Who only looks on.
@@ -37,11 +39,13 @@ final class ReadyHandler implements ConsensusLoop.Outlets {
       ApplierDoor applier,
       PeerLinks peers,
       LeadershipNotifier notifier,
+      SetBackMarker setBack,
       Witnesses witnesses) {
     this.log = log;
     this.applier = applier;
     this.peers = peers;
     this.notifier = notifier;
+    this.setBack = setBack;
     this.witnesses = witnesses;
   }
 
@@ -86,6 +90,11 @@ final class ReadyHandler implements ConsensusLoop.Outlets {
   @Override
   public void installSnapshot(SnapshotMeta meta) {
     apply(new ApplierEvent.Install(meta));
+  }
+
+  @Override
+  public void onLostEntry(long leader, long index) {
+    throw setBack.record(leader, index);
   }
 
   @Override

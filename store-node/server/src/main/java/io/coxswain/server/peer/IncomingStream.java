@@ -105,7 +105,10 @@ final class IncomingStream implements StreamObserver<Envelope> {
 
   private void echo(Probe probe, long arrivedNanos) {
     Optional<LinkMeter> meter = service.meter(peer);
-    meter.ifPresent(known -> known.heard(arrivedNanos, probe.getSettling()));
+    meter.ifPresent(known -> {
+      known.heard(arrivedNanos, probe.getSettling());
+      service.progress().heard(peer, route.getBootId(), probe.getAppliedIndex());
+    });
     // An echo that can't leave now would measure the queue: the next probe will do.
     if (replies.isReady()) {
       replies.onNext(
@@ -130,7 +133,10 @@ final class IncomingStream implements StreamObserver<Envelope> {
     replies.onNext(
         Checksums.sealed(
             Envelope.newBuilder()
-                .setRoute(self.routeTo(peer).toBuilder().setCallerPort(origin.port()))));
+                .setRoute(
+                    self.routeTo(peer).toBuilder()
+                        .setCallerPort(origin.port())
+                        .setCallerProgress(service.progress().of(peer)))));
     if (purpose == Purpose.CONTROL) {
       origin.address().ifPresent(address -> service.callers().opened(peer, this, address));
     }

@@ -351,6 +351,7 @@ final class Link {
       broken(from, conflict.get());
       return;
     }
+    context.handler().onRemembered(peer, route.getCallerProgress());
     if (bootId != 0 && bootId != route.getBootId()) {
       listener.onGone();
     }

@@ -105,7 +105,11 @@ final class LinkConnection implements ClientResponseObserver<Envelope, Envelope>
   /// @param settling whether this member is starting or catching up
   int send(Envelope.Builder envelope, boolean probe, boolean settling, long nowNanos) {
     if (probe) {
-      envelope.setProbe(Probe.newBuilder().setSentNanos(nowNanos).setSettling(settling));
+      envelope.setProbe(
+          Probe.newBuilder()
+              .setSentNanos(nowNanos)
+              .setSettling(settling)
+              .setAppliedIndex(context.handler().appliedIndex()));
       unanswered.add(nowNanos);
       lastProbeNanos = nowNanos;
     }

@@ -8,6 +8,7 @@ import io.netty.channel.EventLoopGroup;
 /// Parts that all links of a member share.
 record LinkContext(
     PeerIdentity self,
+    PeerHandler handler,
     AddressBook addresses,
     CallerAddresses callers,
     PeerSettings settings,

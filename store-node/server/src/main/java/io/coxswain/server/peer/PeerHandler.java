@@ -1,5 +1,6 @@
 package io.coxswain.server.peer;
 
+import io.coxswain.api.peer.AppliedProgress;
 import io.coxswain.api.peer.ForwardReply;
 import io.coxswain.api.peer.ForwardRequest;
 import io.coxswain.api.peer.RecallReply;
@@ -38,6 +39,12 @@ public interface PeerHandler {
   /// out when the future completes: normally if consensus was told, else with the reason of the failure,
   /// [SnapshotDamaged] if the files are not what was once written.
   CompletableFuture<Void> onSnapshot(Message.InstallSnapshot message, String directory);
+
+  /// The last entry that this member has applied.
+  long appliedIndex();
+
+  /// A peer has accepted a stream, and says how far it remembers this member to have been. Blocks only to end the process.
+  void onRemembered(long peer, AppliedProgress progress);
 
   /// The feature level in force at this member.
   FeatureLevel featureLevel();

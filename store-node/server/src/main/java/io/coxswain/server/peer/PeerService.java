@@ -31,6 +31,7 @@ final class PeerService extends PeerGrpc.PeerImplBase {
   private final Consumer<Route> onCaller;
   private final LongFunction<Optional<LinkMeter>> meters;
   private final RateLimitedLog log;
+  private final ProgressMemory progress = new ProgressMemory();
 
   /// @param onCaller told who has opened a stream and is not turned away
   PeerService(
@@ -119,6 +120,10 @@ final class PeerService extends PeerGrpc.PeerImplBase {
   /// Empty: this member has no link to that one.
   Optional<LinkMeter> meter(long peer) {
     return meters.apply(peer);
+  }
+
+  ProgressMemory progress() {
+    return progress;
   }
 
   CallerAddresses callers() {

@@ -90,6 +90,7 @@ public final class PeerTransport implements MemberNetwork {
     this.context =
         new LinkContext(
             self,
+            handler,
             addresses,
             new CallerAddresses(),
             settings,
@@ -202,6 +203,7 @@ public final class PeerTransport implements MemberNetwork {
       }
     });
     questions.update(members);
+    service.progress().retain(members.keySet());
   }
 
   private Peer open(long id, List<URI> urls) {

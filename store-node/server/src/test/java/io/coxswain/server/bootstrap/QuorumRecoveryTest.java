@@ -129,6 +129,19 @@ class QuorumRecoveryTest {
   }
 
   @Test
+  void aMemberThatWasSetBackCanStillBeTheLastCopy() throws IOException {
+    SetBackMarker marker = new SetBackMarker(disk);
+    var _ = marker.record(genesis.idOf("b"), LAST + 1);
+
+    carryOut(Recovery.FORCE_NEW_CLUSTER);
+
+    marker.requireAbsent();
+    assertAlone(log());
+    assertThat(SetBackGuard.Start.of(log()).removed())
+        .containsExactlyInAnyOrder(genesis.idOf("b"), genesis.idOf("c"));
+  }
+
+  @Test
   void forceNewClusterCutsWhatIsNotKnownToBeCommittedAndKeepsTheClusterId() throws IOException {
     carryOut(Recovery.FORCE_NEW_CLUSTER);
 

@@ -1,6 +1,7 @@
 package io.coxswain.server.consensus;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.coxswain.api.error.WireError;
@@ -67,6 +68,20 @@ class ConsensusLoopTest {
             request.getHeader().getID(),
             new Proposals.Applied(2, 1, PutResponse.getDefaultInstance()));
     assertThat(alone.pending.requests().size()).isZero();
+  }
+
+  @Test
+  void aHeartbeatThatCommitsBeyondTheLogShowsThatAcknowledgedEntriesAreLost() {
+    LoopUnderTest member = new LoopUnderTest(1L, 2L, 3L);
+    Timing timing = new Timing(0, LoopUnderTest.SECOND / 10, LoopUnderTest.SECOND, 0);
+
+    assertThatThrownBy(
+            () -> {
+              member.hear(new Message.Heartbeat(2, 1, 3, 7, 1, timing, 0));
+              member.settle();
+            })
+        .hasMessage("member 2 knows of entry 7");
+    assertThat(member.sent).isEmpty();
   }
 
   @Test

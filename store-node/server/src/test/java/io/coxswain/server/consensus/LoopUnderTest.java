@@ -131,6 +131,11 @@ final class LoopUnderTest {
     }
 
     @Override
+    public void onLostEntry(long leader, long index) {
+      throw new IllegalStateException("member %d knows of entry %d".formatted(leader, index));
+    }
+
+    @Override
     public void onConsensus(ConsensusView view) {}
 
     @Override

@@ -4,6 +4,7 @@ import static io.coxswain.server.peer.PeerUnderTest.CLUSTER;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.coxswain.api.peer.AppliedProgress;
 import io.coxswain.api.peer.ForwardRequest;
 import io.coxswain.api.peer.RecallReply;
 import io.coxswain.api.peer.RecallRequest;
@@ -246,6 +247,25 @@ class PeerTransportTest {
                 .get(30, TimeUnit.SECONDS))
         .hasMessageContaining("member 2 was called, this is member 3");
     assertThat(one.transport.send(append(1, 10))).isFalse();
+  }
+
+  @Test
+  void aRestartedMemberHearsHowFarItHadApplied() throws Exception {
+    PeerUnderTest one = member(1, 11).listen();
+    PeerUnderTest two = member(2, 22).listen();
+    one.applied = 42;
+    two.connectTo(one);
+    one.connectTo(two);
+    one.awaitFigures(2, figures -> figures.samples() > 0);
+    one.transport.update(1, Map.of());
+
+    PeerUnderTest restarted = member(1, 12);
+    restarted.applied = 7;
+    restarted.connectTo(two);
+    restarted.await(Happening.Reachable.class);
+
+    assertThat(restarted.remembered)
+        .isEqualTo(AppliedProgress.newBuilder().setBootId(11).setIndex(42).build());
   }
 
   @Test

@@ -2,6 +2,7 @@ package io.coxswain.server.peer;
 
 import static java.util.Objects.requireNonNull;
 
+import io.coxswain.api.peer.AppliedProgress;
 import io.coxswain.api.peer.ForwardReply;
 import io.coxswain.api.peer.ForwardRequest;
 import io.coxswain.api.peer.RecallReply;
@@ -75,6 +76,8 @@ final class PeerUnderTest implements PeerHandler, AutoCloseable {
   private final BlockingQueue<Happening> happened = new LinkedBlockingQueue<>();
   private int port;
   volatile FeatureLevel level = FeatureLevel.LOWEST;
+  volatile long applied;
+  volatile AppliedProgress remembered = AppliedProgress.getDefaultInstance();
   volatile long removed;
   volatile long forgotten;
   volatile CompletableFuture<Void> snapshotVerdict = CompletableFuture.completedFuture(null);
@@ -211,6 +214,16 @@ final class PeerUnderTest implements PeerHandler, AutoCloseable {
   public CompletableFuture<Void> onSnapshot(Message.InstallSnapshot message, String directory) {
     happened.add(new Happening.Snapshot(message, directory));
     return snapshotVerdict;
+  }
+
+  @Override
+  public long appliedIndex() {
+    return applied;
+  }
+
+  @Override
+  public void onRemembered(long peer, AppliedProgress progress) {
+    remembered = progress;
   }
 
   @Override

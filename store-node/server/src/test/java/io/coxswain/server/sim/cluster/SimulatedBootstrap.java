@@ -7,6 +7,8 @@ import io.coxswain.server.bootstrap.Bootstrap;
 import io.coxswain.server.bootstrap.BootstrapAnswers;
 import io.coxswain.server.bootstrap.DirectoryIds;
 import io.coxswain.server.bootstrap.RemotePeers;
+import io.coxswain.server.bootstrap.SetBackGuard;
+import io.coxswain.server.bootstrap.SetBackMarker;
 import io.coxswain.server.config.NodeConfig;
 import io.coxswain.server.consensus.LeadershipRequests;
 import io.coxswain.server.disk.AtomicFile;
@@ -81,6 +83,12 @@ final class SimulatedBootstrap {
             new IncomingSnapshots(
                 new StateDirectory(guarded),
                 ModelStateStore.on(host.disk(), cluster.world().split())::verify),
+            new SetBackGuard(
+                self.bootId(),
+                new SetBackMarker(guarded),
+                fault -> {
+                  throw fault;
+                }),
             ends::removed),
         self,
         plan,

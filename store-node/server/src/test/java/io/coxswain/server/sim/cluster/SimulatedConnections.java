@@ -3,6 +3,7 @@ package io.coxswain.server.sim.cluster;
 import io.coxswain.server.peer.LinkFigures;
 import io.coxswain.server.peer.LinkMeter;
 import io.coxswain.server.peer.LinkObserver;
+import io.coxswain.server.peer.PeerIdentity;
 import io.coxswain.server.sim.SeededRandomness;
 import io.coxswain.server.sim.SimulatedNetwork;
 import java.net.URI;
@@ -171,6 +172,10 @@ final class SimulatedConnections {
     if (connection != null && isOver(connection)) {
       connection.broke();
     } else if (connection != null && cluster.canTalk(host.name(), connection.name)) {
+      PeerIdentity self = alive().identity;
+      lifeOf(id)
+          .ifPresent(other ->
+              other.progress.heard(self.memberId(), self.bootId(), alive().inbox.appliedIndex()));
       boolean peerSettling = lifeOf(id).filter(other -> other.links.isSettling()).isPresent();
       cluster
           .kernels()
@@ -236,6 +241,7 @@ final class SimulatedConnections {
       cluster.count(Mark.TOLD_OF_REMOVAL);
       alive().inbox.onRemoved();
     } else if (!standing.containsKey(id)) {
+      alive().inbox.onRemembered(id, other.get().progress.of(alive().identity.memberId()));
       stands(id, name, other.get().identity.bootId());
     }
   }

@@ -12,6 +12,7 @@ import io.coxswain.server.node.MemberCore;
 import io.coxswain.server.node.PeerClient;
 import io.coxswain.server.node.PeerRequests;
 import io.coxswain.server.peer.PeerIdentity;
+import io.coxswain.server.peer.ProgressMemory;
 import io.coxswain.server.sim.SimulatedClock;
 import io.coxswain.server.sim.SimulatedLanes;
 import java.util.Optional;
@@ -24,6 +25,7 @@ public final class SimulatedLife {
   private static final MemoryPlan SMALL_MEMORY = MemoryPlan.of(64 << 20, 1 << 20, 1 << 20);
 
   final Ledger memory = new Ledger(SMALL_MEMORY);
+  final ProgressMemory progress = new ProgressMemory();
   final SimulatedClock clock;
   public final SimulatedLanes lanes;
   final PeerRequests inbox;

@@ -1,0 +1,54 @@
+package io.coxswain.server.bootstrap;
+
+import io.coxswain.server.disk.AtomicFile;
+import io.coxswain.server.disk.DataLayout;
+import io.coxswain.server.fault.FaultCode;
+import io.coxswain.server.fault.StoreFault;
+import io.coxswain.server.world.Disk;
+import java.io.IOException;
+
+/// Records that this member has lost entries that it once had on disk. It may have lost votes too, so it must not vote again, even after
+/// the peer that knew better has restarted and forgotten.
+public final class SetBackMarker {
+  private final AtomicFile file;
+
+  public SetBackMarker(Disk disk) {
+    this.file = new AtomicFile(disk, DataLayout.MEMBER, "set-back");
+  }
+
+  /// Writes the marker, and returns the fault that must end this process.
+  ///
+  /// @param index an entry that `peer` knows this member to have had
+  public StoreFault record(long peer, long index) {
+    String evidence = "member %x remembers that it had Raft log entry %d".formatted(peer, index);
+    StoreFault fault = fault(evidence);
+    try {
+      file.replace(evidence);
+    } catch (IOException unwritable) {
+      fault.addSuppressed(unwritable);
+    }
+    return fault;
+  }
+
+  /// @throws StoreFault `DATA_SET_BACK` if an earlier process wrote the marker
+  void requireAbsent() throws IOException {
+    if (file.exists()) {
+      throw fault(file.text());
+    }
+  }
+
+  /// A quorum recovery accepts the loss of entries, and starts a term in which nobody else votes.
+  void clear() throws IOException {
+    file.delete();
+  }
+
+  private static StoreFault fault(String evidence) {
+    return new StoreFault(
+        FaultCode.DATA_SET_BACK,
+        "This member's data directory was set back to an older copy, or its disk lost synced"
+            + " writes",
+        evidence,
+        "It must not vote again. Remove it from the cluster and add a new member with an empty data"
+            + " directory.");
+  }
+}
