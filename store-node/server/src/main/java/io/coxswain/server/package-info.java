@@ -41,7 +41,7 @@
 /// | `mvcc.index` | the in-memory key index | keys memory |
 /// | `keys` | ranges of keys |  |
 /// | `bbolt` | the file format of etcd's database | world |
-/// | `rocks` | `StateStore` on RocksDB | platform world |
+/// | `rocks` | `StateStore` on RocksDB | platform fault world |
 /// | `version` | feature levels and data formats | disk fault world |
 /// | `disk` | the data directory | world |
 /// | `tls` | TLS contexts and checks of client and peer certificates | grpc config world |

@@ -78,6 +78,7 @@ final class RocksStateStore implements StateStore {
       return new RocksStateStore(root, db, handles, owned, tuning.compacts());
     } catch (RocksDBException e) {
       closeAll(owned);
+      OpenFailures.throwIfIntact(directory, e);
       throw failed("open the state in " + directory, e);
     }
   }
