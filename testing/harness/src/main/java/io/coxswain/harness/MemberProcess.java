@@ -6,6 +6,8 @@ import io.coxswain.api.admin.DescribeRequest;
 import io.coxswain.api.admin.SpaceStatus;
 import io.coxswain.api.etcd.AlarmMember;
 import io.coxswain.api.etcd.AlarmRequest;
+import io.coxswain.api.etcd.AuthGrpc;
+import io.coxswain.api.etcd.AuthenticateRequest;
 import io.coxswain.api.etcd.ClusterGrpc;
 import io.coxswain.api.etcd.HashKVRequest;
 import io.coxswain.api.etcd.HashKVResponse;
@@ -35,6 +37,7 @@ public final class MemberProcess extends StoreProcess {
 
   private final Path data;
   private final int clientPort;
+  private final TokenHeader token = new TokenHeader();
   private final ManagedChannel channel;
   private volatile Duration callTimeout = Duration.ofSeconds(20);
 
@@ -54,12 +57,30 @@ public final class MemberProcess extends StoreProcess {
         Stream.concat(Stream.of("--name=" + name, "--data-dir=" + data), flags.stream()).toList());
     this.data = data;
     this.clientPort = clientPort;
-    this.channel = connect(clientPort);
+    this.channel = connect();
   }
 
   /// Opens a channel that never retries a call, so that a test sees every failure. The caller closes it.
   public static ManagedChannel connect(int port) {
-    return NettyChannelBuilder.forAddress("127.0.0.1", port).usePlaintext().disableRetry().build();
+    return channelTo(port).build();
+  }
+
+  /// As [#connect(int)], to this member and with the token of [#logIn(String, String)].
+  public ManagedChannel connect() {
+    return channelTo(clientPort).intercept(token).build();
+  }
+
+  private static NettyChannelBuilder channelTo(int port) {
+    return NettyChannelBuilder.forAddress("127.0.0.1", port).usePlaintext().disableRetry();
+  }
+
+  /// Authenticates, and sends the token with all later calls. Only a JWT stays valid when the member restarts.
+  public void logIn(String user, String password) {
+    token.set(
+        auth()
+            .authenticate(
+                AuthenticateRequest.newBuilder().setName(user).setPassword(password).build())
+            .getToken());
   }
 
   /// Opens a channel for many calls that may leave their responses unread. Its flow-control window is small, because unread bytes
@@ -126,8 +147,16 @@ public final class MemberProcess extends StoreProcess {
     return MaintenanceGrpc.newBlockingStub(channel).withDeadlineAfter(callTimeout);
   }
 
+  public AuthGrpc.AuthBlockingStub auth() {
+    return AuthGrpc.newBlockingStub(channel).withDeadlineAfter(callTimeout);
+  }
+
   public AdminGrpc.AdminBlockingStub admin() {
     return AdminGrpc.newBlockingStub(channel).withDeadlineAfter(callTimeout);
+  }
+
+  public StoreContent content() {
+    return new StoreContent(channel);
   }
 
   public StatusResponse status() {

@@ -2,6 +2,8 @@
 ///
 /// - [StoreProcess] runs the packaged launcher, which `./mvnw package` builds. [MemberProcess] is a store process that serves as a
 ///   member, with a gRPC client. [ProcessCluster] is several members that know each other.
+/// - [Release] is a line of `RELEASES`, and builds that release's launcher. [StoreContent] reads all that a member stores, for
+///   comparisons between versions.
 /// - [FreePorts] reserves loopback ports, also against other test processes.
 /// - [Poller] waits for a condition, and fails early when a process exits unexpectedly.
 /// - [Relay] forwards TCP connections to a member's peer port, and cuts, delays or resets them as [LinkRules] says. [PeerDelay]

@@ -1,7 +1,6 @@
 package io.coxswain.trials.scenario;
 
 import io.coxswain.harness.HarnessFailure;
-import io.coxswain.harness.MemberProcess;
 import io.coxswain.harness.Programs;
 import io.coxswain.history.KvHistory;
 import io.coxswain.history.LeaseHistory;
@@ -94,14 +93,14 @@ public final class Chaos {
       members.startAll();
       members.cluster().settle();
       report.say("the members have settled");
-      List<Integer> ports = members.all().stream().map(MemberProcess::clientPort).toList();
       KvHistory history = new KvHistory();
       LeaseHistory leases = new LeaseHistory();
       Chronicle chronicle = new Chronicle();
-      Clients clients = new Clients(ports, LOAD, history);
-      Watchers watchers = new Watchers(ports, WATCHERS, history);
-      PassingWatches passing = new PassingWatches(ports, PASSERS_BY, LOAD.prefix(), history);
-      LeaseHolders holders = new LeaseHolders(ports, LEASE_HOLDERS, leases);
+      Clients clients = new Clients(members.all(), LOAD, history);
+      Watchers watchers = new Watchers(members.all(), WATCHERS, history);
+      PassingWatches passing =
+          new PassingWatches(members.all(), PASSERS_BY, LOAD.prefix(), history);
+      LeaseHolders holders = new LeaseHolders(members.all(), LEASE_HOLDERS, leases);
       try (clients;
           watchers;
           passing;

@@ -142,12 +142,11 @@ public final class PowerLoss {
   ///
   /// @param replacing whether a member is replaced before, under the same load
   private long cycle(String name, boolean replacing) throws Exception {
-    List<Integer> ports = members.all().stream().map(MemberProcess::clientPort).toList();
     long first = members.cluster().settle() + 1;
     KvHistory history = new KvHistory();
     Clients clients =
         new Clients(
-            ports,
+            members.all(),
             new Clients.Load(name + "/", CLIENTS, KEYS, replacing ? REPLACING_PAUSE_MILLIS : 0),
             history);
     try (clients) {

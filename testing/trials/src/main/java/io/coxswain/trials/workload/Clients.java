@@ -1,6 +1,7 @@
 package io.coxswain.trials.workload;
 
 import io.coxswain.api.etcd.KVGrpc;
+import io.coxswain.harness.MemberProcess;
 import io.coxswain.history.KvHistory;
 import io.coxswain.history.kv.KeyState;
 import io.coxswain.history.kv.KvOperation;
@@ -37,12 +38,12 @@ public final class Clients implements AutoCloseable {
   public record Load(String prefix, int clients, int keys, long pauseMillis) {}
 
   /// Starts the clients.
-  public Clients(List<Integer> ports, Load load, KvHistory history) {
+  public Clients(List<MemberProcess> members, Load load, KvHistory history) {
     this.load = load;
     this.history = history;
     this.keys = new Keys(load.prefix(), load.keys());
     for (int i = 0; i < load.clients(); i++) {
-      Roaming roaming = new Roaming("client-" + i, ports, i);
+      Roaming roaming = new Roaming("client-" + i, members, i);
       crew.begin(roaming, () -> once(roaming));
     }
   }

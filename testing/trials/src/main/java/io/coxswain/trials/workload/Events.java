@@ -28,7 +28,7 @@ public final class Events {
     if (from > through) {
       return List.of();
     }
-    ManagedChannel channel = MemberProcess.connect(member.clientPort());
+    ManagedChannel channel = member.connect();
     try {
       Collector collector = new Collector(through);
       StreamObserver<WatchRequest> asking = WatchGrpc.newStub(channel).watch(collector);

@@ -9,6 +9,7 @@ import io.coxswain.api.etcd.LeaseKeepAliveResponse;
 import io.coxswain.api.etcd.LeaseRevokeRequest;
 import io.coxswain.api.etcd.PutRequest;
 import io.coxswain.api.etcd.RangeRequest;
+import io.coxswain.harness.MemberProcess;
 import io.coxswain.history.LeaseHistory;
 import io.coxswain.history.LeaseHistory.Renewal;
 import io.coxswain.history.LeaseHistory.Revocation;
@@ -36,10 +37,10 @@ public final class LeaseHolders implements AutoCloseable {
   private final LeaseHistory history;
 
   /// Starts the clients.
-  public LeaseHolders(List<Integer> ports, int holders, LeaseHistory history) {
+  public LeaseHolders(List<MemberProcess> members, int holders, LeaseHistory history) {
     this.history = history;
     for (int i = 0; i < holders; i++) {
-      Roaming roaming = new Roaming("holder-" + i, ports, i);
+      Roaming roaming = new Roaming("holder-" + i, members, i);
       crew.begin(roaming, () -> lifeOfALease(roaming));
     }
   }

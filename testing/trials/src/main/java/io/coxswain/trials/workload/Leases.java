@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.LongPredicate;
 
 /// What must be true of the leases of [LeaseHolders] in the end.
 public final class Leases {
@@ -25,13 +26,23 @@ public final class Leases {
   ///
   /// @throws TrialFailed if that takes too long
   public static void awaitEnd(ProcessCluster cluster) throws InterruptedException {
-    MemberProcess asked = cluster.members().getFirst();
-    var _ =
-        new Poller(cluster.members(), EXPIRY_MAX).await("all leases to expire", () -> end(asked));
+    awaitEnd(cluster, _ -> false);
   }
 
-  private static Seen<Integer> end(MemberProcess asked) {
-    int left = asked.lease().leaseLeases(LeaseLeasesRequest.getDefaultInstance()).getLeasesCount();
+  /// As [#awaitEnd(ProcessCluster)], but ignores the leases whose IDs are `kept`.
+  public static void awaitEnd(ProcessCluster cluster, LongPredicate kept)
+      throws InterruptedException {
+    MemberProcess asked = cluster.members().getFirst();
+    var _ =
+        new Poller(cluster.members(), EXPIRY_MAX)
+            .await("all leases to expire", () -> end(asked, kept));
+  }
+
+  private static Seen<Long> end(MemberProcess asked, LongPredicate kept) {
+    long left =
+        asked.lease().leaseLeases(LeaseLeasesRequest.getDefaultInstance()).getLeasesList().stream()
+            .filter(lease -> !kept.test(lease.getID()))
+            .count();
     return left == 0 ? new Seen.Found<>(left) : new Seen.NotYet<>(left + " live on");
   }
 

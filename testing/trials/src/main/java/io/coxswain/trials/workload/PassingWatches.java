@@ -2,6 +2,7 @@ package io.coxswain.trials.workload;
 
 import io.coxswain.api.etcd.WatchProgressRequest;
 import io.coxswain.api.etcd.WatchRequest;
+import io.coxswain.harness.MemberProcess;
 import io.coxswain.history.KvHistory;
 import io.coxswain.history.kv.Event;
 import io.coxswain.history.watch.KeyRange;
@@ -28,11 +29,11 @@ public final class PassingWatches implements AutoCloseable {
   private final KvHistory history;
 
   /// @param prefix of the keys of which they watch some
-  public PassingWatches(List<Integer> ports, int count, String prefix, KvHistory history) {
+  public PassingWatches(List<MemberProcess> members, int count, String prefix, KvHistory history) {
     this.prefix = prefix;
     this.history = history;
     for (int i = 0; i < count; i++) {
-      Passer passer = new Passer(new Roaming("passer-" + i, ports, i));
+      Passer passer = new Passer(new Roaming("passer-" + i, members, i));
       crew.begin(passer.roaming, passer::once);
     }
   }

@@ -8,15 +8,15 @@ import java.util.List;
 /// thread-safe.
 final class Roaming implements AutoCloseable {
   private final String name;
-  private final List<Integer> ports;
+  private final List<MemberProcess> members;
   private int life;
   private ManagedChannel channel;
 
   /// @param name of the client
-  /// @param first which of the ports it begins with; counted round and round
-  Roaming(String name, List<Integer> ports, int first) {
+  /// @param first which of the members it begins with; counted round and round
+  Roaming(String name, List<MemberProcess> members, int first) {
     this.name = name;
-    this.ports = List.copyOf(ports);
+    this.members = List.copyOf(members);
     this.life = first;
     this.channel = connect();
   }
@@ -38,7 +38,7 @@ final class Roaming implements AutoCloseable {
   }
 
   private ManagedChannel connect() {
-    return MemberProcess.connect(ports.get(life % ports.size()));
+    return members.get(life % members.size()).connect();
   }
 
   @Override

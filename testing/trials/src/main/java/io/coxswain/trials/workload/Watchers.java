@@ -1,5 +1,6 @@
 package io.coxswain.trials.workload;
 
+import io.coxswain.harness.MemberProcess;
 import io.coxswain.history.KvHistory;
 import io.coxswain.history.watch.KeyRange;
 import io.coxswain.history.watch.WatchRequest;
@@ -12,10 +13,10 @@ public final class Watchers implements AutoCloseable {
   private final KvHistory history;
   private final List<Watcher> watchers = new ArrayList<>();
 
-  public Watchers(List<Integer> ports, int count, KvHistory history) {
+  public Watchers(List<MemberProcess> members, int count, KvHistory history) {
     this.history = history;
     for (int i = 0; i < count; i++) {
-      Watcher watcher = new Watcher(new Roaming("watcher-" + i, ports, i));
+      Watcher watcher = new Watcher(new Roaming("watcher-" + i, members, i));
       watchers.add(watcher);
       watcher.begin();
     }
