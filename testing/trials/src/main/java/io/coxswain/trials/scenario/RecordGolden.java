@@ -1,0 +1,176 @@
+package io.coxswain.trials.scenario;
+
+import io.coxswain.api.etcd.CompactionRequest;
+import io.coxswain.api.etcd.MemberAddRequest;
+import io.coxswain.api.etcd.MemberRemoveRequest;
+import io.coxswain.harness.FreePorts;
+import io.coxswain.harness.HarnessFailure;
+import io.coxswain.harness.MemberProcess;
+import io.coxswain.harness.ProcessCluster;
+import io.coxswain.harness.Release;
+import io.coxswain.trials.Report;
+import io.coxswain.trials.TrialFailed;
+import io.coxswain.trials.Workplace;
+import io.coxswain.trials.versions.BackupAgent;
+import io.coxswain.trials.versions.Build;
+import io.coxswain.trials.versions.GoldenZip;
+import io.coxswain.trials.versions.SampleData;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// Writes the golden files of a release with that release's binaries. `testing/golden/README.md` describes the files.
+public final class RecordGolden {
+  /// The member flushes its state store at this entry. The first round of writes ends before it, and the second before twice as many.
+  private static final int FLUSH_INDEX = 60;
+
+  /// RocksDB records the host name in every table file, so the member runs under a neutral one.
+  private static final List<String> NEUTRAL_HOST_NAME =
+      List.of(
+          "unshare",
+          "--map-root-user",
+          "--uts",
+          "sh",
+          "-c",
+          "hostname localhost && exec \"$@\"",
+          "sh");
+
+  /// The wording differs between releases.
+  private static final Pattern FLUSHED =
+      Pattern.compile("state flushed, log released|flushed the state store");
+
+  private static final String ENCRYPTION_KEY =
+      "The public test key of Coxswain's golden archives.\n";
+
+  private final Release release;
+  private final Build build;
+  private final Path home;
+  private final Path out;
+  private final MemberProcess member;
+
+  private RecordGolden(Release release, Path home, MemberProcess member)
+      throws IOException, InterruptedException {
+    this.release = release;
+    this.build = Build.of(release);
+    this.home = home;
+    this.out = Files.createDirectories(home.resolve("golden"));
+    this.member = member;
+  }
+
+  public static void main(String[] arguments) throws Exception {
+    Report report = new Report();
+    try {
+      Options options = new Options(arguments, Map.of("release", Release.last().version()));
+      Release release = Release.of(options.text("release"));
+      record(release);
+      report.say("wrote " + release.goldenFiles());
+    } catch (HarnessFailure failed) {
+      report.say("FAILED: " + failed.getMessage());
+      System.exit(1);
+    }
+  }
+
+  private static void record(Release release) throws IOException, InterruptedException {
+    Path target = release.goldenFiles();
+    if (Files.exists(target)) {
+      throw new TrialFailed(target + " exists. Remove it to record the files again.");
+    }
+    Path home = Workplace.fresh();
+    try (ProcessCluster cluster =
+        new ProcessCluster(
+            home,
+            List.of("default"),
+            List.of("--snapshot-count=" + FLUSH_INDEX, "--log-level=debug"))) {
+      Path files = new RecordGolden(release, home, cluster.member("default")).write();
+      Files.createDirectories(target.resolve("..").normalize());
+      Files.move(files, target);
+    }
+  }
+
+  /// Returns the directory with the finished files.
+  private Path write() throws IOException, InterruptedException {
+    member.useProgram(
+        Stream.concat(NEUTRAL_HOST_NAME.stream(), Stream.of(build.launcher().toString())).toList());
+    if (release.hasUsersAndBackups()) {
+      member.addFlag("--bcrypt-cost=4");
+    }
+    member.start();
+    member.awaitLeader();
+    writeUntilFlushed();
+    if (release.hasUsersAndBackups()) {
+      writeTailWithBackups();
+    } else {
+      writeTail();
+    }
+    Files.write(out.resolve("data.txt"), member.content().data(release.hasUsersAndBackups()));
+    Files.write(out.resolve("cluster.txt"), member.content().cluster());
+    member.kill();
+    if (flushes() != 1) {
+      throw new TrialFailed("The member flushed twice, so its WAL has no tail. Raise FLUSH_INDEX.");
+    }
+    GoldenZip.pack(member.data(), out.resolve("data-directory.zip"));
+    return out;
+  }
+
+  private void writeUntilFlushed() throws InterruptedException {
+    compact(SampleData.writeKeys(member, 1));
+    addAndRemoveLearner();
+    if (release.hasUsersAndBackups()) {
+      SampleData.enableAuth(member);
+    }
+    while (member.status().getRaftAppliedIndex() < FLUSH_INDEX) {
+      member.put("padding", "");
+    }
+    member.await("to flush its state store", () -> flushes() > 0);
+  }
+
+  private void writeTail() {
+    // The compaction keeps a part of the flushed history.
+    compact(member.readIndex() - 5);
+    var _ = SampleData.writeKeys(member, 2);
+  }
+
+  /// The agents take their snapshots first, so the archived Raft log holds the tail.
+  private void writeTailWithBackups() throws IOException, InterruptedException {
+    Path key = Files.writeString(out.resolve("encryption.key"), ENCRYPTION_KEY);
+    try (BackupAgent plain =
+            new BackupAgent(home.resolve("plain"), List.of(member), Optional.empty());
+        BackupAgent encrypted =
+            new BackupAgent(home.resolve("encrypted"), List.of(member), Optional.of(key))) {
+      plain.switchTo(build);
+      encrypted.switchTo(build);
+      SampleData.addReader(member, "bob");
+      member.logIn("root", SampleData.PASSWORD);
+      writeTail();
+      plain.awaitArchived(Instant.now());
+      encrypted.awaitArchived(Instant.now());
+      GoldenZip.pack(plain.archive(), out.resolve("archive-plain.zip"));
+      GoldenZip.pack(encrypted.archive(), out.resolve("archive-encrypted.zip"));
+    }
+  }
+
+  private void addAndRemoveLearner() {
+    MemberAddRequest add =
+        MemberAddRequest.newBuilder().addPeerURLs(FreePorts.url()).setIsLearner(true).build();
+    long id = member.cluster().memberAdd(add).getMember().getID();
+    var _ = member.cluster().memberRemove(MemberRemoveRequest.newBuilder().setID(id).build());
+  }
+
+  private void compact(long revision) {
+    var _ =
+        member
+            .kv()
+            .compact(
+                CompactionRequest.newBuilder().setRevision(revision).setPhysical(true).build());
+  }
+
+  private long flushes() {
+    return FLUSHED.matcher(member.log()).results().count();
+  }
+}
