@@ -1,0 +1,76 @@
+package io.coxswain.trials.scenario;
+
+import io.coxswain.harness.HarnessFailure;
+import io.coxswain.harness.MemberProcess;
+import io.coxswain.harness.Release;
+import io.coxswain.trials.Report;
+import io.coxswain.trials.Workplace;
+import io.coxswain.trials.versions.Build;
+import io.coxswain.trials.versions.ClusterFeatureLevel;
+import io.coxswain.trials.versions.MixedCluster;
+import io.coxswain.trials.versions.SampleData;
+import io.coxswain.trials.versions.UpgradeRun;
+import io.grpc.StatusRuntimeException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/// Upgrades a cluster of a release to this checkout. The last release is also rolled back, and bootstraps a cluster together with this
+/// checkout.
+///
+/// ```
+/// testing/trials/upgrade [--from VERSION]
+/// ```
+public final class Upgrade {
+  private Upgrade() {}
+
+  public static void main(String[] arguments) throws Exception {
+    Report report = new Report();
+    try {
+      Options options = new Options(arguments, Map.of("from", Release.last().version()));
+      run(Release.of(options.text("from")), report);
+      report.say("passed");
+    } catch (HarnessFailure | StatusRuntimeException failed) {
+      report.say(
+          "FAILED: %s%nThe data and logs are in %s"
+              .formatted(failed.getMessage(), Workplace.path()));
+      System.exit(1);
+    }
+  }
+
+  private static void run(Release release, Report report) throws IOException, InterruptedException {
+    Build old = Build.of(release);
+    Path home = Workplace.fresh();
+    boolean last = release.equals(Release.last());
+    try (UpgradeRun run = new UpgradeRun(release, old, home.resolve("upgrade"), report)) {
+      run.run(last);
+    }
+    if (last) {
+      bootstrapMixed(old, home.resolve("mixed"));
+      report.say("a cluster that both versions bootstrap stays at the feature level of " + old);
+    }
+  }
+
+  private static void bootstrapMixed(Build old, Path home)
+      throws IOException, InterruptedException {
+    Build main = Build.ofCheckout();
+    try (MixedCluster cluster = new MixedCluster(home, List.of())) {
+      cluster.bootstrap(old, main, main);
+      // Only a leader of this checkout would raise the level of a new cluster.
+      MemberProcess leader = cluster.members().getLast();
+      cluster.transferLeadership(leader);
+      AtomicInteger round = new AtomicInteger();
+      for (MemberProcess member : cluster.members()) {
+        var _ =
+            cluster.retry(
+                "writes through " + member.name(),
+                () -> SampleData.writeKeys(member, round.incrementAndGet()));
+      }
+      cluster.requireEqualHashes();
+      new ClusterFeatureLevel(cluster)
+          .require(ClusterFeatureLevel.supportedBy(cluster.members().getFirst()));
+    }
+  }
+}
