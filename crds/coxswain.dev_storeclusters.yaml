@@ -343,7 +343,8 @@ spec:
                   \ update."
                 properties:
                   digest:
-                    description: "Image digest. Set either tag or digest."
+                    description: "Image digest. Set either tag or digest. Set spec.version\
+                      \ to the version in that image."
                     maxLength: 71
                     pattern: "^sha256:[0-9a-f]{64}$"
                     type: "string"
@@ -376,7 +377,9 @@ spec:
                     minLength: 1
                     type: "string"
                   tag:
-                    description: "Image tag. Default: the cluster's version."
+                    description: "Image tag. A tag that is a version, such as 0.3.0,\
+                      \ is checked in place of spec.version. Default: the cluster's\
+                      \ version."
                     maxLength: 128
                     pattern: "^[A-Za-z0-9_][A-Za-z0-9._-]*$"
                     type: "string"
@@ -1155,6 +1158,15 @@ spec:
               update:
                 description: "Update strategy for changes that require a member restart."
                 properties:
+                  featureLevelSoak:
+                    description: "How long all members must run a new version before\
+                      \ the operator raises the feature level, such as 72h or 30m.\
+                      \ Raising it enables the version's new features and rules out\
+                      \ a rollback. 0s raises it as soon as all members are updated\
+                      \ and healthy. Never keeps the current level. Default: 24h."
+                    maxLength: 20
+                    pattern: "^(Never|[0-9]{1,4}h([0-9]{1,2}m)?([0-9]{1,2}s)?|[0-9]{1,5}m([0-9]{1,2}s)?|[0-9]{1,6}s)$"
+                    type: "string"
                   minStableSeconds:
                     default: 10
                     description: "How many seconds all members must be healthy before\
@@ -1186,10 +1198,10 @@ spec:
                 type: "object"
               version:
                 description: "Store version, which is also the image tag unless image\
-                  \ overrides it. A change causes a rolling update; upgrade one minor\
-                  \ version at a time. If empty, the operator records its own version\
-                  \ when it creates the cluster, so upgrading the operator does not\
-                  \ upgrade the cluster."
+                  \ overrides it. A change causes a rolling update; docs/upgrade.md\
+                  \ lists the allowed upgrades and rollbacks. If empty, the operator\
+                  \ records its own version when it creates the cluster, so upgrading\
+                  \ the operator does not upgrade the cluster."
                 maxLength: 64
                 pattern: "^([0-9]+\\.[0-9]+\\.[0-9]+(-[0-9A-Za-z.-]+)?)?$"
                 type: "string"
@@ -1727,6 +1739,37 @@ spec:
                           \ the operator's version when the cluster was created, or\
                           \ the last version rolled out to all members."
                         maxLength: 64
+                        type: "string"
+                    type: "object"
+                  featureLevel:
+                    description: "The feature level, which determines the data format\
+                      \ and how far the members can be rolled back (docs/upgrade.md)."
+                    properties:
+                      current:
+                        description: "The feature level in force."
+                        type: "integer"
+                      message:
+                        description: "When the supported level will be put in force,\
+                          \ or what prevents it."
+                        maxLength: 512
+                        type: "string"
+                      raiseAt:
+                        description: "The end of the soak time. From then on, the\
+                          \ operator raises the level as soon as all members are healthy."
+                        maxLength: 40
+                        type: "string"
+                      raising:
+                        description: "True if the operator is about to raise the level\
+                          \ or may have done so. Recorded before the request is sent."
+                        type: "boolean"
+                      supported:
+                        description: "The highest feature level that all members support."
+                        type: "integer"
+                      supportedSince:
+                        description: "The start of the soak time: when all members\
+                          \ first ran the target image and supported a higher level\
+                          \ than the current one."
+                        maxLength: 40
                         type: "string"
                     type: "object"
                   image:

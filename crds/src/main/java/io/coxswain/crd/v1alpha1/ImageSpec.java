@@ -22,9 +22,13 @@ public record ImageSpec(
             "Image registry and name, without a tag. Default: the operator's setting"
                 + " (coxswain/store-node).")
         @Size(min = 1, max = 255) @Nullable String repository,
-    @JsonPropertyDescription("Image tag. Default: the cluster's version.")
+    @JsonPropertyDescription(
+            "Image tag. A tag that is a version, such as 0.3.0, is checked in place of"
+                + " spec.version. Default: the cluster's version.")
         @Size(max = 128) @Pattern("^[A-Za-z0-9_][A-Za-z0-9._-]*$") @Nullable String tag,
-    @JsonPropertyDescription("Image digest. Set either tag or digest.")
+    @JsonPropertyDescription(
+            "Image digest. Set either tag or digest. Set spec.version to the version in that"
+                + " image.")
         @Size(max = 71) @Pattern("^sha256:[0-9a-f]{64}$") @Nullable String digest,
     @JsonPropertyDescription("Image pull policy. Default: IfNotPresent.")
         @Nullable PullPolicy pullPolicy,

@@ -74,9 +74,9 @@ public record StoreClusterSpec(
         @Min(0) @Max(9) @Nullable Integer replicas,
     @JsonPropertyDescription(
             "Store version, which is also the image tag unless image overrides it. A change causes"
-                + " a rolling update; upgrade one minor version at a time. If empty, the operator"
-                + " records its own version when it creates the cluster, so upgrading the operator"
-                + " does not upgrade the cluster.")
+                + " a rolling update; docs/upgrade.md lists the allowed upgrades and rollbacks. If"
+                + " empty, the operator records its own version when it creates the cluster, so"
+                + " upgrading the operator does not upgrade the cluster.")
         @Size(max = 64) @Pattern("^([0-9]+\\.[0-9]+\\.[0-9]+(-[0-9A-Za-z.-]+)?)?$") @Nullable String version,
     @JsonPropertyDescription("The store's container image. A change causes a rolling update.")
         @Nullable ImageSpec image,

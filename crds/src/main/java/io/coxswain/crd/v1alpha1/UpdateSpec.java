@@ -31,7 +31,19 @@ public record UpdateSpec(
             "Maintenance windows for restarts and volume migrations of healthy members, in UTC,"
                 + " such as 22:00-04:00 (daily), Sat 01:00-05:00 or Mon-Fri 02:00-03:00. Repairs do"
                 + " not wait for a window. Default: any time.")
-        @Size(max = 20) @Nullable List<@Size(max = 32) @Pattern(WINDOW) String> windows) {
+        @Size(max = 20) @Nullable List<@Size(max = 32) @Pattern(WINDOW) String> windows,
+    @JsonPropertyDescription(
+            "How long all members must run a new version before the operator raises the feature"
+                + " level, such as 72h or 30m. Raising it enables the version's new features and"
+                + " rules out a rollback. 0s raises it as soon as all members are updated and"
+                + " healthy. Never keeps the current level. Default: 24h.")
+        @Size(max = 20) @Pattern(SOAK) @Nullable String featureLevelSoak) {
+  /// The value of `featureLevelSoak` that keeps the current feature level.
+  public static final String NEVER = "Never";
+
+  static final String SOAK =
+      "^(Never|[0-9]{1,4}h([0-9]{1,2}m)?([0-9]{1,2}s)?|[0-9]{1,5}m([0-9]{1,2}s)?|[0-9]{1,6}s)$";
+
   /// The way of a spec that names none, as in the schema's defaults.
   public static final UpdateSpec STANDARD = new UpdateSpec(null, null, null);
 
@@ -42,6 +54,12 @@ public record UpdateSpec(
   static final String WINDOW = "^(" + DAY + "(-" + DAY + ")? )?" + TIME + "-" + TIME + "$";
 
   private static final int MIN_STABLE_SECONDS = 10;
+
+  /// With the default soak time.
+  public UpdateSpec(
+      @Nullable Type type, @Nullable Integer minStableSeconds, @Nullable List<String> windows) {
+    this(type, minStableSeconds, windows, null);
+  }
 
   /// Who restarts the members.
   public enum Type {

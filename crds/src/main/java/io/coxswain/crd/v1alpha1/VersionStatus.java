@@ -16,7 +16,17 @@ public record VersionStatus(
     @JsonPropertyDescription(
             "Recorded defaults for fields that the spec omits, so that an operator upgrade does not"
                 + " change them.")
-        @Nullable Defaults defaults) {
+        @Nullable Defaults defaults,
+    @JsonPropertyDescription(
+            "The feature level, which determines the data format and how far the members can be"
+                + " rolled back (docs/upgrade.md).")
+        @Nullable FeatureLevelStatus featureLevel) {
+
+  /// Without a feature level.
+  public VersionStatus(
+      @Nullable String current, String target, String image, @Nullable Defaults defaults) {
+    this(current, target, image, defaults, null);
+  }
 
   /// Stands in where the spec says nothing.
   @JsonIgnoreProperties(ignoreUnknown = true)
