@@ -329,7 +329,12 @@ final class KubernetesWriter {
         view, client.getKubernetesSerialization().convertValue(status, JsonNode.class));
   }
 
-  /// The same, without what the definition in the cluster doesn't know.
+  /// The status as it will be read back, which lacks the fields that an outdated CRD has rejected.
+  StoreClusterStatus asStored(ClusterNames names, StoreClusterStatus status) {
+    return definition.asStored(names, status);
+  }
+
+  /// Writes the status without the fields that the installed CRD lacks.
   UntypedStoreCluster writeStatus(ClusterView view, JsonNode json) {
     try {
       return applyStatus(view, definition.pruned(json));

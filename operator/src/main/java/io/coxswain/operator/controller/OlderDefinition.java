@@ -2,6 +2,10 @@ package io.coxswain.operator.controller;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.coxswain.crd.v1alpha1.StoreClusterStatus;
+import io.coxswain.operator.schema.StoreClusterReader;
+import io.coxswain.operator.view.ClusterNames;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
@@ -14,6 +18,8 @@ final class OlderDefinition {
   /// As structured-merge-diff writes them: `.status.members[name="config-0"].zone: field not declared in schema`.
   private static final Pattern UNKNOWN_FIELD =
       Pattern.compile("\\.status\\.([^\\s:]+): field not declared in schema");
+
+  private static final KubernetesSerialization JSON = new KubernetesSerialization();
 
   private final Set<String> unknown = ConcurrentHashMap.newKeySet();
 
@@ -33,6 +39,14 @@ final class OlderDefinition {
     JsonNode known = status.deepCopy();
     unknown.forEach(path -> remove(known, Arrays.asList(path.split("\\.", -1))));
     return known;
+  }
+
+  /// The status as the operator reads it back after writing it without the unknown fields.
+  StoreClusterStatus asStored(ClusterNames names, StoreClusterStatus status) {
+    return unknown.isEmpty()
+        ? status
+        : StoreClusterReader.status(names, pruned(JSON.convertValue(status, JsonNode.class)))
+            .status();
   }
 
   /// In every entry where a list is on the way.

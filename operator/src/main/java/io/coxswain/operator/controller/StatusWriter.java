@@ -30,7 +30,9 @@ final class StatusWriter {
   /// @return the StoreCluster as it is then; empty: nothing was written
   Optional<UntypedStoreCluster> write(ClusterView view, StoreClusterStatus status) {
     Ledger ledger = ledgers.computeIfAbsent(view.names(), _ -> new Ledger());
-    boolean worth = ledger.admits(StatusChange.between(view.status(), status), view.upMillis());
+    // A field that an outdated CRD drops would otherwise be a change at every reconcile.
+    StoreClusterStatus stored = kubernetes.asStored(view.names(), status);
+    boolean worth = ledger.admits(StatusChange.between(view.status(), stored), view.upMillis());
     return worth ? Optional.of(kubernetes.writeStatus(view, status)) : Optional.empty();
   }
 
