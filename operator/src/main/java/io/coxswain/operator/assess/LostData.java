@@ -57,6 +57,7 @@ public final class LostData {
 
   private static Optional<Loss> reported(PodView pod) {
     return pod.lastError()
+        .filter(_ -> !NewerFormat.isReported(pod))
         .flatMap(words -> CODE.matcher(words).results().reduce((_, last) -> last))
         .map(match -> match.group(1))
         .map(code -> new Loss(code, "has lost its data (%s)".formatted(code)));

@@ -6,16 +6,12 @@ import io.coxswain.crd.v1alpha1.VersionStatus;
 import io.coxswain.crd.v1alpha1.VersionStatus.Defaults;
 import io.coxswain.operator.view.ClusterView;
 import io.coxswain.operator.view.StatefulSetView;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// The version and the image that the spec asks for.
 public final class WantedVersion {
-  private static final Pattern MAJOR_AND_MINOR =
-      Pattern.compile("([0-9]{1,6})\\.([0-9]{1,6})\\..*");
-
   private static final Pattern REPOSITORY_AND_TAG = Pattern.compile("([^@]+):([^:/@]+)");
 
   private WantedVersion() {}
@@ -60,26 +56,18 @@ public final class WantedVersion {
             new Defaults(present.target(), defaults(present).repository()));
   }
 
-  /// Why the members can't be brought to it; empty: they can. Until all members run a newer version, nothing is written that the
-  /// older one can't read, so the way back is open for as long.
-  public static Optional<String> refusal(VersionStatus wanted) {
-    Matcher from = MAJOR_AND_MINOR.matcher(Optional.ofNullable(wanted.current()).orElse(""));
-    Matcher to = MAJOR_AND_MINOR.matcher(wanted.target());
-    if (!from.matches() || !to.matches()) {
-      return Optional.empty();
-    }
-    int minorFrom = Integer.parseInt(from.group(2));
-    int minorTo = Integer.parseInt(to.group(2));
-    if (!from.group(1).equals(to.group(1)) || minorTo > minorFrom + 1) {
-      return Optional.of(
-          "cannot upgrade from %s to %s: upgrade one minor version at a time, starting with %s.%d"
-              .formatted(wanted.current(), wanted.target(), from.group(1), minorFrom + 1));
-    }
-    return minorTo < minorFrom
-        ? Optional.of(
-            "cannot downgrade from %s to %s because the older version may not be able to read the data; set spec.version back to %s, or restore a backup into a new cluster"
-                .formatted(wanted.current(), wanted.target(), wanted.current()))
-        : Optional.empty();
+  /// Whether the spec asks for another image than the one in status.
+  public static boolean changesImage(ClusterView view) {
+    VersionStatus present = view.status().version();
+    return present != null && !of(view.spec(), present).image().equals(present.image());
+  }
+
+  /// The version in the image: its tag if that is a version. For a digest or another tag, the operator has to trust the target version.
+  public static String inImage(VersionStatus version) {
+    Matcher image = REPOSITORY_AND_TAG.matcher(version.image());
+    return image.matches() && Release.parse(image.group(2)).isPresent()
+        ? image.group(2)
+        : version.target();
   }
 
   private static VersionStatus resolve(

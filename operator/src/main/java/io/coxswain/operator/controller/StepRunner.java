@@ -67,6 +67,11 @@ final class StepRunner {
         case Step.ResizeStatefulSet(var present, int replicas) ->
             done(() -> kubernetes.resize(view.names(), present, replicas));
         case Step.SetVersion(VersionStatus version) -> new Outcome.VersionSet(version);
+        case Step.RaiseFeatureLevel(int level) ->
+            atLeader(
+                view,
+                leader -> store(view).raiseFeatureLevel(leader, level),
+                _ -> new Outcome.Done());
         case Step.UpdateTemplate(var present) -> retemplate(view, present);
         case Step.EvictPod(var pod) -> done(() -> kubernetes.evict(view.names(), pod));
         case Step.DeletePod(var pod) -> done(() -> kubernetes.delete(view.names(), pod));
@@ -118,6 +123,7 @@ final class StepRunner {
       case Step.UpdateTemplate _ -> Optional.of(Reason.TEMPLATE_CHANGED);
       case Step.EvictPod _, Step.DeletePod _ -> Optional.of(Reason.MEMBER_RESTARTED);
       case Step.SetTiming _ -> Optional.of(Reason.TIMING_CHANGED);
+      case Step.RaiseFeatureLevel _ -> Optional.of(Reason.FEATURE_LEVEL_RAISED);
       case Step.BeginRecovery _ -> Optional.of(Reason.RECOVERING_QUORUM);
       case Step.DeleteVolume _ -> Optional.of(Reason.VOLUME_DELETED);
       case Step.AdoptVolume _ -> Optional.of(Reason.VOLUME_ADOPTED);

@@ -80,6 +80,7 @@ public record RefusedObjects(Map<ObjectView.Key, String> words) {
           Step.OrderSwitch _,
           Step.ChangeUsers _,
           Step.SetVersion _,
+          Step.RaiseFeatureLevel _,
           Step.UpdateTemplate _,
           Step.RemoveMember _,
           Step.ChangePeerUrl _,

@@ -68,6 +68,9 @@ public sealed interface Step {
   /// Write into status which version and which image all members are to run.
   record SetVersion(VersionStatus version) implements Step {}
 
+  /// Raise the cluster's feature level, which rules out a rollback.
+  record RaiseFeatureLevel(int level) implements Step {}
+
   /// Make the StatefulSet's next pods from the present spec. No pod restarts because of it.
   record UpdateTemplate(StatefulSetView present) implements Step {}
 
@@ -144,6 +147,7 @@ public sealed interface Step {
           case OrphanPods _ -> "";
           case ResizeStatefulSet(StatefulSetView _, int replicas) -> "to " + replicas;
           case SetVersion(VersionStatus version) -> version.image();
+          case RaiseFeatureLevel(int level) -> "to " + level;
           case UpdateTemplate _ -> "";
           case EvictPod(PodView pod) -> pod.name();
           case DeletePod(PodView pod) -> pod.name();

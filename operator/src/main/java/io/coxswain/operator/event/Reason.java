@@ -1,6 +1,7 @@
 package io.coxswain.operator.event;
 
 import java.util.Arrays;
+import java.util.Locale;
 import java.util.stream.Collectors;
 
 /// Why something is so, in one word. The same word stands in conditions, Events and logs;
@@ -85,9 +86,11 @@ public enum Reason {
           + " restarted until you fix or revert the spec."),
   VERSION_REFUSED(
       Where.PROGRESSING_AND_SPEC,
-      "The members cannot go from their current version to spec.version: it is a downgrade, skips a"
-          + " minor version or changes the major version.",
-      "Set spec.version as the message says. The members keep running their current version."),
+      "The members cannot go to the version in spec.version or spec.image.tag: it skips a release,"
+          + " or it cannot read their data. See [upgrade](upgrade.md#version-skew).",
+      "Set the version as the message says. The members keep running their current version."),
+  RAISING_FEATURE_LEVEL(
+      Where.PROGRESSING, "The soak time is over, and the feature level is being raised.", "Wait."),
   TASK_IN_PROGRESS(
       Where.PROGRESSING,
       "A StoreTask is running or waiting. The message has the details.",
@@ -162,6 +165,11 @@ public enum Reason {
       Where.DEGRADED,
       "A member's container keeps exiting. The message has its termination message.",
       "Fix the cause in the message. See [troubleshooting](troubleshooting.md)."),
+  FORMAT_TOO_NEW(
+      Where.PROGRESSING_AND_DEGRADED,
+      "A member exits because a newer version wrote its data. The data is intact, and the operator"
+          + " does not replace the member.",
+      "Set spec.version and spec.image to the newer version again. Do not delete the PVC."),
   PODS_HINDERED(
       Where.DEGRADED,
       "A pod cannot be created, scheduled or started, for example because its image cannot be"
@@ -190,54 +198,20 @@ public enum Reason {
       Where.HEARTBEAT,
       "There are too few measurements, or there is no leader.",
       "Wait a minute. If this persists, check Available."),
-  DAMAGED_BYTES(
-      Where.FINDING,
-      "Messages between two members are corrupted in transit and rejected.",
-      "See [diagnosis](diagnosis.md#damagedbytes)."),
-  ONE_WAY_PATH(
-      Where.FINDING,
-      "A member cannot connect to another running member.",
-      "See [diagnosis](diagnosis.md#onewaypath)."),
-  SLOW_DISK(
-      Where.FINDING,
-      "A member's disk has slow fsyncs or stalls repeatedly.",
-      "See [diagnosis](diagnosis.md#slowdisk)."),
-  CPU_STARVED(
-      Where.FINDING,
-      "A member is CPU-throttled or is waiting for CPU.",
-      "See [diagnosis](diagnosis.md#cpustarved)."),
-  LONG_PAUSES(
-      Where.FINDING,
-      "A member's process pauses repeatedly.",
-      "See [diagnosis](diagnosis.md#longpauses)."),
-  PACKET_LOSS(
-      Where.FINDING,
-      "There is packet loss between two members.",
-      "See [diagnosis](diagnosis.md#packetloss)."),
-  NETWORK_SLOW(
-      Where.FINDING,
-      "The round-trip time between two members is high.",
-      "See [diagnosis](diagnosis.md#networkslow)."),
-  FLAPPING_MEMBER(
-      Where.FINDING,
-      "One member starts nearly all elections.",
-      "See [diagnosis](diagnosis.md#flappingmember)."),
-  NETWORK_JITTER(
-      Where.FINDING,
-      "The round-trip time between two members varies widely.",
-      "See [diagnosis](diagnosis.md#networkjitter)."),
-  OVERLOADED(
-      Where.FINDING,
-      "Client requests wait a long time in a member's queues.",
-      "See [diagnosis](diagnosis.md#overloaded)."),
+  DAMAGED_BYTES("Messages between two members are corrupted in transit and rejected."),
+  ONE_WAY_PATH("A member cannot connect to another running member."),
+  SLOW_DISK("A member's disk has slow fsyncs or stalls repeatedly."),
+  CPU_STARVED("A member is CPU-throttled or is waiting for CPU."),
+  LONG_PAUSES("A member's process pauses repeatedly."),
+  PACKET_LOSS("There is packet loss between two members."),
+  NETWORK_SLOW("The round-trip time between two members is high."),
+  FLAPPING_MEMBER("One member starts nearly all elections."),
+  NETWORK_JITTER("The round-trip time between two members varies widely."),
+  OVERLOADED("Client requests wait a long time in a member's queues."),
   UNKNOWN_DELAY(
-      Where.FINDING,
-      "Messages between two members are repeatedly late, and no measurement shows where.",
-      "See [diagnosis](diagnosis.md#unknowndelay)."),
+      "Messages between two members are repeatedly late, and no measurement shows where."),
   TIMING_TOO_TIGHT(
-      Where.FINDING,
-      "The leader comes close to losing contact with its quorum, and no measurement explains why.",
-      "See [diagnosis](diagnosis.md#timingtootight)."),
+      "The leader comes close to losing contact with its quorum, and no measurement explains why."),
   OTHER_FINDING(
       Where.FINDING,
       "Members that are newer than the operator report a finding that it does not know.",
@@ -391,6 +365,8 @@ public enum Reason {
   LEADER_MOVED(Where.EVENT, "Leadership was transferred. The message says why.", "Nothing."),
   TIMING_CHANGED(
       Where.EVENT, "The heartbeat interval and the election timeout were changed.", "Nothing."),
+  FEATURE_LEVEL_RAISED(
+      Where.EVENT, "The [feature level](upgrade.md#feature-levels) was raised.", "Nothing."),
   VOLUME_DELETED(
       Where.EVENT,
       "The PVC of a removed member, or a PVC that was never bound, was deleted.",
@@ -459,10 +435,19 @@ public enum Reason {
     this.nextAction = nextAction;
   }
 
+  /// A finding that has a section in `docs/diagnosis.md`.
+  Reason(String meaning) {
+    this.where = Where.FINDING;
+    this.meaning = meaning;
+    this.nextAction =
+        "See [diagnosis](diagnosis.md#%s)."
+            .formatted(name().replace("_", "").toLowerCase(Locale.ROOT));
+  }
+
   /// As conditions and Events spell it, such as `QuorumHealthy`.
   public String pascalCase() {
     return Arrays.stream(name().split("_", -1))
-        .map(word -> word.charAt(0) + word.substring(1).toLowerCase(java.util.Locale.ROOT))
+        .map(word -> word.charAt(0) + word.substring(1).toLowerCase(Locale.ROOT))
         .collect(Collectors.joining());
   }
 

@@ -7,6 +7,7 @@ enum Where {
   EARLY("Available, Progressing, Degraded, MembersUpToDate"),
   RESTING("Available, Progressing, Degraded"),
   PROGRESSING("Progressing"),
+  PROGRESSING_AND_DEGRADED("Progressing, Degraded"),
   PROGRESSING_AND_EVENT("Progressing, Event"),
   PROGRESSING_AND_PAUSED("Progressing, Paused"),
   PROGRESSING_AND_SPEC("Progressing, SpecAccepted"),

@@ -141,6 +141,7 @@ public final class Operations {
           Step.DeleteStatefulSet _,
           Step.OrphanPods _,
           Step.SetVersion _,
+          Step.RaiseFeatureLevel _,
           Step.UpdateTemplate _,
           Step.EvictPod _,
           Step.SetTiming _,

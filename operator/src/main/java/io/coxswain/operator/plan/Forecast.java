@@ -1,7 +1,6 @@
 package io.coxswain.operator.plan;
 
 import io.coxswain.crd.v1alpha1.UpdateSpec;
-import io.coxswain.crd.v1alpha1.VersionStatus;
 import io.coxswain.operator.assess.Encryption;
 import io.coxswain.operator.assess.MemoryUpdate;
 import io.coxswain.operator.assess.PlanSettings;
@@ -13,6 +12,7 @@ import io.coxswain.operator.decision.Rule;
 import io.coxswain.operator.decision.Situation;
 import io.coxswain.operator.decision.VolumeMigration;
 import io.coxswain.operator.event.Reason;
+import io.coxswain.operator.operation.FeatureLevelSoak;
 import io.coxswain.operator.operation.Restarts;
 import io.coxswain.operator.view.ClusterView;
 import io.coxswain.operator.view.LeaderView;
@@ -87,6 +87,12 @@ public final class Forecast {
       case ScaleByOne _ when spelledOut -> scaling();
       case ManageUsers _ when spelledOut && said.isPresent() ->
           other("create, update or delete users and their Secrets to match spec.auth", "");
+      case RaiseFeatureLevel _ ->
+          FeatureLevelSoak.due(view)
+              .ifPresent(level ->
+                  other(
+                      "raise the feature level to %d, which rules out a rollback".formatted(level),
+                      ""));
       case ConfigureSpace _ when said.isPresent() ->
           other("update the quota and compaction settings of all members, without a restart", "");
       default ->
@@ -130,10 +136,8 @@ public final class Forecast {
   }
 
   private List<String> outdated() {
-    VersionStatus present = view.status().version();
-    boolean otherImage =
-        present != null && !WantedVersion.of(view.spec(), present).image().equals(present.image());
-    Collection<PodView> pods = otherImage ? view.pods().values() : Rollout.of(view).outdated();
+    Collection<PodView> pods =
+        WantedVersion.changesImage(view) ? view.pods().values() : Rollout.of(view).outdated();
     return inTurn(
         pods.stream()
             .map(PodView::name)

@@ -43,6 +43,7 @@ public final class Planner {
           new ScaleByOne(),
           new PlaceLeader(),
           new ConfigureSpace(),
+          new RaiseFeatureLevel(),
           new AwaitSwitch(),
           new ReportInvalidSchedule());
 
@@ -107,6 +108,7 @@ public final class Planner {
     return situation.refused().stop(situation, act.step())
         ? situation.refused().told().orElse(act)
         : TerminatingVolumeGuard.check(situation.view(), act)
+            .or(() -> NewerFormatGuard.check(situation.view(), act))
             .orElseGet(() -> Refusals.orRest(situation.view(), act));
   }
 

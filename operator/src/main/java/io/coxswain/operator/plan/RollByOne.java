@@ -7,6 +7,7 @@ import io.coxswain.operator.assess.PodRevision;
 import io.coxswain.operator.assess.PodTrouble;
 import io.coxswain.operator.assess.Rollout;
 import io.coxswain.operator.assess.TerminatingVolumes;
+import io.coxswain.operator.assess.VersionGuard;
 import io.coxswain.operator.assess.WantedVersion;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.decision.Rule;
@@ -40,7 +41,7 @@ final class RollByOne implements Rule {
       return Optional.empty();
     }
     VersionStatus wanted = WantedVersion.of(view.spec(), present);
-    Optional<String> refusal = WantedVersion.refusal(wanted);
+    Optional<String> refusal = VersionGuard.refusal(view, wanted);
     if (refusal.isPresent()) {
       return Optional.of(new Decision.Blocked(Reason.VERSION_REFUSED, refusal.get()));
     }

@@ -21,7 +21,14 @@ import org.jspecify.annotations.Nullable;
 /// that is none. The rest is as sound as the records of the model promise.
 final class StatusCheck {
   private static final Set<String> TIMES =
-      Set.of("startedAt", "retryAt", "changedAt", "since", "lastTransitionTime");
+      Set.of(
+          "startedAt",
+          "retryAt",
+          "changedAt",
+          "since",
+          "lastTransitionTime",
+          "supportedSince",
+          "raiseAt");
 
   /// A later one can't be reckoned with.
   private static final Instant LAST_TIME = Instant.parse("9999-12-31T23:59:59Z");

@@ -4,6 +4,7 @@ import io.coxswain.crd.v1alpha1.RestoreSpec;
 import io.coxswain.operator.assess.CorruptAlarms;
 import io.coxswain.operator.assess.FailedEntries;
 import io.coxswain.operator.assess.Health;
+import io.coxswain.operator.assess.NewerFormat;
 import io.coxswain.operator.assess.QuorumMath;
 import io.coxswain.operator.backup.Imports;
 import io.coxswain.operator.backup.Restores;
@@ -119,6 +120,10 @@ final class AvailableCheck implements ConditionCheck {
               .formatted(failed.get().index(), FailedEntries.yaml(failed.get())));
     }
     if (answering < QuorumMath.quorum(voters)) {
+      Optional<String> newer = NewerFormat.describe(view);
+      if (newer.isPresent()) {
+        return Finding.no(Reason.QUORUM_LOST, newer.get());
+      }
       return Finding.no(
           Reason.QUORUM_LOST,
           "%d of %d voters respond, but a quorum needs %d; do not delete any PVC, and bring back %s; %s"

@@ -2,6 +2,7 @@ package io.coxswain.operator.status;
 
 import io.coxswain.operator.assess.CorruptAlarms;
 import io.coxswain.operator.assess.Health;
+import io.coxswain.operator.assess.NewerFormat;
 import io.coxswain.operator.assess.QuorumMath;
 import io.coxswain.operator.event.Reason;
 import io.coxswain.operator.view.ClusterView;
@@ -21,7 +22,8 @@ final class DegradedCheck implements ConditionCheck {
   public Finding check(StatusInput input) {
     ClusterView view = input.view();
     if (!input.bootstrapped()) {
-      return CrashLoops.finding(view)
+      return newerFormat(view)
+          .or(() -> CrashLoops.finding(view))
           .or(() -> hindered(view))
           .orElseGet(() -> Finding.no(Reason.BOOTSTRAPPING, "the initial members are starting"));
     }
@@ -30,10 +32,15 @@ final class DegradedCheck implements ConditionCheck {
     }
     return CorruptAlarms.describe(view)
         .map(alarm -> Finding.yes(Reason.CORRUPT, alarm))
+        .or(() -> newerFormat(view))
         .or(() -> CrashLoops.finding(view))
         .or(() -> input.health().map(health -> withLeader(view, health)))
         .or(() -> hindered(view))
         .orElseGet(() -> withoutLeader(view));
+  }
+
+  private static Optional<Finding> newerFormat(ClusterView view) {
+    return NewerFormat.describe(view).map(remedy -> Finding.yes(Reason.FORMAT_TOO_NEW, remedy));
   }
 
   private static Finding withLeader(ClusterView view, Health health) {

@@ -1,6 +1,7 @@
 package io.coxswain.operator.status;
 
 import io.coxswain.operator.assess.Rollout;
+import io.coxswain.operator.assess.VersionGuard;
 import io.coxswain.operator.assess.WantedVersion;
 import io.coxswain.operator.event.Reason;
 import io.coxswain.operator.view.ClusterView;
@@ -31,7 +32,7 @@ final class MembersUpToDateCheck implements ConditionCheck {
             Optional.of(WantedVersion.of(view.spec(), present))
                 .filter(wanted -> !WantedVersion.same(wanted, present)))
         .map(wanted ->
-            WantedVersion.refusal(wanted)
+            VersionGuard.refusal(view, wanted)
                 .map(refusal -> Finding.no(Reason.VERSION_REFUSED, refusal))
                 .orElseGet(() ->
                     Finding.no(Reason.ROLLING_OUT, "updating all members to " + wanted.image())));

@@ -9,6 +9,7 @@ import io.coxswain.operator.backup.Imports;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.decision.Step;
 import io.coxswain.operator.event.Reason;
+import io.coxswain.operator.operation.FeatureLevelSoak;
 import io.coxswain.operator.operation.Operations;
 import io.coxswain.operator.operation.Recoveries;
 import io.coxswain.operator.operation.Replacements;
@@ -120,6 +121,7 @@ public final class StatusAssembler {
         alike ? running.iterator().next() : latched.current(),
         latched.target(),
         latched.image(),
-        latched.defaults());
+        latched.defaults(),
+        FeatureLevelSoak.status(view));
   }
 }

@@ -2,6 +2,7 @@ package io.coxswain.operator.status;
 
 import io.coxswain.crd.v1alpha1.TimingSpec;
 import io.coxswain.operator.assess.LastKnownList;
+import io.coxswain.operator.assess.NewerFormat;
 import io.coxswain.operator.backup.Restores;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.event.Reason;
@@ -25,6 +26,7 @@ final class Summary {
   static final Set<Reason> MEMBER_FAULTS =
       Set.of(
           Reason.MEMBER_CRASH_LOOPING,
+          Reason.FORMAT_TOO_NEW,
           Reason.BELOW_QUORUM_MARGIN,
           Reason.MEMBERS_UNHEALTHY,
           Reason.PODS_HINDERED);
@@ -130,6 +132,7 @@ final class Summary {
         available.reason() == Reason.SPACE_EXCEEDED
             || available.reason() == Reason.CORRUPT
             || (available.reason() == Reason.QUORUM_LOST && CrashLoops.preventQuorum(view))
+            || (available.reason() == Reason.QUORUM_LOST && NewerFormat.describe(view).isPresent())
             || (earlier.isAnyOf(OUTAGES) && earlier.hasLasted(SELF_HEALING_MAX));
     return Optional.of(fault(available, permanent));
   }
@@ -142,6 +145,7 @@ final class Summary {
     Earlier earlier = Earlier.of(view, "Degraded");
     boolean permanent =
         degraded.reason() == Reason.MEMBER_CRASH_LOOPING
+            || degraded.reason() == Reason.FORMAT_TOO_NEW
             || (earlier.isAnyOf(MEMBER_FAULTS) && earlier.hasLasted(SELF_HEALING_MAX));
     return Optional.of(fault(degraded, permanent));
   }
@@ -169,7 +173,7 @@ final class Summary {
     if (REPAIRS.contains(decision.why())) {
       return notReady(ofDecision());
     }
-    return isBlocked()
+    return isBlocked() && !decision.text().equals(fault.message())
         ? notReady(Finding.no(fault.reason(), decision.text() + "; also, " + fault.message()))
         : new Verdict(
             Finding.no(fault.reason(), fault.message()),

@@ -4,6 +4,7 @@ import com.google.protobuf.Message;
 import io.coxswain.api.admin.AdminGrpc;
 import io.coxswain.api.admin.DescribeAuthRequest;
 import io.coxswain.api.admin.DescribeRequest;
+import io.coxswain.api.admin.RaiseFeatureLevelRequest;
 import io.coxswain.api.admin.TransferLeadershipRequest;
 import io.coxswain.api.etcd.KVGrpc;
 import io.coxswain.api.etcd.ResponseHeader;
@@ -139,6 +140,17 @@ public final class GrpcStoreAdmin implements StoreAdmin {
                     AdminGrpc.getConfigureSpaceMethod(),
                     Wire.request(settings))
                 .getSettings()));
+  }
+
+  @Override
+  public Answer<Integer> raiseFeatureLevel(Endpoint member, int level) {
+    return ask(() ->
+        call(
+                member,
+                deadlines.change(),
+                AdminGrpc.getRaiseFeatureLevelMethod(),
+                RaiseFeatureLevelRequest.newBuilder().setLevel(level).build())
+            .getLevel());
   }
 
   @Override

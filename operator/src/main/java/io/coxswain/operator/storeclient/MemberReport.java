@@ -10,6 +10,7 @@ import java.util.Optional;
 /// @param memberId itself
 /// @param name its name in the store: its pod
 /// @param version Coxswain's version it runs
+/// @param featureLevel what it supports, and what is in force at it
 /// @param raft its view of consensus
 /// @param links what it measured of its links, one per other member
 /// @param syncP99Nanos of its log's disk syncs
@@ -25,6 +26,7 @@ public record MemberReport(
     MemberId memberId,
     String name,
     String version,
+    FeatureLevel featureLevel,
     Raft raft,
     List<Link> links,
     long syncP99Nanos,
@@ -39,6 +41,11 @@ public record MemberReport(
     links = List.copyOf(links);
     plaintextClients = List.copyOf(plaintextClients);
   }
+
+  /// Both levels are at least 1.
+  ///
+  /// @param inForce as far as the member has applied its Raft log
+  public record FeatureLevel(int supported, int inForce) {}
 
   /// A member's view of consensus. `progress` is the leader's only, one per other member.
   ///

@@ -43,6 +43,9 @@ public interface StoreAdmin extends AutoCloseable {
   /// Sets what the member may hold, live. Answers what is in force then.
   Answer<SpaceSettings> configureSpace(Endpoint member, SpaceSettings settings);
 
+  /// Raises the cluster's feature level, which cannot be undone. Returns the level in force afterwards.
+  Answer<Integer> raiseFeatureLevel(Endpoint member, int level);
+
   /// All users and roles.
   Answer<AuthState> auth(Endpoint member);
 

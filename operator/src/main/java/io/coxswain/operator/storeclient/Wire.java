@@ -51,6 +51,9 @@ final class Wire {
         new MemberId(response.getIdentity().getMemberId()),
         response.getIdentity().getName(),
         cut(response.getIdentity().getVersion(), VERSION_CHARACTERS_MAX),
+        new MemberReport.FeatureLevel(
+            Math.max(1, response.getIdentity().getFeatureLevel()),
+            Math.max(1, response.getIdentity().getClusterFeatureLevel())),
         raft(response.getRaft()),
         response.getLinksList().stream().map(Wire::link).toList(),
         figure(response.getDisk().getFsyncP99Nanos()),

@@ -5,6 +5,7 @@ import io.coxswain.crd.v1alpha1.StoreTaskSpec;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus.Begun;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus.Phase;
 import io.coxswain.operator.assess.LostData;
+import io.coxswain.operator.assess.NewerFormat;
 import io.coxswain.operator.assess.QuorumMath;
 import io.coxswain.operator.assess.TerminatingVolumes;
 import io.coxswain.operator.decision.Decision;
@@ -170,6 +171,7 @@ record RecoverQuorumTask(StoreTaskSpec.RecoverQuorum asked) implements TaskAct {
             TerminatingVolumes.danger(view, pod)
                 + ", and a recovery restarts the survivor; see docs/runbooks/pvc-deleted.md")
         .findFirst()
+        .or(() -> NewerFormat.describe(view))
         .or(() -> silent.stream().flatMap(pod -> mayRun(view, pod).stream()).findFirst());
   }
 

@@ -4,7 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.coxswain.crd.v1alpha1.StoreClusterStatus;
+import io.coxswain.operator.model.ModelCluster;
+import io.coxswain.operator.model.ModelWorld;
+import io.coxswain.operator.status.StatusChange;
 import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class OlderDefinitionTest {
@@ -38,6 +45,29 @@ class OlderDefinitionTest {
                 {"ready": "3/3", "members": [{"name": "config-0"}, {"name": "config-1"}]}
                 """));
     assertThat(definition.learns(refusal)).as("the same again").isFalse();
+  }
+
+  @Test
+  void withoutTheFeatureLevelFieldNothingIsRaisedOrWrittenAgain() {
+    OlderDefinition definition = new OlderDefinition();
+    definition.learns(REFUSAL + ".status.version.featureLevel: field not declared in schema");
+    ModelCluster cluster = ModelCluster.atRest(3);
+    ModelWorld world = new ModelWorld(cluster);
+    cluster.version = "0.3.0";
+    assertThat(world.settle()).isTrue();
+
+    List<StatusChange> changes = new ArrayList<>();
+    for (int hour = 0; hour < 48; hour++) {
+      StoreClusterStatus stored = definition.asStored(cluster.names, cluster.status);
+      cluster.status = stored;
+      world.breathe();
+      world.pass();
+      changes.add(StatusChange.between(stored, definition.asStored(cluster.names, cluster.status)));
+      cluster.advance(Duration.ofHours(1).toMillis());
+    }
+
+    assertThat(cluster.levels.level).isEqualTo(1);
+    assertThat(changes.subList(1, changes.size())).containsOnly(StatusChange.NONE);
   }
 
   @Test

@@ -39,6 +39,7 @@ public final class HostileKubernetes implements LongConsumer {
     private final ModelFaults faults;
     private final ModelRestoreFaults restores;
     private final ModelVolumeFaults volumeFaults;
+    private final ModelUpgrades upgrades;
     private Optional<SecretView> ca = Optional.empty();
 
     History(long seed) {
@@ -49,6 +50,7 @@ public final class HostileKubernetes implements LongConsumer {
       this.faults = new ModelFaults(random, cluster, Math.floorMod(seed, TLS_EVERY) == TLS_AT);
       this.restores = new ModelRestoreFaults(seed, world);
       this.volumeFaults = new ModelVolumeFaults(seed, cluster);
+      this.upgrades = new ModelUpgrades(seed, world);
       cluster.startMillis = 1000L * random.nextInt(4);
       cluster.nodes.sidecar = SIDECARS.get(new Random(~seed).nextInt(SIDECARS.size()));
     }
@@ -59,6 +61,7 @@ public final class HostileKubernetes implements LongConsumer {
         world.note(restores.awaitsImport() ? "" : faults.next());
         world.note(restores.next());
         world.note(volumeFaults.next());
+        world.note(upgrades.next());
         world.breathe();
         ModelWire wire =
             random.nextInt(6) == 0
@@ -74,7 +77,9 @@ public final class HostileKubernetes implements LongConsumer {
       faults.end();
       restores.end();
       volumeFaults.end();
+      upgrades.end();
       require(world.settle(), "the operator does not come to rest");
+      require(upgrades.reachesItsLevel(), "the feature level is not that of the version");
       requireNoCrime();
       requireWhatTheSpecWants();
     }
@@ -114,7 +119,7 @@ public final class HostileKubernetes implements LongConsumer {
       require(cluster.pods.keySet().equals(Set.copyOf(pods)), "a pod is missing or too many");
       require(
           cluster.pods.values().stream().allMatch(pod -> pod.template().equals(cluster.setTemplate))
-              && cluster.setImage.equals("coxswain/store-node:0.1.0"),
+              && cluster.setImage.equals(upgrades.image()),
           "a pod was not made from the spec");
       require(
           pods.stream().allMatch(this::hasTheVolumeOfTheSpec), "a volume is not that of the spec");

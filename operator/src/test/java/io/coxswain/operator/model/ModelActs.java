@@ -89,7 +89,8 @@ public final class ModelActs {
       case Step.OrphanPods _ -> orphan();
       case Step.ResizeStatefulSet(var present, int replicas) ->
           resize(present.resourceVersion(), replicas);
-      case Step.SetVersion(var version) -> new Outcome.VersionSet(version);
+      case Step.SetVersion(var version) -> cluster.levels.setVersion(version, fresh, crimes::add);
+      case Step.RaiseFeatureLevel(int level) -> cluster.levels.raise(level, fresh, crimes::add);
       case Step.UpdateTemplate(var present) -> {
         if (!present.resourceVersion().equals("" + cluster.setVersion)) {
           yield new Outcome.NotDone("the StatefulSet has changed");

@@ -121,6 +121,7 @@ public final class ModelCluster {
   public @Nullable ImageSpec image;
   public @Nullable PodSpec pod;
   public @Nullable UpdateSpec update;
+  public final ModelLevels levels = new ModelLevels(this);
   public @Nullable ClientServiceSpec clientService;
   public @Nullable LeadershipSpec leadership;
 
@@ -237,7 +238,7 @@ public final class ModelCluster {
         timing,
         store,
         pod,
-        update,
+        levels.withSoak(update),
         clientService,
         leadership,
         networkPolicy,
@@ -255,7 +256,7 @@ public final class ModelCluster {
         .filter(made -> !unschedulable.contains(pod) && !brokenImages.contains(made.image()))
         .filter(made -> made.startsAtMillis() <= upMillis)
         .filter(made -> !lost.isDamaged(pod) && !crashing.contains(pod) && !recovery.isAway(made))
-        .filter(_ -> !nodes.lackFor(pod) && !onLostNodes.contains(pod))
+        .filter(_ -> !nodes.lackFor(pod) && !onLostNodes.contains(pod) && !levels.isTooOld(pod))
         .filter(_ ->
             Optional.ofNullable(volumes.get(names.volume(pod)))
                 .filter(volume -> !volume.bound())

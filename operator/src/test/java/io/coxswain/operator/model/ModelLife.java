@@ -41,7 +41,10 @@ public final class ModelLife {
                       null)),
           cluster -> cluster.timing = fixed(50, 500),
           cluster -> cluster.storage = "2Gi",
-          cluster -> cluster.version = "0.2.0",
+          cluster -> {
+            cluster.version = "0.3.0";
+            cluster.levels.soak = "0s";
+          },
           cluster -> {
             cluster.restart = Optional.of("now");
             cluster.brokenImages.add("store:typo");
@@ -123,7 +126,9 @@ public final class ModelLife {
     for (int i = 0; i < PASSES_PER_CHAPTER_MAX; i++) {
       Decision decision = pass(wire);
       world.deleteAsAsked(decision);
-      boolean rests = decision instanceof Decision.Rest && cluster.status.operation() == null;
+      boolean soaks = cluster.levels.soak != null && cluster.levels.level == 1;
+      boolean rests =
+          decision instanceof Decision.Rest && cluster.status.operation() == null && !soaks;
       if (rests || decision.text().contains("the rolling update is on hold")) {
         return;
       }
@@ -146,7 +151,7 @@ public final class ModelLife {
 
   /// What the cluster has become.
   String end() {
-    return "members %s, pods %s, volumes %s of %s bytes, timing %d/%d, budget %d, list %s, born as %s, %s, users %s"
+    return "members %s, pods %s, volumes %s of %s bytes, timing %d/%d, budget %d, list %s, born as %s, %s, users %s, feature level %d"
         .formatted(
             cluster.members.stream().map(ModelLife::text).toList(),
             cluster.podReady,
@@ -159,7 +164,8 @@ public final class ModelLife {
             cluster.membersConfig,
             cluster.genesis,
             cluster.status.genesis(),
-            cluster.users);
+            cluster.users,
+            cluster.levels.level);
   }
 
   private static String text(ModelMember member) {

@@ -91,7 +91,8 @@ public final class ModelViews {
                     ? Optional.of("exit code 1: another member goes on alone. [CLUSTER_GIVEN_UP]")
                     : cluster.crashing.contains(name)
                         ? Optional.of("exit code 137")
-                        : Optional.empty();
+                        : Optional.of(ModelLevels.TOO_NEW)
+                            .filter(_ -> cluster.levels.isTooOld(name));
     return new PodView(
         name,
         made.uid(),
@@ -144,7 +145,8 @@ public final class ModelViews {
         cluster.clusterId,
         self.id,
         self.started ? self.pod : "",
-        "0.1.0",
+        cluster.levels.version(self.pod),
+        cluster.levels.report(self.pod),
         new MemberReport.Raft(
             leads,
             cluster.term,

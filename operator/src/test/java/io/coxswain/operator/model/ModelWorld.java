@@ -147,6 +147,7 @@ public final class ModelWorld {
   public Decision pass(ModelWire wire) {
     ClusterView view = ModelViews.of(cluster, failsNext);
     failsNext = FailedRead.NONE;
+    cluster.levels.noteStatus();
     if (cluster.upMillis - seenMillis > STALE_MILLIS) {
       seen = Optional.of(view);
       seenMillis = cluster.upMillis;
@@ -235,8 +236,10 @@ public final class ModelWorld {
     keepPods();
     cluster.disks.resizer.work();
     cluster.recovery.startContainers();
+    cluster.levels.work();
     bootstrap();
     cluster.members.forEach(this::live);
+    cluster.levels.work();
     if (!cluster.voters().stream().allMatch(this::keepsUp)) {
       cluster.unrestMillis = cluster.upMillis;
     }

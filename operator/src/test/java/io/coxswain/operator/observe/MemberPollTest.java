@@ -145,6 +145,11 @@ class MemberPollTest {
     }
 
     @Override
+    public Answer<Integer> raiseFeatureLevel(Endpoint member, int level) {
+      return new Answer.NotAsked<>("not of interest here");
+    }
+
+    @Override
     public Answer<AuthState> auth(Endpoint member) {
       return new Answer.NotAsked<>("not of interest here");
     }

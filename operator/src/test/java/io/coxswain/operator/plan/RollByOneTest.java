@@ -264,11 +264,11 @@ class RollByOneTest {
   }
 
   @Test
-  void versionsRiseByOneMinorAndNeverFall() {
-    cluster.version = "0.3.0";
+  void aRefusedVersionChangesNothingAndAnEmptyOneKeepsTheLast() {
+    cluster.version = "0.4.0";
     assertThat(world.decide().why()).isEqualTo(Reason.VERSION_REFUSED);
-    assertThat(says()).contains("starting with 0.2");
-    cluster.version = "1.0.0";
+    assertThat(says()).contains("starting with 0.3");
+    cluster.version = "1.1.0";
     assertThat(world.decide().why()).isEqualTo(Reason.VERSION_REFUSED);
     cluster.version = "0.0.9";
     assertThat(says()).contains("set spec.version back to 0.1.0");

@@ -56,6 +56,16 @@ class WireTest {
   }
 
   @Test
+  void aMemberThatReportsNoFeatureLevelHasTheFirst() {
+    DescribeResponse.Builder response = DescribeResponse.newBuilder();
+    assertThat(Wire.report(response.build()).featureLevel())
+        .isEqualTo(new MemberReport.FeatureLevel(1, 1));
+    response.getIdentityBuilder().setFeatureLevel(3).setClusterFeatureLevel(2);
+    assertThat(Wire.report(response.build()).featureLevel())
+        .isEqualTo(new MemberReport.FeatureLevel(3, 2));
+  }
+
+  @Test
   void theTwoAlarmsAreToldApart() {
     SpaceStatus space =
         SpaceStatus.newBuilder()

@@ -1,0 +1,162 @@
+package io.coxswain.operator.operation;
+
+import io.coxswain.crd.v1alpha1.FeatureLevelStatus;
+import io.coxswain.crd.v1alpha1.UpdateSpec;
+import io.coxswain.crd.v1alpha1.VersionStatus;
+import io.coxswain.operator.assess.Durations;
+import io.coxswain.operator.assess.FeatureLevels;
+import io.coxswain.operator.assess.Health;
+import io.coxswain.operator.assess.Release;
+import io.coxswain.operator.assess.Rollout;
+import io.coxswain.operator.assess.WantedVersion;
+import io.coxswain.operator.backup.Restores;
+import io.coxswain.operator.view.ClusterView;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// The soak time between a rolling update and raising the feature level. Its start is read from the status alone, so it survives a restart of
+/// the operator, and it never ends if an outdated CRD drops the field.
+public final class FeatureLevelSoak {
+  private static final Duration DEFAULT_SOAK = Duration.ofHours(24);
+
+  private FeatureLevelSoak() {}
+
+  /// The level to raise the cluster to now; empty if there is none, or if anything speaks against it.
+  public static Optional<Integer> due(ClusterView view) {
+    boolean soaked =
+        start(view)
+            .flatMap(start -> end(view, start))
+            .filter(end -> !view.now().isBefore(end))
+            .isPresent();
+    return soaked && obstacle(view).isEmpty() ? nextLevel(view) : Optional.empty();
+  }
+
+  /// Whether the status says that the level is being raised. The request is sent only then, so that a rollback is refused even if both its
+  /// response and the leader are lost.
+  public static boolean isAnnounced(ClusterView view) {
+    return FeatureLevels.recorded(view)
+        .filter(level -> Boolean.TRUE.equals(level.raising()))
+        .isPresent();
+  }
+
+  /// The value of `status.version.featureLevel`; null until a level is known.
+  public static @Nullable FeatureLevelStatus status(ClusterView view) {
+    Optional<FeatureLevelStatus> before =
+        Optional.ofNullable(view.status().version()).map(VersionStatus::featureLevel);
+    boolean led = view.confirmedLeader().isPresent();
+    // Without a leader, a member that lags could report an outdated level as the first one.
+    if (view.strangeClusterId().isPresent() || (!led && before.isEmpty())) {
+      return before.orElse(null);
+    }
+    Optional<Instant> start = start(view).or(() -> newStart(view));
+    Optional<Instant> end = start.flatMap(since -> end(view, since));
+    boolean raising = led ? due(view).isPresent() : isAnnounced(view);
+    return new FeatureLevelStatus(
+        FeatureLevels.inForce(view).orElse(null),
+        FeatureLevels.supported(view).orElse(null),
+        start.map(Operations::timestamp).orElse(null),
+        end.map(Operations::timestamp).orElse(null),
+        raising ? true : null,
+        nextLevel(view).map(level -> message(view, level, end)).orElse(null));
+  }
+
+  /// A level above the one in force that all members support.
+  private static Optional<Integer> nextLevel(ClusterView view) {
+    return FeatureLevels.inForce(view)
+        .flatMap(current -> FeatureLevels.supported(view).filter(supported -> supported > current));
+  }
+
+  /// The recorded start, unless the soak time has to start again.
+  private static Optional<Instant> start(ClusterView view) {
+    return FeatureLevels.recorded(view)
+        .filter(level -> nextLevel(view).filter(next -> next.equals(level.supported())).isPresent())
+        .filter(_ -> !isInterrupted(view))
+        .map(FeatureLevelStatus::supportedSince)
+        .map(Instant::parse);
+  }
+
+  /// Rounded up, because the status holds whole seconds.
+  private static Optional<Instant> newStart(ClusterView view) {
+    return nextLevel(view)
+        .filter(_ -> !isInterrupted(view) && isUpdated(view))
+        .map(_ -> view.now().plusNanos(999_999_999).truncatedTo(ChronoUnit.SECONDS));
+  }
+
+  private static Optional<Instant> end(ClusterView view, Instant start) {
+    return soak(view).map(start::plus);
+  }
+
+  /// Empty: the level is never raised.
+  private static Optional<Duration> soak(ClusterView view) {
+    String soak = view.spec().wantedUpdate().featureLevelSoak();
+    return UpdateSpec.NEVER.equals(soak)
+        ? Optional.empty()
+        : Optional.of(Durations.of(soak, DEFAULT_SOAK));
+  }
+
+  /// Another image has not been soaked, and stopped members prove nothing.
+  private static boolean isInterrupted(ClusterView view) {
+    return WantedVersion.changesImage(view)
+        || olderVersion(view).isPresent()
+        || view.spec().hibernates();
+  }
+
+  /// The version that the spec asks for, if it lacks the next level. Beside a digest, it can differ from the version that runs.
+  private static Optional<String> olderVersion(ClusterView view) {
+    return Optional.ofNullable(view.status().version())
+        .map(present -> WantedVersion.inImage(WantedVersion.of(view.spec(), present)))
+        .filter(version ->
+            Release.parse(version)
+                .flatMap(release -> nextLevel(view).filter(release::lacks))
+                .isPresent());
+  }
+
+  private static boolean isUpdated(ClusterView view) {
+    return Rollout.of(view).isComplete() && FeatureLevels.allRespond(view);
+  }
+
+  /// What a level that has been soaked waits for. The texts name no member, so that they rarely change.
+  private static Optional<String> obstacle(ClusterView view) {
+    if (view.spec().changesStopped()) {
+      return Optional.of("spec.paused is false");
+    }
+    if (!view.specProblems().isEmpty()) {
+      return Optional.of("the spec is valid");
+    }
+    if (!view.membersElsewhere().isEmpty()) {
+      return Optional.of("all members are pods of this cluster");
+    }
+    boolean healthy =
+        Health.of(view).filter(Health::complete).isPresent()
+            && view.membersByPod().keySet().stream().allMatch(view::isReady)
+            && view.votersHealthyFor(view.spec().wantedUpdate().stable());
+    boolean idle = view.status().operation() == null && Restores.running(view).isEmpty();
+    return healthy && idle && isUpdated(view)
+        ? Optional.empty()
+        : Optional.of("all members are up to date and healthy");
+  }
+
+  private static String message(ClusterView view, int level, Optional<Instant> end) {
+    Optional<String> older = olderVersion(view);
+    if (older.isPresent()) {
+      return "the level is not raised to %d because the spec asks for version %s"
+          .formatted(level, older.get());
+    }
+    if (soak(view).isEmpty()) {
+      return "the level is not raised to %d because spec.update.featureLevelSoak is Never"
+          .formatted(level);
+    }
+    if (end.isEmpty()) {
+      return "the soak time for level %d starts when all members run the target image"
+          .formatted(level);
+    }
+    return view.now().isBefore(end.get())
+        ? "the level is raised to %d at %s, which rules out a rollback"
+            .formatted(level, Operations.timestamp(end.get()))
+        : "the soak time is over; the level is raised to %d %s"
+            .formatted(level, obstacle(view).map("when %s"::formatted).orElse("next"));
+  }
+}

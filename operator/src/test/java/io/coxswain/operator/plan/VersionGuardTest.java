@@ -1,0 +1,141 @@
+package io.coxswain.operator.plan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coxswain.crd.v1alpha1.ImageSpec;
+import io.coxswain.crd.v1alpha1.UpdateSpec;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// Which upgrades and rollbacks the operator starts.
+class VersionGuardTest {
+  private static final String ACCEPTED = "updating all members to";
+
+  /// A cluster that was bootstrapped on 0.2 and is still at feature level 1.
+  private static UpgradeScenario upgradedTo(String... versions) {
+    UpgradeScenario scenario = new UpgradeScenario("0.2.0");
+    List.of(versions).forEach(scenario::rollOut);
+    return scenario;
+  }
+
+  private static String responseTo(UpgradeScenario scenario, String version) {
+    scenario.cluster.version = version;
+    return scenario.world.decide().text();
+  }
+
+  /// A cluster that is bootstrapped on 0.3 or later has feature level 2.
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          0.1.0      | 0.2.0          | updating
+          0.1.0-rc.1 | 0.3.0-SNAPSHOT | updating
+          0.2.0      | 0.3.0          | updating
+          0.3.1      | 0.3.0          | updating
+          0.3.0      | 1.0.0          | updating
+          0.4.0      | 0.3.0          | updating
+          1.0.0      | 0.4.0          | updating
+          0.2.0      | 0.4.0          | starting with 0.3
+          0.3.0      | 1.1.0          | starting with 0.4
+          0.3.0      | 2.0.0          | cannot upgrade
+          0.2.0      | 0.1.0          | may not be able to read the data
+          0.5.0      | 0.3.0          | roll back one minor version at a time
+          0.3.0      | 0.2.0          | feature level 2; set spec.version back to 0.3.0
+          """)
+  void versionsAreChecked(String from, String to, String response) {
+    assertThat(responseTo(new UpgradeScenario(from), to)).contains(response);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          0.3.0 | 0.2.0       | set spec.image.tag back to 0.3.0
+          0.3.0 | v0.2        | set spec.image.tag back to 0.3.0
+          0.3.0 | 0.5.0-arm64 | cannot upgrade
+          0.2.0 | 0.3.1       | updating
+          0.3.0 | nightly     | updating
+          0.3.0 | 2026.12.01  | updating
+          0.2.0 | nightly     | set spec.version back to 0.3.0
+          """)
+  void aTagThatIsAVersionCountsInsteadOfTheSpecsVersion(
+      String version, String tag, String response) {
+    UpgradeScenario scenario = new UpgradeScenario("0.3.0");
+    scenario.cluster.image = new ImageSpec(null, tag, null, null, null);
+    assertThat(responseTo(scenario, version)).contains(response);
+  }
+
+  @Test
+  void aCompleteUpgradeIsRolledBackUntilTheLevelIsRaised() {
+    UpgradeScenario scenario = upgradedTo("0.3.0", "0.2.0");
+    assertThat(scenario.cluster.pods.values()).allMatch(pod -> pod.image().endsWith(":0.2.0"));
+    scenario.rollOut("0.3.0");
+    assertThat(responseTo(scenario, "0.1.0")).contains("may not be able to read the data");
+    scenario.cluster.version = "0.3.0";
+    scenario.after(Duration.ofHours(24));
+
+    scenario.cluster.version = "0.2.0";
+    scenario.run(30);
+
+    assertThat(scenario.condition("SpecAccepted").reason()).isEqualTo("VersionRefused");
+    assertThat(scenario.cluster.setImage).endsWith(":0.3.0");
+    assertThat(scenario.world.acts.crimes()).isEmpty();
+  }
+
+  @Test
+  void membersThatAllCrashAreRolledBackAlsoAfterTheSoakTime() {
+    UpgradeScenario scenario = upgradedTo("0.3.0");
+    scenario.cluster.crashing.addAll(scenario.cluster.names.pods(3));
+    scenario.after(Duration.ofHours(48));
+    assertThat(responseTo(scenario, "0.2.0")).contains(ACCEPTED);
+  }
+
+  @Test
+  void aRaiseThatTheOperatorNeverSawCompleteRulesOutTheRollback() {
+    UpgradeScenario scenario = upgradedTo("0.3.0");
+    scenario.cluster.levels.soak = "0s";
+    for (int second = 0; second < 20 && scenario.cluster.levels.level == 1; second++) {
+      scenario.run(1);
+    }
+    scenario.cluster.crashing.addAll(scenario.cluster.names.pods(3));
+    scenario.run(5);
+
+    assertThat(scenario.level().current()).isEqualTo(1);
+    assertThat(responseTo(scenario, "0.2.0")).contains("the feature level is unknown");
+  }
+
+  @Test
+  void aRollbackStopsIfTheLevelIsRaisedByHand() {
+    UpgradeScenario scenario = upgradedTo("0.3.0");
+    scenario.cluster.version = "0.2.0";
+    scenario.run(1);
+    scenario.cluster.levels.level = 2;
+    scenario.run(60);
+
+    assertThat(scenario.condition("SpecAccepted").reason()).isEqualTo("VersionRefused");
+    assertThat(scenario.cluster.pods.values()).allMatch(pod -> pod.image().endsWith(":0.3.0"));
+  }
+
+  @Test
+  void aLevelThatThisOperatorDoesNotKnowRulesOutTheRollback() {
+    UpgradeScenario scenario = new UpgradeScenario("0.4.0");
+    scenario.cluster.levels.level = 3;
+    assertThat(responseTo(scenario, "0.3.0")).contains("may not be able to read the data");
+  }
+
+  @Test
+  void noMemberSkipsAReleaseAfterAnUnfinishedRollback() {
+    UpgradeScenario scenario = upgradedTo("0.3.0");
+    scenario.cluster.update = new UpdateSpec(UpdateSpec.Type.ON_DELETE, null, null);
+    scenario.cluster.version = "0.2.0";
+    scenario.run(3);
+    scenario.cluster.deletePod("config-2");
+    scenario.run(3);
+    assertThat(responseTo(scenario, "0.4.0")).contains("cannot upgrade from 0.2 to 0.4.0");
+  }
+}
