@@ -19,6 +19,7 @@ public record ClusterReport(
     boolean healthy,
     @Nullable String clusterId,
     @Nullable Long term,
+    @Nullable FeatureLevel featureLevel,
     List<Member> members,
     @Nullable Timing timing,
     @Nullable Space space,
@@ -26,6 +27,11 @@ public record ClusterReport(
     List<Certificate> certificates,
     @Nullable Operator operator,
     List<Problem> problems) {
+
+  /// @param supported the highest level that all responding members support
+  /// @param message when the operator raises the level, or why it does not
+  public record FeatureLevel(
+      int current, int supported, @Nullable String raiseAt, @Nullable String message) {}
 
   /// @param role leader, voter or learner; `pod` for one that is in no member list
   /// @param silence why it does not answer; null: it does

@@ -7,9 +7,11 @@ import io.coxswain.api.admin.SpaceStatus;
 import io.coxswain.api.telemetry.Assessment;
 import io.coxswain.crd.v1alpha1.BackupStatus;
 import io.coxswain.crd.v1alpha1.Condition;
+import io.coxswain.crd.v1alpha1.FeatureLevelStatus;
 import io.coxswain.crd.v1alpha1.OperationStatus;
 import io.coxswain.crd.v1alpha1.StoreTask;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus;
+import io.coxswain.crd.v1alpha1.VersionStatus;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
@@ -39,6 +41,7 @@ public final class ClusterReports {
             .map(member -> Long.toHexString(member.getIdentity().getClusterId()))
             .orElse(facts.status().clusterId()),
         informant.map(member -> member.getRaft().getTerm()).orElse(null),
+        featureLevel(facts).orElse(null),
         members,
         informant.map(ClusterReports::timing).orElse(null),
         space(facts).orElse(null),
@@ -66,6 +69,30 @@ public final class ClusterReports {
         leader.getProgressList().stream().filter(peer -> !peer.getLearner()).toList();
     long heard = 1 + others.stream().filter(PeerProgress::getRecentlyActive).count();
     return heard * 2 > others.size() + 1;
+  }
+
+  /// The levels come from the members, or from the status if none responds.
+  private static Optional<ClusterReport.FeatureLevel> featureLevel(Facts facts) {
+    Optional<FeatureLevelStatus> recorded =
+        Optional.ofNullable(facts.status().version()).map(VersionStatus::featureLevel);
+    Optional<Integer> current =
+        facts
+            .informant()
+            .map(member -> Math.max(1, member.getIdentity().getClusterFeatureLevel()))
+            .or(() -> recorded.map(FeatureLevelStatus::current));
+    Optional<Integer> supported =
+        facts
+            .answers()
+            .map(member -> Math.max(1, member.getIdentity().getFeatureLevel()))
+            .min(Comparator.naturalOrder())
+            .or(() -> recorded.map(FeatureLevelStatus::supported));
+    Optional<FeatureLevelStatus> pending = recorded.filter(_ -> !current.equals(supported));
+    return current.map(level ->
+        new ClusterReport.FeatureLevel(
+            level,
+            supported.orElse(level),
+            pending.map(FeatureLevelStatus::raiseAt).orElse(null),
+            pending.map(FeatureLevelStatus::message).orElse(null)));
   }
 
   private static ClusterReport.Timing timing(DescribeResponse member) {

@@ -153,6 +153,9 @@ final class Problems {
       return "It ran out of memory: check spec.pod.resources.limits.memory, and Java options in"
           + " spec.pod.env. docs/troubleshooting.md lists the causes.";
     }
+    if (termination.contains("[FORMAT_TOO_NEW]")) {
+      return "Keep its PVC: it needs the newer version that wrote its data (docs/upgrade.md).";
+    }
     return withoutQuorum
         ? "Keep its PVC: the cluster has no quorum."
         : "If its node or disk is permanently lost, run: kubectl coxswain replace %s %s -n %s"

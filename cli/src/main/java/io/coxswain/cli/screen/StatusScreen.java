@@ -38,6 +38,7 @@ public final class StatusScreen {
     }
     screen.text.append(MemberPicture.roundTrips(report, style)).append('\n');
     screen.identity();
+    Optional.ofNullable(report.featureLevel()).ifPresent(screen::featureLevel);
     Optional.ofNullable(report.timing()).ifPresent(screen::timing);
     Optional.ofNullable(report.space()).ifPresent(screen::space);
     Optional.ofNullable(report.backup()).ifPresent(screen::backup);
@@ -120,6 +121,17 @@ public final class StatusScreen {
           "id %s, term %d, version %s"
               .formatted(report.clusterId(), report.term(), String.join(" and ", versions)));
     }
+  }
+
+  private void featureLevel(ClusterReport.FeatureLevel level) {
+    String text = String.valueOf(level.current());
+    if (level.supported() > level.current()) {
+      text += ", members support " + level.supported();
+    }
+    line(
+        "Feature level",
+        Tone.PLAIN,
+        level.message() == null ? text : text + ": " + level.message());
   }
 
   private void timing(Timing timing) {

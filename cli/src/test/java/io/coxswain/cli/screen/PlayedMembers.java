@@ -16,6 +16,7 @@ final class PlayedMembers {
 
   final List<Finding> findings = new ArrayList<>();
   final List<Integer> silent = new ArrayList<>();
+  int supportedLevel = 1;
 
   List<Reply<DescribeResponse>> replies() {
     return IntStream.range(0, 3)
@@ -34,6 +35,7 @@ final class PlayedMembers {
         .setMemberId(ordinal + 1L)
         .setName("config-" + ordinal)
         .setVersion("0.1.0")
+        .setFeatureLevel(supportedLevel)
         .setUptimeNanos(Duration.ofHours(5).toNanos());
     member
         .getRaftBuilder()

@@ -97,6 +97,7 @@ class StatusScreenTest {
             config-2    0.4 ms       0.4 ms       ·
 
             Cluster       id c0, term 4, version 0.1.0
+            Feature level 1
             Timing        heartbeat 100 ms, election 1000 ms, not tuned
             Space         ██░░░░░░░░ 25 %, 100Mi of 400Mi; 800Mi free on the fullest disk
             Backup        BackupCurrent: the newest of 12 snapshots is 3h old, in s3://backups/config
@@ -107,6 +108,23 @@ class StatusScreenTest {
               evidence: syncs take 840 ms
               remedy:   Give it a faster disk.
             """);
+  }
+
+  @Test
+  void aSoakingClusterIsHealthyAndShowsWhenItsLevelIsRaised() {
+    members.supportedLevel = 2;
+    String soaking =
+        RESOURCE
+            + "  version: {target: 0.3.0, image: 'store:0.3.0', featureLevel: {current: 1,"
+            + " supported: 2, message: raised tomorrow}}\n";
+
+    assertThat(StatusScreen.status(report(members.replies(), soaking), Style.PLAIN))
+        .startsWith("shop/config is healthy")
+        .contains("Feature level 1, members support 2: raised tomorrow\n");
+
+    members.silent.addAll(List.of(0, 1, 2));
+    assertThat(report(members.replies(), soaking).featureLevel())
+        .isEqualTo(new ClusterReport.FeatureLevel(1, 2, null, "raised tomorrow"));
   }
 
   @Test
