@@ -69,6 +69,9 @@ final class ChangeRows {
             "maintenance windows",
             spec("\"update\":{\"windows\":[\"22:00-04:00\",\"Mon-Fri 01:00-02:00\"]}")),
         refused("a window that is none", spec("\"update\":{\"windows\":[\"at night\"]}"), SCHEMA),
+        accepted("a soak time", spec("\"update\":{\"featureLevelSoak\":\"1h30m\"}")),
+        accepted("an endless soak", spec("\"update\":{\"featureLevelSoak\":\"Never\"}")),
+        refused("a soak time in days", spec("\"update\":{\"featureLevelSoak\":\"2d\"}"), SCHEMA),
         refused("TLS at one stroke", spec("\"tls\":{}"), Messages.TLS_IN_STEPS),
         accepted("TLS in steps", spec("\"tls\":{\"allowPlaintext\":true}")),
         refused(

@@ -4,8 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coxswain.crd.v1alpha1.StoreClusterStatus;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 @EndToEnd(
@@ -22,7 +21,7 @@ class FarClusterTest {
         SlowLinks slow = SlowLinks.of(200);
         StoreUnderTest store = StoreUnderTest.create(kubernetes, TestBed.NAMESPACE, NAME, SPEC)) {
       store.awaitSettled(3);
-      Set<String> first = uids(store);
+      List<String> first = store.podUids();
       store.await(
           "an election timeout for the distance",
           status ->
@@ -34,13 +33,13 @@ class FarClusterTest {
       try (Load load = Load.start(2, store::endpoints, client::connect)) {
         load.awaitMoreWrites(10);
         assertThat(load.failures()).as(store::describe).isZero();
-        assertThat(uids(store)).as("pods after the change of the timeouts").isEqualTo(first);
+        assertThat(store.podUids()).as("pods after the change of the timeouts").isEqualTo(first);
 
         store.patch("{\"spec\": {\"pod\": {\"env\": [{\"name\": \"ZONE\", \"value\": \"far\"}]}}}");
         Await.until(
             "new pods for all members",
             StoreUnderTest.PATIENCE,
-            () -> uids(store),
+            store::podUids,
             now -> now.size() == 3 && now.stream().noneMatch(first::contains));
         store.await("the end of the rolling update", FarClusterTest::isUpToDate);
 
@@ -54,9 +53,5 @@ class FarClusterTest {
     return StoreUnderTest.is(status, "MembersUpToDate", "True")
         && StoreUnderTest.is(status, "Progressing", "False")
         && "3/3".equals(status.ready());
-  }
-
-  private static Set<String> uids(StoreUnderTest store) {
-    return store.pods().stream().map(pod -> pod.getMetadata().getUid()).collect(Collectors.toSet());
   }
 }

@@ -134,7 +134,7 @@ class OperatorKilledTest {
                 kubernetes, TestBed.NAMESPACE, "kept", "replicas: 3\nstorage: {size: 1Gi}")) {
       store.awaitSettled(3);
       List<String> before = store.podUids();
-      upgrade("0.2.0");
+      upgrade("99.0.0");
       store.patch(
           "{\"spec\":{\"timing\":{\"mode\":\"Fixed\",\"heartbeatMillis\":150,\"electionMillis\":1500}}}");
       store.await(

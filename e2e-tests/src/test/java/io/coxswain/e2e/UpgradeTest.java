@@ -2,14 +2,22 @@ package io.coxswain.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coxswain.crd.v1alpha1.FeatureLevelStatus;
+import io.coxswain.crd.v1alpha1.StoreClusterStatus;
+import io.coxswain.crd.v1alpha1.VersionStatus;
 import io.coxswain.history.RegisterHistory;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-@EndToEnd("The last release in RELEASES upgrades to these sources under load.")
+@EndToEnd(
+    "The last release in RELEASES upgrades to these sources under load, and rolls back until the"
+        + " feature level is raised.")
 class UpgradeTest {
   private static final String NAMESPACE = "upgraded";
   private static final String CHART = TestBed.inRepository("helm/coxswain");
@@ -56,15 +64,22 @@ class UpgradeTest {
       awaitVersion(store, old);
       store.etcdctl("put", "written-by", old).ok();
       String written = store.etcdctl("get", "written-by").ok();
-      List<String> pods = uids(store);
+      List<String> pods = store.podUids();
       try (Load load = Load.start(2, store::endpoints)) {
         install(CHART);
         awaitAPassOfTheOperator(store);
-        assertThat(uids(store)).as("pods after the operator's upgrade").hasSameElementsAs(pods);
+        assertThat(store.podUids()).as("pods after the operator's upgrade").hasSameElementsAs(pods);
 
-        String present = TestBed.type("sed -n 's/^appVersion: //p' %s/Chart.yaml".formatted(CHART));
-        store.patch("{\"spec\":{\"version\":\"%s\"}}".formatted(present.strip()));
-        awaitVersion(store, present.strip());
+        String present =
+            TestBed.type("sed -n 's/^appVersion: //p' %s/Chart.yaml".formatted(CHART)).strip();
+        rollOut(store, load, present);
+        Instant firstSoak = awaitSoak(store);
+        rollOut(store, load, old);
+        rollOut(store, load, present);
+        assertThat(awaitSoak(store)).as("the start of the second soak time").isAfter(firstSoak);
+        raiseTheLevel(store);
+        requireRefusedRollback(store, old, present);
+        load.awaitMoreWrites(100);
 
         RegisterHistory history = load.stop();
         assertThat(history.violations()).as(store::describe).isEmpty();
@@ -72,6 +87,58 @@ class UpgradeTest {
       }
       assertThat(store.etcdctl("get", "written-by").ok()).contains(old).isEqualTo(written);
     }
+  }
+
+  private static void rollOut(StoreUnderTest store, Load load, String version) {
+    store.patch("{\"spec\":{\"version\":\"%s\"}}".formatted(version));
+    awaitVersion(store, version);
+    load.awaitMoreWrites(100);
+  }
+
+  private static Optional<FeatureLevelStatus> level(StoreClusterStatus status) {
+    return Optional.ofNullable(status.version()).map(VersionStatus::featureLevel);
+  }
+
+  /// Returns the start of the soak time, during which the cluster is ready at its old level.
+  private static Instant awaitSoak(StoreUnderTest store) {
+    StoreClusterStatus soaking =
+        store.await(
+            "a ready cluster that soaks",
+            status ->
+                level(status).map(FeatureLevelStatus::raiseAt).isPresent()
+                    && StoreUnderTest.is(status, "Ready", "True"));
+    FeatureLevelStatus level = level(soaking).orElseThrow();
+    assertThat(level.current()).isLessThan(level.supported());
+    return Instant.parse(level.supportedSince());
+  }
+
+  private static void raiseTheLevel(StoreUnderTest store) {
+    store.patch("{\"spec\":{\"update\":{\"featureLevelSoak\":\"0s\"}}}");
+    store.await(
+        "the supported feature level in force",
+        status ->
+            level(status)
+                .filter(level -> Objects.equals(level.current(), level.supported()))
+                .isPresent());
+    Await.until(
+        "the Event FeatureLevelRaised",
+        Duration.ofSeconds(30),
+        () ->
+            TestBed.type(
+                "kubectl get events -o name --field-selector reason=FeatureLevelRaised -n "
+                    + NAMESPACE),
+        events -> !events.isBlank());
+  }
+
+  private static void requireRefusedRollback(StoreUnderTest store, String old, String present) {
+    List<String> pods = store.podUids();
+    store.patch("{\"spec\":{\"version\":\"%s\"}}".formatted(old));
+    assertThat(store.awaitReason("SpecAccepted", "VersionRefused"))
+        .contains("feature level", "set spec.version back to " + present);
+    store.patch("{\"spec\":{\"version\":\"%s\"}}".formatted(present));
+    store.awaitReason("SpecAccepted", "SpecAccepted");
+    store.awaitSettled(3);
+    assertThat(store.podUids()).as("pods after the refused rollback").isEqualTo(pods);
   }
 
   private static void install(String chart) {
@@ -100,9 +167,5 @@ class UpgradeTest {
         "all members run " + version,
         status -> status.version() != null && version.equals(status.version().current()));
     store.awaitSettled(3);
-  }
-
-  private static List<String> uids(StoreUnderTest store) {
-    return store.pods().stream().map(pod -> pod.getMetadata().getUid()).toList();
   }
 }
