@@ -16,7 +16,7 @@ final class NewerFormatGuard {
   /// The decision that replaces the step; empty if the step may run.
   static Optional<Decision> check(ClusterView view, Decision.Act act) {
     return discarded(view, act.step())
-        .map(view.pods()::get)
+        .map(pod -> view.pods().get(pod))
         .filter(NewerFormat::isReported)
         .flatMap(_ -> NewerFormat.describe(view))
         .map(remedy -> new Decision.Blocked(Reason.FORMAT_TOO_NEW, remedy));

@@ -91,7 +91,7 @@ class VersionGuardTest {
   void membersThatAllCrashAreRolledBackAlsoAfterTheSoakTime() {
     UpgradeScenario scenario = upgradedTo("0.3.0");
     scenario.cluster.crashing.addAll(scenario.cluster.names.pods(3));
-    scenario.after(Duration.ofHours(48));
+    scenario.after(Duration.ofDays(2));
     assertThat(responseTo(scenario, "0.2.0")).contains(ACCEPTED);
   }
 
