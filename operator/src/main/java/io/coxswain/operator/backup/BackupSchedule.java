@@ -32,7 +32,7 @@ public final class BackupSchedule {
   public static Optional<BackupSpec> effectiveSpec(ClusterView view) {
     return Optional.ofNullable(view.spec().backup())
         .map(spec ->
-            problem(view).isEmpty()
+            spec.schedule() == null || parseError(spec.schedule()).isEmpty()
                 ? spec
                 : new BackupSpec(
                     spec.storage(),
@@ -45,8 +45,7 @@ public final class BackupSchedule {
 
   /// An earlier release may have deployed an invalid schedule.
   private static Optional<String> deployed(ClusterView view) {
-    ObjectView.Key agent =
-        new ObjectView.Key("Deployment", AuxiliaryPod.BACKUP.objectName(view.names()));
+    ObjectView.Key agent = AuxiliaryPod.BACKUP.deployment(view.names());
     return view.objects().stream()
         .filter(object -> object.key().equals(agent))
         .flatMap(object -> object.arguments().stream())

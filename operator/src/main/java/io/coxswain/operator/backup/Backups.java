@@ -54,8 +54,7 @@ public final class Backups {
 
   /// Null only once the agent is gone: by this the operator knows that there is one to look for.
   public static @Nullable BackupStatus status(ClusterView view) {
-    ObjectView.Key agent =
-        new ObjectView.Key("Deployment", AuxiliaryPod.BACKUP.objectName(view.names()));
+    ObjectView.Key agent = AuxiliaryPod.BACKUP.deployment(view.names());
     if (view.spec().backup() == null
         && !view.unreadable().containsKey(agent)
         && view.objects().stream()

@@ -10,13 +10,20 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /// Where a restore takes its data from.
 public sealed interface RestoreSource {
-  /// @param storage null: the first member's own data directory, read by `coxswain-store rebuild`
-  /// @param flags of that command or of `coxswain-store backup restore`, which choose what is restored
-  record Found(@Nullable BackupStorageSpec storage, List<String> flags) implements RestoreSource {}
+  /// A source that a restore pod can read.
+  sealed interface Found extends RestoreSource {
+    /// The flags of the pod's command that choose what is restored.
+    List<String> flags();
+  }
+
+  /// A backup storage, read by `coxswain-store backup restore`.
+  record Stored(BackupStorageSpec storage, List<String> flags) implements Found {}
+
+  /// The first member's own data directory, read by `coxswain-store rebuild`.
+  record OwnData(List<String> flags) implements Found {}
 
   /// Nowhere, or not yet.
   record Missing(String why) implements RestoreSource {}
@@ -36,7 +43,7 @@ public sealed interface RestoreSource {
     return Imports.report(view)
             .filter(report -> report.getPhase() != ImportReport.Phase.STARTING)
             .isPresent()
-        ? new Found(
+        ? new Stored(
             new BackupStorageSpec(null, AuxiliaryPod.IMPORT.objectName(view.names()), null),
             List.of("--file=snapshot.db", "--bump-revision=0"))
         : new Missing(Imports.describe(view));
@@ -66,11 +73,11 @@ public sealed interface RestoreSource {
     }
     flags.add("file", from.file());
     if (from.storage() != null) {
-      return new Found(from.storage(), flags.add("cluster-id", from.clusterId()).list());
+      return new Stored(from.storage(), flags.add("cluster-id", from.clusterId()).list());
     }
     return view.spec().backup() == null
         ? new Missing("restore.from must name a backup or a storage because spec.backup is not set")
-        : new Found(
+        : new Stored(
             view.spec().backup().storage(),
             flags
                 .add(
@@ -88,8 +95,7 @@ public sealed interface RestoreSource {
     }
     return spec.at() != null
         ? new Missing("restore.from.failedEntry names the point to restore to; remove restore.at")
-        : new Found(
-            null, flags.add("before-index", entry.index()).add("term", entry.term()).list());
+        : new OwnData(flags.add("before-index", entry.index()).add("term", entry.term()).list());
   }
 
   private static RestoreSource ofBackup(ClusterView view, String name, Flags flags) {
@@ -103,7 +109,7 @@ public sealed interface RestoreSource {
         .findFirst()
         .map(backup -> backup.status().snapshot())
         .<RestoreSource>map(found ->
-            new Found(
+            new Stored(
                 found.storage(),
                 flags.add("cluster-id", found.clusterId()).add("backup", found.id()).list()))
         .orElseGet(() ->

@@ -143,7 +143,7 @@ public final class AuxiliaryObjects {
   public static Pod restoring(ClusterView view, RestoreStatus restore, RestoreSource.Found source) {
     ClusterNames names = view.names();
     String first = names.pod(0);
-    AuxiliaryPodBuilder helper = reading(view, source.storage());
+    AuxiliaryPodBuilder helper = reading(view, source);
     var _ = helper.claim(names.volumeClaimTemplate(), names.volume(first), StoreContainer.MOUNT);
     helper
         .flags
@@ -155,7 +155,7 @@ public final class AuxiliaryObjects {
         .add("name", first)
         .add("initial-cluster", InitialCluster.of(view, List.of(first)))
         .add("initial-cluster-token", restore.id())
-        .add("users", source.storage() == null ? "keep" : Restores.users(view))
+        .add("users", source instanceof RestoreSource.OwnData ? "keep" : Restores.users(view))
         .add("importing", Imports.isFollowing(view));
     helper.pod.withRestartPolicy("OnFailure");
     if (Imports.isFollowing(view)) {
@@ -175,15 +175,22 @@ public final class AuxiliaryObjects {
         .build();
   }
 
-  /// A restore pod with its source: a backup storage, or else the first member's data directory.
-  private static AuxiliaryPodBuilder reading(
-      ClusterView view, @Nullable BackupStorageSpec storage) {
-    if (storage == null) {
-      AuxiliaryPodBuilder helper = new AuxiliaryPodBuilder(view, AuxiliaryPod.RESTORE, "rebuild");
-      helper.scratch();
-      helper.flags.add("data-dir", StoreContainer.DATA_DIR);
-      return helper;
-    }
+  /// A restore pod with its source.
+  private static AuxiliaryPodBuilder reading(ClusterView view, RestoreSource.Found source) {
+    return switch (source) {
+      case RestoreSource.Stored stored -> readingStorage(view, stored.storage());
+      case RestoreSource.OwnData _ -> readingOwnData(view);
+    };
+  }
+
+  private static AuxiliaryPodBuilder readingOwnData(ClusterView view) {
+    AuxiliaryPodBuilder helper = new AuxiliaryPodBuilder(view, AuxiliaryPod.RESTORE, "rebuild");
+    helper.scratch();
+    helper.flags.add("data-dir", StoreContainer.DATA_DIR);
+    return helper;
+  }
+
+  private static AuxiliaryPodBuilder readingStorage(ClusterView view, BackupStorageSpec storage) {
     AuxiliaryPodBuilder helper =
         new AuxiliaryPodBuilder(view, AuxiliaryPod.RESTORE, "backup", "restore");
     Staging.relay(view, storage)

@@ -41,8 +41,8 @@ record RestoreTask(String uid, RestoreSpec asked) implements TaskAct {
     return switch (RestoreSource.of(view, asked)) {
       case RestoreSource.Missing(String why) -> TaskVerdict.reject(why);
       case RestoreSource.Unknown(String why) -> TaskVerdict.hold(why);
-      case RestoreSource.Found found when found.storage() == null -> rebuild(view);
-      case RestoreSource.Found found ->
+      case RestoreSource.OwnData _ -> rebuild(view);
+      case RestoreSource.Stored found ->
           Staging.pod(view, Restores.id(uid))
               .map(pod -> watch(view, pod))
               .orElseGet(() -> stage(view, found));

@@ -26,6 +26,11 @@ public enum AuxiliaryPod {
     return names.name() + "-" + word();
   }
 
+  /// The key of its Deployment.
+  public ObjectView.Key deployment(ClusterNames names) {
+    return new ObjectView.Key("Deployment", objectName(names));
+  }
+
   public Map<String, String> selector(ClusterNames names) {
     return Map.of(OF_LABEL, names.name(), KIND_LABEL, word());
   }

@@ -22,18 +22,6 @@ public record ObjectView(
     boolean orphan,
     Optional<String> appliedHash,
     List<String> arguments) {
-  /// An object that has no container.
-  public ObjectView(
-      String kind,
-      String name,
-      String uid,
-      String resourceVersion,
-      Optional<String> ownerUid,
-      boolean orphan,
-      Optional<String> appliedHash) {
-    this(kind, name, uid, resourceVersion, ownerUid, orphan, appliedHash, List.of());
-  }
-
   /// Names it among everything that belongs to one cluster.
   public Key key() {
     return new Key(kind, name);

@@ -319,7 +319,7 @@ class AccessTest {
         AuxiliaryObjects.restoring(
             view,
             new RestoreStatus("1", null, "", RestoreStatus.Phase.RUNNING, ""),
-            new RestoreSource.Found(new BackupStorageSpec(null, "b", null), List.of())));
+            new RestoreSource.Stored(new BackupStorageSpec(null, "b", null), List.of())));
     writer.createPlain(BackupMirror.scheduled(view.names(), "one", "1"));
     BackupView backup =
         new BackupView(
@@ -334,7 +334,8 @@ class AccessTest {
   }
 
   private static ObjectView surplus(String kind) {
-    return new ObjectView(kind, "config", "u", "1", Optional.empty(), false, Optional.empty());
+    return new ObjectView(
+        kind, "config", "u", "1", Optional.empty(), false, Optional.empty(), List.of());
   }
 
   private static Set<String> rules(Map<String, ?> values, String role) {

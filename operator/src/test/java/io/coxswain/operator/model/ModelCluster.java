@@ -430,7 +430,8 @@ public final class ModelCluster {
         "rv-" + nextId++,
         label,
         true,
-        Optional.empty());
+        Optional.empty(),
+        List.of());
   }
 
   /// `etcdctl member add --learner`, for a pod of ours.

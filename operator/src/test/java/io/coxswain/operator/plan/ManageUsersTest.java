@@ -159,7 +159,14 @@ class ManageUsersTest {
     cluster.secrets.put("config-user-ann", strange);
     cluster.strangers.add(
         new ObjectView(
-            "Secret", "config-user-ann", "u", "1", Optional.empty(), false, Optional.empty()));
+            "Secret",
+            "config-user-ann",
+            "u",
+            "1",
+            Optional.empty(),
+            false,
+            Optional.empty(),
+            List.of()));
     cluster.auth = new AuthSpec(null, List.of(ModelUsers.APP, ModelUsers.HUMAN));
     for (int i = 0; i < PASSES_MAX; i++) {
       world.pass();

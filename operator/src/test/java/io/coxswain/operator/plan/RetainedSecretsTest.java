@@ -59,7 +59,7 @@ class RetainedSecretsTest {
 
   private void labelCa(Optional<String> uid) {
     cluster.objects.put(
-        CA, new ObjectView("Secret", CA.name(), "u", "1", uid, true, Optional.empty()));
+        CA, new ObjectView("Secret", CA.name(), "u", "1", uid, true, Optional.empty(), List.of()));
   }
 
   @Test

@@ -25,7 +25,14 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ConditionsTest {
   private static final ObjectView STRANGER =
       new ObjectView(
-          "Service", "config-client", "u", "1", Optional.empty(), false, Optional.empty());
+          "Service",
+          "config-client",
+          "u",
+          "1",
+          Optional.empty(),
+          false,
+          Optional.empty(),
+          List.of());
 
   static Stream<Arguments> stories() {
     return Stream.of(
