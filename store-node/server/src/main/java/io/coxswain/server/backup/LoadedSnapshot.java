@@ -103,18 +103,23 @@ public final class LoadedSnapshot implements Replica {
       }
     }
     applyEntries(group);
+    finishCompaction(); // or a long replay would keep all its history on disk
   }
 
   void applyEntries(List<Entry> entries) {
     var _ = state.apply(entries);
   }
 
-  @Override
-  public void save(OutputStream file) throws IOException {
-    // So that the same moment always makes the same file, and the same cluster id.
+  private void finishCompaction() {
     for (boolean more = true; more; ) {
       more = state.tidy();
     }
+  }
+
+  @Override
+  public void save(OutputStream file) throws IOException {
+    // So that the same moment always makes the same file, and the same cluster id.
+    finishCompaction();
     Deque<SnapshotResponse> blobs = new ArrayDeque<>();
     SnapshotExport export = new SnapshotExport(blobs::add);
     try (StateScan scan = new StateScan(store.view(), UNUSED)) {
