@@ -8,11 +8,13 @@ import io.coxswain.server.config.ApiVersion;
 import io.coxswain.server.config.NodeConfig;
 import io.coxswain.server.config.RestoreConfig;
 import io.coxswain.server.config.Version;
+import io.coxswain.server.fault.FaultCode;
 import io.coxswain.server.memory.MemoryPlan;
 import io.coxswain.server.platform.FileDisk;
 import io.coxswain.server.rocks.DataDirectoryCopy;
 import io.coxswain.server.rocks.MemoryBudget;
 import io.coxswain.server.rocks.RocksStateStores;
+import io.coxswain.server.version.FeatureLevel;
 import io.coxswain.server.world.Disk;
 import io.coxswain.server.world.StateStore;
 import java.io.Closeable;
@@ -39,6 +41,16 @@ public final class ToolSupport {
   /// The output of `--version`.
   public static String version() {
     return Version.text(ApiVersion.SERVER);
+  }
+
+  /// The newest data format that this build reads.
+  public static int newestFormat() {
+    return FeatureLevel.HIGHEST.format();
+  }
+
+  /// The error code for data in a newer format than that.
+  public static String formatTooNewCode() {
+    return FaultCode.FORMAT_TOO_NEW.name();
   }
 
   /// Sends log messages of level info and above to stderr, as plain text.

@@ -3,17 +3,20 @@ package io.coxswain.tools.agent;
 import io.coxswain.api.backup.AgentReport;
 import io.coxswain.api.backup.Manifest;
 import io.coxswain.server.backup.Replica;
-import io.coxswain.tools.archive.Archive;
+import io.coxswain.tools.archive.Archives;
 import io.coxswain.tools.archive.Scratch;
 import io.coxswain.tools.archive.Times;
 import io.coxswain.tools.process.Worker;
+import java.io.IOException;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Backs one cluster up, on three threads.
 public final class Agent {
@@ -22,37 +25,69 @@ public final class Agent {
   private static final Duration UPLOAD_PAUSE_MAX = Duration.ofSeconds(15);
   private static final Duration SNAPSHOT_PAUSE_MAX = Duration.ofMinutes(1);
 
+  /// While there is no archive to upload to.
+  private static final Duration IDLE_PAUSE = Duration.ofMillis(250);
+
+  private static final int REQUESTS_MAX = 100;
+
   private final Parts parts;
-  private final LogShipper shipper;
-  private final SnapshotTaker snapshots;
+  private final Policy policy;
+  private final ArchiveChooser chooser;
+  private final CopyOnWriteArrayList<String> requests = new CopyOnWriteArrayList<>();
   private final List<Worker> shipping;
   private final List<Worker> workers;
   private final CountDownLatch stop = new CountDownLatch(1);
-
-  /// The last coverage that joined a backup: it stays restorable while a later one joins none yet.
-  private LogShipper.Coverage joined = new LogShipper.Coverage(0, Instant.EPOCH);
+  private final AtomicLong failedVerifications = new AtomicLong();
+  private volatile @Nullable ArchiveWriter writer;
 
   /// The world of an agent.
+  ///
+  /// @param clusterId in hex
   public record Parts(
       Source source,
-      Archive archive,
+      Archives archives,
+      String clusterId,
       Replica.Loader replicas,
       Scratch scratch,
       InstantSource clock) {}
 
   public Agent(Parts parts, Policy policy) {
     this.parts = parts;
-    this.shipper = new LogShipper(parts.source(), parts.archive(), parts.scratch(), parts.clock());
-    this.snapshots = new SnapshotTaker(parts, policy, shipper);
+    this.policy = policy;
+    this.chooser = new ArchiveChooser(parts);
     this.shipping =
         policy.ships()
             ? List.of(
-                new Worker(shipper::read, READ_PAUSE_MAX),
-                new Worker(shipper::upload, UPLOAD_PAUSE_MAX))
+                new Worker(() -> writer().shipper.read(), READ_PAUSE_MAX),
+                new Worker(this::upload, UPLOAD_PAUSE_MAX))
             : List.of();
     this.workers =
-        Stream.concat(shipping.stream(), Stream.of(new Worker(snapshots::step, SNAPSHOT_PAUSE_MAX)))
+        Stream.concat(shipping.stream(), Stream.of(new Worker(this::snapshot, SNAPSHOT_PAUSE_MAX)))
             .toList();
+  }
+
+  private synchronized ArchiveWriter writer() throws IOException {
+    ArchiveWriter current = writer;
+    if (current == null) {
+      current = new ArchiveWriter(parts, policy, chooser.choose(), requests, failedVerifications);
+      writer = current;
+    }
+    return current;
+  }
+
+  private Duration upload() throws IOException {
+    ArchiveWriter current = writer;
+    return current == null ? IDLE_PAUSE : current.shipper.upload();
+  }
+
+  /// A writer is replaced only by this thread, and only after its last segment is stored, so two never write at once.
+  private Duration snapshot() throws IOException {
+    ArchiveWriter current = writer();
+    if (current.guard.hasRefused() && current.shipper.isDrained()) {
+      current.abandon();
+      writer = null;
+    }
+    return writer().step();
   }
 
   /// @param fatal told of an error that has ended a thread
@@ -78,34 +113,34 @@ public final class Agent {
 
   /// Asks for one backup, whose manifest will name the request. Idempotent.
   public void request(String name) {
-    snapshots.request(name);
+    if (requests.size() < REQUESTS_MAX) {
+      requests.addIfAbsent(name);
+    }
   }
 
   /// Failed attempts since the start.
   long failures() {
-    return workers.stream().mapToLong(Worker::failures).sum();
+    return workers.stream().mapToLong(Worker::failures).sum() + failedVerifications.get();
   }
 
-  public synchronized AgentReport report() {
+  public AgentReport report() {
     AgentReport.Builder report =
         AgentReport.newBuilder()
-            .setClusterId(parts.archive().clusterId())
-            .setLocation(parts.archive().location())
-            .setNow(Times.stamp(parts.clock().instant()));
-    snapshots.describe(report);
+            .setClusterId(parts.clusterId())
+            .setNow(Times.stamp(parts.clock().instant()))
+            .addAllRequests(requests);
     workers.stream()
         .flatMap(worker -> worker.problem().stream())
         .distinct()
         .forEach(report::addProblems);
-    if (report.getBackupsCount() > 0) {
-      Manifest newest = report.getBackupsList().getLast();
-
-      joined = shipper.stored().filter(snapshots::joins).orElse(joined);
-      Instant began = Times.instant(newest.getBeganAt());
-      report.setRestorableUntil(
-          Times.stamp(
-              snapshots.joins(joined) && joined.until().isAfter(began) ? joined.until() : began));
+    ArchiveWriter current = writer;
+    if (current == null) {
+      chooser.describe(report);
+    } else {
+      current.describe(report);
     }
+    // Anybody may read the report, and a hash confirms a guessed value.
+    report.getBackupsBuilderList().forEach(Manifest.Builder::clearPreceding);
     return report.build();
   }
 }

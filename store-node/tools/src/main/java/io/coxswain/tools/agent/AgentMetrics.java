@@ -31,6 +31,11 @@ public final class AgentMetrics {
         report ->
             policy.schedule().after(Times.instant(newest(report).getBeganAt())).getEpochSecond());
     gauge(
+        "chain_verified_timestamp_seconds",
+        "Unix time at which the newest snapshot and the Raft log after it last replayed to the"
+            + " cluster's hash.",
+        report -> report.getChainVerifiedAt().getSeconds());
+    gauge(
         "last_snapshot_bytes",
         "Size of the newest verified snapshot in the object store.",
         report -> newest(report).getStoredBytes());

@@ -22,17 +22,18 @@ import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Asks a follower, and the leader only if no follower will do. [#read] is for one thread, [#snapshot] for another.
+/// Asks a follower, and the leader only if no follower will do. Thread-safe.
 public final class GrpcSource implements Source, AutoCloseable {
   private static final Duration READ_MAX = Duration.ofSeconds(5);
+  private static final Duration HASH_MAX = Duration.ofMinutes(10);
 
   /// A member that has become the leader, or was the only one, is left after so many reads.
   private static final int READS_AT_LEADER_MAX = 200;
 
   private final Endpoints endpoints;
   private volatile long clusterId;
-  private volatile @Nullable ManagedChannel reading;
-  private int readsAtLeader;
+  private final Reader reader = new Reader();
+  private final Reader prober = new Reader();
 
   /// @param clusterId members of another cluster are not used; 0: that of the first who answers
   public GrpcSource(Endpoints endpoints, long clusterId) {
@@ -42,25 +43,45 @@ public final class GrpcSource implements Source, AutoCloseable {
 
   private record Choice(ManagedChannel member, ReadLogResponse answer) {}
 
+  /// Stays with one member, because a new connection costs a TLS handshake and a login.
+  private final class Reader {
+    private volatile @Nullable ManagedChannel reading;
+    private int readsAtLeader;
+
+    synchronized ReadLogResponse read(long fromIndex) throws IOException {
+      ManagedChannel member = reading;
+      if (member != null) {
+        try {
+          ReadLogResponse answer = ask(member, fromIndex);
+          if (!LogShipper.isReleased(fromIndex, answer)
+              && (!answer.getLeads() || ++readsAtLeader < READS_AT_LEADER_MAX)) {
+            return answer;
+          }
+        } catch (StatusRuntimeException _) {
+          // All are asked next, and tell why if none answers.
+        }
+        close();
+      }
+      Choice choice = choose(fromIndex);
+      reading = choice.member();
+      readsAtLeader = 0;
+      return choice.answer();
+    }
+
+    void close() {
+      Optional.ofNullable(reading).ifPresent(ManagedChannel::shutdownNow);
+      reading = null;
+    }
+  }
+
   @Override
   public ReadLogResponse read(long fromIndex) throws IOException {
-    ManagedChannel member = reading;
-    if (member != null) {
-      try {
-        ReadLogResponse answer = ask(member, fromIndex);
-        if (!LogShipper.isReleased(fromIndex, answer)
-            && (!answer.getLeads() || ++readsAtLeader < READS_AT_LEADER_MAX)) {
-          return answer;
-        }
-      } catch (StatusRuntimeException _) {
-        // All are asked next, and tell why if none answers.
-      }
-      close();
-    }
-    Choice choice = choose(fromIndex);
-    reading = choice.member();
-    readsAtLeader = 0;
-    return choice.answer();
+    return reader.read(fromIndex);
+  }
+
+  @Override
+  public ReadLogResponse probe(long fromIndex) throws IOException {
+    return prober.read(fromIndex);
   }
 
   private ReadLogResponse ask(ManagedChannel member, long fromIndex) {
@@ -122,6 +143,21 @@ public final class GrpcSource implements Source, AutoCloseable {
   }
 
   @Override
+  public Hash hash() throws IOException {
+    Choice choice = choose(0);
+    try {
+      return new Hash(
+          choice.answer().getAppliedIndex(),
+          MaintenanceGrpc.newBlockingStub(choice.member())
+              .withDeadlineAfter(HASH_MAX)
+              .hashKV(
+                  HashKVRequest.newBuilder().setRevision(choice.answer().getRevision()).build()));
+    } finally {
+      choice.member().shutdownNow();
+    }
+  }
+
+  @Override
   public HashKVResponse snapshot(OutputStream file) throws IOException {
     Choice choice = choose(0);
     try {
@@ -139,7 +175,7 @@ public final class GrpcSource implements Source, AutoCloseable {
 
   @Override
   public void close() {
-    Optional.ofNullable(reading).ifPresent(ManagedChannel::shutdownNow);
-    reading = null;
+    reader.close();
+    prober.close();
   }
 }

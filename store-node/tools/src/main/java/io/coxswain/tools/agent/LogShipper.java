@@ -4,6 +4,8 @@ import io.coxswain.api.backup.LogBatch;
 import io.coxswain.api.backup.Manifest;
 import io.coxswain.api.backup.ReadLogResponse;
 import io.coxswain.tools.archive.Archive;
+import io.coxswain.tools.archive.ArchiveEnd;
+import io.coxswain.tools.archive.LogDigest;
 import io.coxswain.tools.archive.Scratch;
 import io.coxswain.tools.archive.Times;
 import java.io.IOException;
@@ -43,7 +45,7 @@ final class LogShipper {
   /// With so many waiting, a gibibyte, nothing more is read.
   private static final int WAITING_MAX = 64;
 
-  private final Source source;
+  private final HistoryGuard guard;
   private final Archive archive;
   private final Scratch scratch;
   private final InstantSource clock;
@@ -52,6 +54,9 @@ final class LogShipper {
   private @Nullable Coverage stored;
   private long lastIndex;
   private long uploadedIndex;
+
+  /// Of the entries up to `lastIndex`.
+  private LogDigest digest = LogDigest.UNKNOWN;
 
   /// A log without a gap.
   ///
@@ -74,8 +79,8 @@ final class LogShipper {
     }
   }
 
-  LogShipper(Source source, Archive archive, Scratch scratch, InstantSource clock) {
-    this.source = source;
+  LogShipper(HistoryGuard guard, Archive archive, Scratch scratch, InstantSource clock) {
+    this.guard = guard;
     this.archive = archive;
     this.scratch = scratch;
     this.clock = clock;
@@ -100,6 +105,15 @@ final class LogShipper {
     return uploadedIndex;
   }
 
+  /// All entries that were read up to this index are in the archive.
+  synchronized long storedIndex() {
+    return waiting.isEmpty() ? lastIndex : waiting.getFirst().first - 1;
+  }
+
+  synchronized boolean isDrained() {
+    return waiting.isEmpty();
+  }
+
   /// Reads once, and answers when to do it again.
   Duration read() throws IOException {
     if (start().isEmpty()) {
@@ -109,19 +123,15 @@ final class LogShipper {
       return READ_EVERY;
     }
     Instant asked = clock.instant();
-    ReadLogResponse answer = source.read(lastIndex + 1);
-    if (answer.getAppliedIndex() < lastIndex) {
-      throw new IOException(
-          "%s contains Raft log entries that the cluster does not have: the cluster was bootstrapped again or rolled back with the same cluster ID; back it up to another prefix"
-              .formatted(archive.location()));
-    }
+    ReadLogResponse answer = guard.read(lastIndex + 1);
     if (isReleased(lastIndex + 1, answer)) {
       LOG.atWarn()
           .addKeyValue("index", lastIndex + 1)
           .log(
               "the archived Raft log has a gap because the members have discarded the next entry;"
                   + " the agent will take a new snapshot");
-      begin(answer.getAppliedIndex(), answer.getAppliedIndex());
+      // Without a digest: the members are fast enough to discard more while it is computed.
+      begin(answer.getAppliedIndex(), answer.getAppliedIndex(), LogDigest.UNKNOWN);
     } else {
       take(answer, asked);
     }
@@ -133,11 +143,17 @@ final class LogShipper {
 
   private void resume() throws IOException {
     List<Manifest> backups = archive.backups();
-    if (!backups.isEmpty() && backups.getLast().getKeyId().equals(archive.keyId())) {
-      begin(backups.getLast().getIndex(), archive.endOfLog(backups.getLast()));
+    long now = guard.check().getAppliedIndex();
+    if (backups.isEmpty() || !backups.getLast().getKeyId().equals(archive.keyId())) {
+      begin(now, now, guard.digestAt(now));
+      return;
+    }
+    long end = archive.endOfLog(backups.getLast());
+    if (guard.confirms(backups.getLast(), end) || end == now) {
+      begin(backups.getLast().getIndex(), end, guard.digestAt(end));
     } else {
-      long now = source.read(0).getAppliedIndex();
-      begin(now, now);
+      // A gap, so that the entries cannot follow a snapshot of another history.
+      begin(now, now, guard.digestAt(now));
     }
   }
 
@@ -145,23 +161,31 @@ final class LogShipper {
     return waiting.size() >= WAITING_MAX;
   }
 
-  private synchronized void begin(long afterIndex, long last) {
+  private synchronized void begin(long afterIndex, long last, LogDigest preceding) {
     waiting.forEach(segment -> segment.closed = true);
     read = new Coverage(afterIndex, Instant.EPOCH);
     lastIndex = last;
+    digest = preceding;
   }
 
   private synchronized void take(ReadLogResponse answer, Instant asked) throws IOException {
+    guard.requireNoRefusal();
     boolean level = lastIndex + answer.getEntriesCount() == answer.getAppliedIndex();
     if (answer.getEntriesCount() > 0) {
-      append(
+      LogBatch batch =
           LogBatch.newBuilder()
               .setClusterId(archive.clusterId())
+              .setFormat(answer.getFormat())
+              .setIncarnation(answer.getIncarnation())
+              .addAllPreceding(digest.ranges())
               .setFirstIndex(lastIndex + 1)
               .addAllEntries(answer.getEntriesList())
               .setRevision(level ? answer.getRevision() : 0)
               .setReadAt(Times.stamp(clock.instant()))
-              .build());
+              .build();
+      append(batch);
+      digest = digest.append(batch.getFirstIndex(), batch.getEntriesList());
+      guard.advance(new ArchiveEnd(lastIndex, batch.getRevision(), batch.getIncarnation(), digest));
     }
     if (level) {
       read = new Coverage(start().orElseThrow(), asked);

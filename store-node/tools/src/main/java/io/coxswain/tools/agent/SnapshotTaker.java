@@ -2,16 +2,18 @@ package io.coxswain.tools.agent;
 
 import io.coxswain.api.backup.AgentReport;
 import io.coxswain.api.backup.Manifest;
+import io.coxswain.api.backup.ReadLogResponse;
 import io.coxswain.client.Failures;
 import io.coxswain.tools.archive.Archive;
+import io.coxswain.tools.archive.ArchiveEnd;
 import io.coxswain.tools.archive.Scratch;
 import io.coxswain.tools.archive.Times;
 import io.coxswain.tools.storage.StorageFailure;
+import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
@@ -32,14 +34,13 @@ final class SnapshotTaker {
   /// Gaps or failed verifications in a row must not keep a member busy: it rests so many times as long as the last snapshot took.
   private static final int REST_FACTOR = 4;
 
-  private static final int REQUESTS_MAX = 100;
-
   private final Agent.Parts parts;
   private final Archive archive;
+  private final HistoryGuard guard;
   private final Policy policy;
   private final LogShipper shipper;
-  private final CopyOnWriteArrayList<String> requests = new CopyOnWriteArrayList<>();
-  private volatile @Nullable List<Manifest> backups;
+  private final CopyOnWriteArrayList<String> requests;
+  private volatile List<Manifest> backups;
   private volatile String progress = "";
   private @Nullable Upload upload;
   private Instant listedAt = Instant.EPOCH;
@@ -48,39 +49,57 @@ final class SnapshotTaker {
   /// The log was found to join no snapshot before this index.
   private volatile long holeBefore;
 
+  /// The ID of a backup that failed verification together with its log.
+  private volatile String distrusted = "";
+
   private Instant restsUntil = Instant.EPOCH;
   private @Nullable IOException unverified;
   private String cleanedBefore = "";
 
-  SnapshotTaker(Agent.Parts parts, Policy policy, LogShipper shipper) {
+  /// @param requests the names of requested backups; it removes those that are stored
+  SnapshotTaker(
+      Agent.Parts parts,
+      Policy policy,
+      ArchiveChooser.Choice choice,
+      LogShipper shipper,
+      CopyOnWriteArrayList<String> requests) {
     this.parts = parts;
-    this.archive = parts.archive();
+    this.archive = choice.archive();
+    this.guard = choice.guard();
+    this.backups = choice.backups();
     this.policy = policy;
     this.shipper = shipper;
-  }
-
-  /// Asks for one backup; asking again under the same name changes nothing.
-  void request(String name) {
-    if (requests.size() < REQUESTS_MAX) {
-      requests.addIfAbsent(name);
-    }
+    this.requests = requests;
   }
 
   void describe(AgentReport.Builder report) {
-    report
-        .addAllRequests(requests)
-        .setProgress(progress)
-        .setListed(backups != null)
-        .addAllBackups(known())
-        .setGap(hasGap());
+    report.setProgress(progress).setListed(true).addAllBackups(backups).setGap(hasGap());
   }
 
-  private List<Manifest> known() {
-    return Objects.requireNonNullElse(backups, List.of());
+  /// The snapshot that the shipped log continues; empty if there is none, or no log is shipped.
+  Optional<Manifest> baseOfLog() {
+    return shipper.start().filter(this::joins).flatMap(_ -> newest());
+  }
+
+  /// Whether a snapshot is needed that should not wait for other work.
+  boolean isUrgent() {
+    return !requests.isEmpty() || hasGap();
+  }
+
+  /// Treats the log after this backup as a gap, so that a new snapshot is taken.
+  void distrust(Manifest backup) {
+    distrusted = backup.getId();
+  }
+
+  /// Drops a snapshot that waits for the store.
+  void abandon() throws IOException {
+    if (upload != null) {
+      forget(upload);
+    }
   }
 
   private Optional<Manifest> newest() {
-    return known().reversed().stream()
+    return backups.reversed().stream()
         .findFirst()
         .filter(backup -> backup.getKeyId().equals(archive.keyId()));
   }
@@ -99,7 +118,7 @@ final class SnapshotTaker {
       checkLog();
       logCheckedAt = now;
     }
-    known().forEach(backup -> requests.remove(backup.getRequest()));
+    backups.forEach(backup -> requests.remove(backup.getRequest()));
     try {
       if (upload == null && isDue(now)) {
         if (unverified != null && now.isBefore(restsUntil)) {
@@ -137,12 +156,17 @@ final class SnapshotTaker {
   }
 
   private boolean joins(long start) {
-    return newest().filter(backup -> backup.getIndex() >= Math.max(start, holeBefore)).isPresent();
+    return newest()
+        .filter(backup -> backup.getIndex() >= Math.max(start, holeBefore))
+        .filter(backup -> !backup.getId().equals(distrusted))
+        .isPresent();
   }
 
   private void list() throws IOException {
     listedAt = Instant.EPOCH;
-    backups = List.copyOf(archive.backups());
+    List<Manifest> listed = archive.backups();
+    guard.checkManifests(listed);
+    backups = listed;
     listedAt = parts.clock().instant();
   }
 
@@ -163,17 +187,28 @@ final class SnapshotTaker {
         .isEmpty();
   }
 
-  private Upload take(Instant now) throws IOException {
+  /// Returns null if the feature level was raised meanwhile, which leaves the snapshot's format in doubt.
+  private @Nullable Upload take(Instant now) throws IOException {
     progress = "saving a snapshot";
     Scratch work = parts.scratch().child();
     try {
+      ReadLogResponse before = guard.check();
       String request = requests.isEmpty() ? "" : requests.getFirst();
       Manifest.Builder manifest =
           Manifest.newBuilder()
+              .setFormat(before.getFormat())
+              .setIncarnation(before.getIncarnation())
               .setClusterName(policy.clusterName())
               .setRequest(request)
               .setClosesGap(request.isEmpty() && !isScheduled(now));
-      return Upload.take(parts.source(), archive, work, manifest, parts.clock());
+      Upload taken = Upload.take(parts.source(), archive, work, manifest, parts.clock());
+      ReadLogResponse after = guard.check();
+      if (after.getFormat() == before.getFormat()
+          && after.getIncarnation() == before.getIncarnation()) {
+        return taken;
+      }
+      work.close();
+      return null;
     } catch (IOException | RuntimeException failed) {
       work.close();
       throw failed;
@@ -195,8 +230,9 @@ final class SnapshotTaker {
       archive.discardSnapshot(taken.unverified().getId());
       throw unverified;
     }
+    verified = withPrecedingEntries(verified);
     archive.putManifest(verified);
-
+    guard.advance(ArchiveEnd.of(verified));
     forget(taken);
     LOG.atInfo()
         .addKeyValue("backup", verified.getId())
@@ -207,24 +243,33 @@ final class SnapshotTaker {
     list();
   }
 
+  /// A verified snapshot must become a backup even if its cluster was lost in the meantime.
+  private Manifest withPrecedingEntries(Manifest backup) {
+    try {
+      return backup.toBuilder().addAllPreceding(guard.digestAt(backup.getIndex()).ranges()).build();
+    } catch (IOException | StatusRuntimeException _) {
+      return backup;
+    }
+  }
+
   private void forget(Upload taken) throws IOException {
     upload = null;
     taken.work().close();
   }
 
   private boolean isPruned(Instant now) {
-    return known().getFirst().getId().equals(cleanedBefore)
-        && policy.retention().kept(known(), now).size() == known().size();
+    return backups.getFirst().getId().equals(cleanedBefore)
+        && policy.retention().kept(backups, now).size() == backups.size();
   }
 
   private void removeOld(Instant now) throws IOException {
-    if (policy.paused() || known().isEmpty() || isPruned(now)) {
+    if (policy.paused() || backups.isEmpty() || isPruned(now)) {
       return;
     }
     list(); // the one that is to stay may be gone
-    List<Manifest> kept = policy.retention().kept(known(), now);
+    List<Manifest> kept = policy.retention().kept(backups, now);
     if (!kept.isEmpty()) {
-      archive.prune(kept, known().stream().filter(backup -> !kept.contains(backup)).toList());
+      archive.prune(kept, backups.stream().filter(backup -> !kept.contains(backup)).toList());
       backups = kept;
       cleanedBefore = kept.getFirst().getId();
     }

@@ -5,94 +5,67 @@ import com.google.common.io.MoreFiles;
 import io.coxswain.api.backup.Manifest;
 import io.coxswain.tools.storage.ObjectStore;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
-import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/// The objects of one cluster. Thread-safe.
+/// The objects of one history of a cluster. Thread-safe.
 ///
 /// ```
-/// CLUSTER_ID/
+/// CLUSTER_ID[.NUMBER]/              see [Archives]
 ///   snapshots/ID.db.gz[.enc]        etcd's snapshot file
 ///   snapshots/ID.json               its manifest: written last, removed first
 ///   log/LAST-FIRST.log.gz[.enc]     entries by index; segments may overlap
 /// ```
 public final class Archive {
-  private static final Logger LOG = LoggerFactory.getLogger(Archive.class);
-  private static final String MANIFEST = ".json";
   private static final String SNAPSHOT = ".db";
-  private static final DateTimeFormatter TIME =
-      DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss.SSS'Z'").withZone(ZoneOffset.UTC);
-  private static final Pattern OF_A_BACKUP = Pattern.compile("(\\d{8}T[\\d.]{10}Z)\\..+");
 
   private final ObjectStore store;
   private final String clusterId;
+  private final int number;
   private final Codec codec;
   private final Scratch scratch;
+  private final String directory;
   private final String snapshots;
   private final String log;
-
-  private final ManifestFormat format;
-
-  /// They never change, so each is read once.
-  private final Map<String, Manifest> manifests = new ConcurrentHashMap<>();
-
-  /// Why a manifest must not be used, by name.
-  private final NavigableMap<String, String> rejected = new ConcurrentSkipListMap<>();
+  private final Manifests manifests;
 
   /// @param clusterId in hex
-  public Archive(ObjectStore store, String clusterId, Codec codec, Scratch scratch) {
-    this.store = store;
+  /// @param number from 1
+  Archive(Archives parent, String clusterId, int number) {
+    this.store = parent.store();
     this.clusterId = clusterId;
-    this.codec = codec;
-    this.scratch = scratch;
-    this.snapshots = clusterId + "/snapshots/";
-    this.log = clusterId + "/log/";
-    this.format = new ManifestFormat(clusterId, codec);
-  }
-
-  /// Those of all clusters that have a manifest in a store, even if it is rejected.
-  public static List<Archive> all(ObjectStore store, Codec codec, Scratch scratch)
-      throws IOException {
-    List<Archive> found = new ArrayList<>();
-    for (String name : store.list("")) {
-      Archive archive = new Archive(store, name.replace("/", ""), codec, scratch);
-      if (name.matches("[0-9a-f]{1,16}/")
-          && (!archive.backups().isEmpty() || !archive.rejected.isEmpty())) {
-        found.add(archive);
-      }
-    }
-    return found;
+    this.number = number;
+    this.codec = parent.codec();
+    this.scratch = parent.scratch();
+    this.directory = number == 1 ? clusterId : clusterId + "." + number;
+    this.snapshots = directory + "/snapshots/";
+    this.log = directory + "/log/";
+    this.manifests = new Manifests(store, snapshots, new ManifestFormat(clusterId, codec), scratch);
   }
 
   /// The id of a backup that begins now.
   public static String idAt(Instant now) {
-    return TIME.format(now);
+    return Manifests.TIME.format(now);
   }
 
   public String clusterId() {
     return clusterId;
   }
 
+  /// Tells apart the archives of one cluster ID.
+  public int number() {
+    return number;
+  }
+
   public String location() {
-    return store.locate(clusterId);
+    return store.locate(directory);
   }
 
   /// See [Codec#keyId()].
@@ -103,50 +76,23 @@ public final class Archive {
   /// The verified snapshots that are there now, in the order of the log.
   public List<Manifest> backups() throws IOException {
     List<String> names = store.list(snapshots);
-    manifests.keySet().retainAll(Set.copyOf(names));
-    rejected.keySet().retainAll(Set.copyOf(names));
-    List<Manifest> found = new ArrayList<>();
-    for (String name : names) {
-      String data = name.replace(MANIFEST, SNAPSHOT);
-      if (name.endsWith(MANIFEST) && names.stream().anyMatch(other -> other.startsWith(data))) {
-        manifest(name).ifPresent(found::add);
-      }
-    }
-    found.sort(Comparator.comparingLong(Manifest::getIndex));
-    return found;
+    return manifests.read(names).stream()
+        .filter(
+            backup -> names.stream().anyMatch(name -> name.startsWith(backup.getId() + SNAPSHOT)))
+        .sorted(Comparator.comparingLong(Manifest::getIndex))
+        .toList();
   }
 
-  private Optional<Manifest> manifest(String name) throws IOException {
-    Matcher id = OF_A_BACKUP.matcher(name);
-    if (!manifests.containsKey(name) && !rejected.containsKey(name) && id.matches()) {
-      try (Scratch work = scratch.child()) {
-        store.get(snapshots + name, work.file("manifest"));
-        read(name, id.group(1), work.file("manifest"));
-      }
-    }
-    return Optional.ofNullable(manifests.get(name));
+  /// The manifests that [#backups()] has rejected, the newest first.
+  List<Manifests.Rejected> rejected() {
+    return manifests.rejected();
   }
 
-  private void read(String name, String id, Path file) {
-    try {
-      if (!name.equals(id + MANIFEST)) {
-        return; // somebody's copy
-      }
-      manifests.put(name, format.decode(snapshots + name, id, TIME.parse(id, Instant::from), file));
-    } catch (IOException | DateTimeParseException unusable) {
-      rejected.put(name, String.valueOf(unusable.getMessage()));
-      LOG.atWarn()
-          .addKeyValue("path", store.locate(snapshots + name))
-          .addKeyValue("reason", unusable.getMessage())
-          .log("ignoring a backup because its manifest cannot be used");
+  /// Fails if [#backups()] has met a manifest of a later release. Its objects cannot be told from garbage, so nothing may be changed.
+  public void requireKnownFormat() throws FormatTooNew {
+    for (Manifests.Rejected manifest : rejected()) {
+      manifest.requireKnownFormat();
     }
-  }
-
-  /// Describes the newest manifest that [#backups()] has rejected, if its backup began after `time`.
-  public Optional<String> rejectedAfter(Instant time) {
-    return Optional.ofNullable(rejected.tailMap(idAt(time) + MANIFEST, false).lastEntry())
-        .map(last ->
-            "the manifest %s cannot be used, because %s".formatted(last.getKey(), last.getValue()));
   }
 
   /// Brings a snapshot file into the form in which it is stored.
@@ -160,10 +106,7 @@ public final class Archive {
 
   /// Makes the snapshot count.
   public void putManifest(Manifest manifest) throws IOException {
-    try (Scratch work = scratch.child()) {
-      String key = snapshots + manifest.getId() + MANIFEST;
-      store.put(key, Files.writeString(work.file("manifest"), format.encode(key, manifest)));
-    }
+    manifests.put(manifest);
   }
 
   /// Removes a snapshot that has no manifest.
@@ -215,8 +158,28 @@ public final class Archive {
     }
   }
 
-  void getSegment(Segment segment, Path batches) throws IOException {
-    get(log + segment.name(), batches);
+  SegmentReader open(Segment segment) throws IOException {
+    Scratch work = scratch.child();
+    try {
+      get(log + segment.name(), work.file("batches"));
+      return new SegmentReader(this, segment, work, work.file("batches"));
+    } catch (IOException | RuntimeException failed) {
+      work.close();
+      throw failed;
+    }
+  }
+
+  /// The segments that end at this index or later, by their last index.
+  List<Segment> segmentsFrom(long index) throws IOException {
+    List<Segment> found = new ArrayList<>();
+    store.visit(
+        log,
+        Segment.digits(index),
+        name -> {
+          Segment.parse(name).ifPresent(found::add);
+          return true;
+        });
+    return found;
   }
 
   /// The segments that follow an index without a gap.
@@ -226,14 +189,7 @@ public final class Archive {
   record Chain(List<Segment> segments, long end, boolean broken) {}
 
   Chain chainAfter(long index) throws IOException {
-    List<Segment> later = new ArrayList<>();
-    store.visit(
-        log,
-        Segment.digits(index + 1),
-        name -> {
-          Segment.parse(name).ifPresent(later::add);
-          return true;
-        });
+    List<Segment> later = segmentsFrom(index + 1);
     List<Segment> joined = new ArrayList<>();
     long end = index;
     for (Segment segment : later) {
@@ -254,11 +210,12 @@ public final class Archive {
   ///
   /// @param kept at least one, in the order of [#backups()]
   public void prune(List<Manifest> kept, List<Manifest> expired) throws IOException {
+    requireKnownFormat();
     Set<String> expiredIds = expired.stream().map(Manifest::getId).collect(Collectors.toSet());
     String oldest = kept.stream().map(Manifest::getId).min(Comparator.naturalOrder()).orElseThrow();
     // Backwards, a manifest comes before its snapshot.
     for (String name : store.list(snapshots).reversed()) {
-      Matcher id = OF_A_BACKUP.matcher(name);
+      Matcher id = Manifests.OF_A_BACKUP.matcher(name);
       if (id.matches() && (id.group(1).compareTo(oldest) < 0 || expiredIds.contains(id.group(1)))) {
         store.delete(snapshots + name);
       }

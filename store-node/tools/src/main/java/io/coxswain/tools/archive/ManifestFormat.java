@@ -5,25 +5,26 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.DiscardUnknownFieldsParser;
 import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Struct;
+import com.google.protobuf.Value;
 import com.google.protobuf.util.JsonFormat;
 import com.google.protobuf.util.Timestamps;
 import io.coxswain.api.backup.Manifest;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Instant;
 
 /// A manifest as it is stored: JSON that people and earlier releases can read, and with a key also an encrypted copy that authenticates it.
 ///
 /// @param clusterId in hex
 record ManifestFormat(String clusterId, Codec codec) {
-  private static final long BYTES_MAX = 64 << 10;
+  static final int BYTES_MAX = 64 << 10;
 
   /// @param key the object's key
   String encode(String key, Manifest manifest) throws IOException {
     Manifest.Builder stored = manifest.toBuilder().setClusterId(clusterId);
     if (!codec.keyId().isEmpty()) {
-      stored.setSealed(ByteString.copyFrom(codec.seal(key, stored.build().toByteArray())));
+      byte[] sealed = codec.seal(key, stored.build().toByteArray());
+      stored.clearPreceding().setSealed(ByteString.copyFrom(sealed));
     }
     return JsonFormat.printer().print(stored) + "\n";
   }
@@ -32,9 +33,10 @@ record ManifestFormat(String clusterId, Codec codec) {
   /// its snapshot cannot be restored either.
   ///
   /// @param id and `began` as the object's name has them
+  /// @param json at most one byte more than [#BYTES_MAX]
   /// @throws IOException with the reason if it must not be used
-  Manifest decode(String key, String id, Instant began, Path file) throws IOException {
-    Manifest.Builder read = parse(file);
+  Manifest decode(String key, String id, Instant began, byte[] json) throws IOException {
+    Manifest.Builder read = parse(key, json);
     ByteString sealed = read.getSealed();
     Manifest manifest = read.clearSealed().build();
     if (!manifest.getId().equals(id)) {
@@ -43,15 +45,17 @@ record ManifestFormat(String clusterId, Codec codec) {
     if (!manifest.getClusterId().isEmpty() && !manifest.getClusterId().equals(clusterId)) {
       throw new IOException("it belongs to the cluster " + printable(manifest.getClusterId()));
     }
-    if (!sealed.isEmpty()
+    // Only the manifests of earlier releases lack the encrypted copy, and they have no cluster ID.
+    if ((!sealed.isEmpty() || !manifest.getClusterId().isEmpty())
         && !codec.keyId().isEmpty()
         && manifest.getKeyId().equals(codec.keyId())) {
-      byte[] original = codec.unseal(key, sealed.toByteArray());
-      if (!DiscardUnknownFieldsParser.wrap(Manifest.parser())
-          .parseFrom(original)
-          .equals(manifest)) {
+      Manifest original =
+          DiscardUnknownFieldsParser.wrap(Manifest.parser())
+              .parseFrom(codec.unseal(key, sealed.toByteArray()));
+      if (!original.toBuilder().clearPreceding().build().equals(manifest)) {
         throw new IOException("it was changed after the agent wrote it");
       }
+      read.addAllPreceding(original.getPrecedingList());
     }
     // The name is authenticated with the snapshot, so an edited time cannot make today's data pass
     // for older data.
@@ -63,20 +67,26 @@ record ManifestFormat(String clusterId, Codec codec) {
         .build();
   }
 
-  private static Manifest.Builder parse(Path file) throws IOException {
-    if (Files.size(file) > BYTES_MAX) {
+  private static Manifest.Builder parse(String key, byte[] json) throws IOException {
+    if (json.length > BYTES_MAX) {
       throw new IOException("it is larger than %d bytes".formatted(BYTES_MAX));
     }
-    Manifest.Builder read = Manifest.newBuilder();
+    String text = new String(json, UTF_8);
     try {
-      JsonFormat.parser()
-          .ignoringUnknownFields()
-          .merge(new String(Files.readAllBytes(file), UTF_8), read);
+      // A later format may give the other fields values that do not parse here.
+      Struct.Builder fields = Struct.newBuilder();
+      JsonFormat.parser().merge(text, fields);
+      Value format = fields.getFieldsOrDefault("format", Value.getDefaultInstance());
+      FormatTooNew.check("the manifest " + key, (long) format.getNumberValue());
+
+      Manifest.Builder read = Manifest.newBuilder();
+      JsonFormat.parser().ignoringUnknownFields().merge(text, read);
+      FormatTooNew.check("the manifest " + key, Integer.toUnsignedLong(read.getFormat()));
+      return read;
     } catch (InvalidProtocolBufferException damaged) {
       throw new IOException(
           "it is damaged: " + printable(String.valueOf(damaged.getMessage())), damaged);
     }
-    return read;
   }
 
   /// The text ends up on terminals.

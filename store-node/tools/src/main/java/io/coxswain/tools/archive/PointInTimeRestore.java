@@ -1,11 +1,8 @@
 package io.coxswain.tools.archive;
 
-import io.coxswain.api.backup.LogBatch;
 import io.coxswain.api.backup.Manifest;
 import io.coxswain.server.backup.Replica;
-import java.io.BufferedInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +16,6 @@ public final class PointInTimeRestore {
   private final Archive archive;
   private final RecoveryTarget target;
   private final Consumer<String> progress;
-  private Instant moment = Instant.EPOCH;
 
   /// The content of the file.
   ///
@@ -37,18 +33,13 @@ public final class PointInTimeRestore {
   /// @throws IOException also if that moment can't be had, with those that can
   public Result run(Replica.Loader replicas, Scratch scratch, Path file) throws IOException {
     List<Manifest> backups = archive.backups();
-    Manifest base =
-        backups.reversed().stream()
-            .filter(target::mayBeginWith)
-            .findFirst()
-            .orElseThrow(() -> noBase(backups));
-    moment = Times.instant(base.getTakenAt());
+    Manifest base = chooseBase(backups);
     progress.accept(
         "fetching backup %s (%d MiB)"
             .formatted(base.getId(), Math.ceilDiv(base.getStoredBytes(), 1 << 20)));
     archive.getSnapshot(base, file);
     if (target.isBackupAlone()) {
-      return new Result(base, base.getRevision(), moment);
+      return new Result(base, base.getRevision(), Times.instant(base.getTakenAt()));
     }
     Archive.Chain chain = archive.chainAfter(base.getIndex());
     Optional<Manifest> beyond =
@@ -56,24 +47,41 @@ public final class PointInTimeRestore {
     progress.accept("loading backup " + base.getId());
     try (Scratch work = scratch.child();
         Replica replica = replicas.load(file, work.file("state"))) {
-      if (replica.index() != base.getIndex() || replica.revision() != base.getRevision()) {
-        throw new IOException(
-            "the manifest of backup %s does not match its snapshot, which is at revision %d; restore another backup"
-                .formatted(base.getId(), replica.revision()));
+      Replay replay = new Replay(archive, base, replica, target, Long.MAX_VALUE);
+      List<Segment> segments = chain.segments();
+      for (int i = 0; i < segments.size() && !replay.isFinished(); i++) {
+        progress.accept("replaying the Raft log: %d %%".formatted(i * 10 / segments.size() * 10));
+        replay.apply(segments.get(i));
       }
-      if (!replay(chain.segments(), replica, work.file("segment"))) {
-        requireEndOfArchive(chain, beyond, replica.revision());
+      if (!replay.hasReachedTarget()) {
+        requireEndOfArchive(chain, beyond, replica.revision(), replay.moment());
       }
       progress.accept("writing the state of revision " + replica.revision());
       try (OutputStream out = Files.newOutputStream(file)) {
         replica.save(out);
       }
-      return new Result(base, replica.revision(), moment);
+      return new Result(base, replica.revision(), replay.moment());
     }
   }
 
+  private Manifest chooseBase(List<Manifest> backups) throws IOException {
+    Optional<Manifest> base = backups.reversed().stream().filter(target::mayBeginWith).findFirst();
+    for (Manifests.Rejected other : archive.rejected()) {
+      if (base.isEmpty() || target.prefers(other.id(), base.get())) {
+        other.requireKnownFormat();
+      }
+    }
+    if (target.backup().isEmpty() && ArchiveEnd.incarnations(backups).size() > 1) {
+      throw new IOException(
+          "%s has snapshots of several incarnations of the cluster, which were copied into one directory; name the backup to restore"
+              .formatted(archive.location()));
+    }
+    return base.orElseThrow(() -> noBase(backups));
+  }
+
   /// The log ended before the target. That is the latest state only if the archive shows no later one.
-  private void requireEndOfArchive(Archive.Chain chain, Optional<Manifest> beyond, long revision)
+  private void requireEndOfArchive(
+      Archive.Chain chain, Optional<Manifest> beyond, long revision, Instant moment)
       throws IOException {
     Optional<String> later =
         beyond
@@ -81,12 +89,20 @@ public final class PointInTimeRestore {
             .or(() ->
                 Optional.of("the segment with entry %d is missing".formatted(chain.end() + 1))
                     .filter(_ -> chain.broken()))
-            .or(() -> archive.rejectedAfter(moment));
+            .or(() -> rejectedAfter(moment));
     if (later.isPresent() || target.revision().isPresent()) {
       throw new IOException(
           "the recovery target cannot be restored: the archived Raft log in %s ends at revision %d, %s%s; to give up any later writes, restore that revision"
               .formatted(archive.location(), revision, moment, later.map("; "::concat).orElse("")));
     }
+  }
+
+  /// Describes the newest rejected manifest, if its backup began after `time`.
+  private Optional<String> rejectedAfter(Instant time) {
+    return archive.rejected().stream()
+        .filter(manifest -> manifest.id().compareTo(Archive.idAt(time)) > 0)
+        .findFirst()
+        .map(Manifests.Rejected::describe);
   }
 
   private IOException noBase(List<Manifest> backups) {
@@ -102,75 +118,11 @@ public final class PointInTimeRestore {
                     ? ""
                     : "; the oldest is %s, the newest %s"
                         .formatted(describe(backups.getFirst()), describe(backups.getLast())),
-                archive.rejectedAfter(Instant.EPOCH).map("; "::concat).orElse("")));
+                rejectedAfter(Instant.EPOCH).map("; "::concat).orElse("")));
   }
 
   private static String describe(Manifest backup) {
     return "%s (revision %d, %s)"
         .formatted(backup.getId(), backup.getRevision(), Times.instant(backup.getTakenAt()));
-  }
-
-  /// Answers whether the target was reached before the log ended.
-  private boolean replay(List<Segment> segments, Replica replica, Path file) throws IOException {
-    for (int i = 0; i < segments.size() && replica.revision() < target.revisionMax(); i++) {
-      progress.accept("replaying the Raft log: %d %%".formatted(i * 10 / segments.size() * 10));
-      if (replay(segments.get(i), replica, file)) {
-        return true;
-      }
-    }
-    return replica.revision() == target.revisionMax() || target.time().equals(Optional.of(moment));
-  }
-
-  private boolean replay(Segment segment, Replica replica, Path file) throws IOException {
-    archive.getSegment(segment, file);
-    long next = segment.first();
-    try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
-      for (LogBatch batch = LogBatch.parseDelimitedFrom(in);
-          batch != null;
-          batch = LogBatch.parseDelimitedFrom(in)) {
-        if (!batch.getClusterId().isEmpty() && !batch.getClusterId().equals(archive.clusterId())) {
-          throw damaged(segment, "belongs to another cluster");
-        }
-        if (batch.getFirstIndex() != next) {
-          throw damaged(
-              segment,
-              "has entry %d in the place of entry %d".formatted(batch.getFirstIndex(), next));
-        }
-        if (!target.allows(batch.getReadAt()) || apply(batch, replica)) {
-          return true;
-        }
-        next += batch.getEntriesCount();
-      }
-    }
-    if (next != segment.last() + 1) {
-      throw damaged(segment, "ends at entry %d".formatted(next - 1));
-    }
-    return false;
-  }
-
-  private IOException damaged(Segment segment, String finding) {
-    return new IOException(
-        "the archived Raft log in %s is damaged: the segment %s %s; restore a time up to %s"
-            .formatted(archive.location(), segment.name(), finding, moment));
-  }
-
-  /// Answers whether the wanted revision is reached.
-  private boolean apply(LogBatch batch, Replica replica) throws IOException {
-    long last = batch.getFirstIndex() + batch.getEntriesCount() - 1;
-    while (replica.index() < last && replica.revision() < target.revisionMax()) {
-      int from = (int) (replica.index() + 1 - batch.getFirstIndex());
-      // An entry makes one revision at most.
-      int count = (int) Math.min(last - replica.index(), target.revisionMax() - replica.revision());
-      replica.apply(batch.getEntriesList().subList(from, from + count));
-      moment = Times.instant(batch.getReadAt());
-    }
-    if (replica.index() == last
-        && batch.getRevision() != 0
-        && batch.getRevision() != replica.revision()) {
-      throw new IOException(
-          "the archived Raft log in %s does not match its snapshot: after entry %d the cluster was at revision %d, but the replay is at %d; restore the backup without a time or revision"
-              .formatted(archive.location(), last, batch.getRevision(), replica.revision()));
-    }
-    return replica.revision() == target.revisionMax();
   }
 }

@@ -13,6 +13,8 @@ import java.util.OptionalLong;
 /// @param revision exactly this one
 public record RecoveryTarget(
     Optional<String> backup, Optional<Instant> time, OptionalLong revision) {
+  public static final RecoveryTarget LATEST =
+      new RecoveryTarget(Optional.empty(), Optional.empty(), OptionalLong.empty());
 
   boolean isBackupAlone() {
     return backup.isPresent() && time.isEmpty() && revision.isEmpty();
@@ -24,6 +26,14 @@ public record RecoveryTarget(
 
   long revisionMax() {
     return revision.orElse(Long.MAX_VALUE);
+  }
+
+  /// Whether a restore would begin with the backup `id` rather than with `base`, judging by the time in that ID alone.
+  boolean prefers(String id, Manifest base) {
+    return backup.isEmpty()
+        && revision.isEmpty()
+        && id.compareTo(base.getId()) > 0
+        && time.filter(wanted -> id.compareTo(Archive.idAt(wanted)) > 0).isEmpty();
   }
 
   boolean mayBeginWith(Manifest snapshot) {

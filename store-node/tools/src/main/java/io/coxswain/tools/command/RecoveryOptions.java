@@ -3,6 +3,7 @@ package io.coxswain.tools.command;
 import io.coxswain.api.backup.Manifest;
 import io.coxswain.server.node.ToolSupport;
 import io.coxswain.tools.archive.Archive;
+import io.coxswain.tools.archive.Archives;
 import io.coxswain.tools.archive.PointInTimeRestore;
 import io.coxswain.tools.archive.RecoveryTarget;
 import io.coxswain.tools.archive.Scratch;
@@ -38,7 +39,8 @@ final class RecoveryOptions implements SnapshotSource {
       names = "--cluster-id",
       description =
           "ID of the cluster to restore. Required if the storage location has backups of several"
-              + " clusters.")
+              + " clusters. If the ID has several histories, append the number that backup list"
+              + " shows, such as .2.")
   @Nullable String clusterId;
 
   @Option(
@@ -87,28 +89,30 @@ final class RecoveryOptions implements SnapshotSource {
       store.get(file, target);
       return new Fetched("the file " + file, 0);
     }
-    List<Archive> all = Archive.all(store, storage.codec(), scratch);
+    List<Archive> all = new Archives(store, storage.codec(), scratch).withBackups();
     Archive archive = choose(all, store);
     PointInTimeRestore.Result result =
         new PointInTimeRestore(archive, wanted, progress::tell)
             .run(ToolSupport::load, scratch, target);
     long highest = result.revision();
     for (Archive other : all) {
-      Manifest newest = newest(other);
-      if (!other.equals(archive)
-          && newest.getClusterName().equals(result.base().getClusterName())) {
-        highest = Math.max(highest, newest.getRevision());
+      if (!other.equals(archive)) {
+        long revision =
+            newest(other)
+                .filter(newest -> newest.getClusterName().equals(result.base().getClusterName()))
+                .map(Manifest::getRevision)
+                .orElse(0L);
+        highest = Math.max(highest, revision);
       }
     }
     return new Fetched(
         "cluster %s at revision %d, as of %s"
-            .formatted(archive.clusterId(), result.revision(), result.moment()),
+            .formatted(Archives.nameOf(archive, all), result.revision(), result.moment()),
         highest - result.revision());
   }
 
-  private static Manifest newest(Archive archive) throws IOException {
-    List<Manifest> backups = archive.backups();
-    return backups.isEmpty() ? Manifest.newBuilder().setId("unusable").build() : backups.getLast();
+  private static Optional<Manifest> newest(Archive archive) throws IOException {
+    return archive.backups().reversed().stream().findFirst();
   }
 
   private ObjectStore store() throws IOException {
@@ -142,23 +146,43 @@ final class RecoveryOptions implements SnapshotSource {
   }
 
   private Archive choose(List<Archive> all, ObjectStore store) throws IOException {
-    List<Archive> meant =
-        all.stream().filter(one -> clusterId == null || one.clusterId().equals(clusterId)).toList();
+    if (all.isEmpty()) {
+      throw new IOException(
+          "there is no backup in %s; check that the prefix is the parent of the cluster ID directories"
+              .formatted(store.locate("")));
+    }
+    List<Archive> meant = all.stream().filter(this::matchesClusterId).toList();
     if (meant.size() == 1) {
       return meant.getFirst();
     }
+    boolean oneCluster = meant.stream().map(Archive::clusterId).distinct().count() == 1;
     List<String> known = new ArrayList<>();
-    for (Archive one : all) {
-      Manifest newest = newest(one);
+    for (Archive one : oneCluster ? meant : all) {
+      if (oneCluster && one.backups().stream().anyMatch(found -> found.getId().equals(backup))) {
+        return one;
+      }
       known.add(
-          "%s (%s, last backup %s)"
-              .formatted(one.clusterId(), newest.getClusterName(), newest.getId()));
+          "%s (%s)"
+              .formatted(
+                  Archives.nameOf(one, all),
+                  newest(one)
+                      .map(last -> last.getClusterName() + ", last backup " + last.getId())
+                      .orElse("no usable backup")));
     }
     throw new IOException(
-        all.isEmpty()
-            ? "there is no backup in %s; check that the prefix is the parent of the cluster ID directories"
-                .formatted(store.locate(""))
-            : "specify one of the cluster IDs in %s: %s"
-                .formatted(store.locate(""), String.join(", ", known)));
+        "%s in %s: %s"
+            .formatted(
+                oneCluster
+                    ? "the cluster was bootstrapped again or rolled back; name a backup, or specify"
+                        + " one of its histories as the cluster ID"
+                    : "specify one of the cluster IDs",
+                store.locate(""),
+                String.join(", ", known)));
+  }
+
+  private boolean matchesClusterId(Archive archive) {
+    return clusterId == null
+        || clusterId.equals(archive.clusterId())
+        || clusterId.equals(archive.clusterId() + "." + archive.number());
   }
 }

@@ -6,7 +6,7 @@ import io.coxswain.tools.agent.Agent;
 import io.coxswain.tools.agent.AgentMetrics;
 import io.coxswain.tools.agent.GrpcSource;
 import io.coxswain.tools.agent.Policy;
-import io.coxswain.tools.archive.Archive;
+import io.coxswain.tools.archive.Archives;
 import io.coxswain.tools.archive.Retention;
 import io.coxswain.tools.archive.Scratch;
 import io.coxswain.tools.process.StatusServer;
@@ -93,7 +93,7 @@ final class RunCommand implements Callable<Integer> {
     String id = Long.toHexString(known != 0 ? known : source.read(0).getClusterId());
     Scratch scratch = storage.scratch.open();
     ObjectStore store = storage.store();
-    Archive archive = new Archive(store, id, storage.codec(), scratch);
+    Archives archives = new Archives(store, storage.codec(), scratch);
     Policy policy =
         new Policy(
             name,
@@ -105,7 +105,8 @@ final class RunCommand implements Callable<Integer> {
             paused);
     Agent agent =
         new Agent(
-            new Agent.Parts(source, archive, ToolSupport::load, scratch, InstantSource.system()),
+            new Agent.Parts(
+                source, archives, id, ToolSupport::load, scratch, InstantSource.system()),
             policy);
     // Else half-sent requests could take all connections. The importer takes snapshots, and can't.
     System.setProperty("sun.net.httpserver.maxReqTime", "10");
@@ -118,7 +119,7 @@ final class RunCommand implements Callable<Integer> {
       }
       Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(agent, scratch)));
       agent.start(Commands::die);
-      while (storage.codec().keyId().equals(archive.keyId())) {
+      while (storage.codec().keyId().equals(archives.codec().keyId())) {
         Thread.sleep(KEY_CHECKED_EVERY);
       }
     }

@@ -7,6 +7,7 @@ import io.coxswain.api.backup.Manifest;
 import io.coxswain.api.backup.Problem;
 import io.coxswain.api.schedule.Schedule;
 import io.coxswain.tools.archive.Archive;
+import io.coxswain.tools.archive.Archives;
 import io.coxswain.tools.archive.Codec;
 import io.coxswain.tools.archive.PointInTimeRestore;
 import io.coxswain.tools.archive.RecoveryTarget;
@@ -46,12 +47,17 @@ class AgentTest {
   }
 
   private Archive archive() {
-    return new Archive(new DirectoryStore(storage), "c0", codec, scratch);
+    return archives().get("c0", 1);
+  }
+
+  private Archives archives() {
+    return new Archives(new DirectoryStore(storage), codec, scratch);
   }
 
   private Agent start(boolean paused) throws IOException {
     return new Agent(
-        new Agent.Parts(cluster, archive(), CountingCluster.REPLICAS, scratch.child(), () -> now),
+        new Agent.Parts(
+            cluster, archives(), "c0", CountingCluster.REPLICAS, scratch.child(), () -> now),
         new Policy("", new Schedule("@hourly"), retention, true, paused));
   }
 
@@ -138,7 +144,8 @@ class AgentTest {
         .extracting(Manifest::getIndex)
         .containsExactly(cluster.index - 20, cluster.index - 10, cluster.index);
     assertThat(names("c0/snapshots/")).hasSize(2 * 6);
-    assertThat(agent.report().getBackupsList()).isEqualTo(after);
+    assertThat(agent.report().getBackupsList())
+        .isEqualTo(after.stream().map(one -> one.toBuilder().clearPreceding().build()).toList());
     assertThat(recover(beforeGaps).revision()).isEqualTo(revision);
     assertThat(recover(null).revision()).isEqualTo(cluster.index);
   }

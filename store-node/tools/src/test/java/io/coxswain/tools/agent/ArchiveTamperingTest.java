@@ -1,10 +1,12 @@
 package io.coxswain.tools.agent;
 
+import static io.coxswain.tools.archive.RecoveryTarget.LATEST;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coxswain.api.schedule.Schedule;
 import io.coxswain.tools.archive.Archive;
+import io.coxswain.tools.archive.Archives;
 import io.coxswain.tools.archive.Codec;
 import io.coxswain.tools.archive.PointInTimeRestore;
 import io.coxswain.tools.archive.RecoveryTarget;
@@ -27,8 +29,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// A restore from objects that somebody has changed is right, or is refused with the cause.
 class ArchiveTamperingTest {
-  private static final RecoveryTarget LATEST =
-      new RecoveryTarget(Optional.empty(), Optional.empty(), OptionalLong.empty());
   private static final String OLD_TIME = "\"takenAt\": \"2020-01-01T00:00:00Z\"";
 
   private final CountingCluster cluster = new CountingCluster();
@@ -96,11 +96,23 @@ class ArchiveTamperingTest {
   }
 
   @Test
+  void withAKeyAManifestWithoutItsSealIsRefused() throws IOException {
+    codec = Codec.withKey(new byte[32]);
+    backUp("c0", 2);
+    assertThat(manifests("c0").getFirst()).content().doesNotContain("preceding");
+    assertThat(archive("c0").backups().getFirst().getPrecedingList()).isNotEmpty();
+    edit(manifests("c0").getFirst(), json -> json.replaceAll(",\\s*\"sealed\": \".*\"", ""));
+    assertThatThrownBy(() -> restore("c0", LATEST)).hasMessageContaining("cannot be authenticated");
+  }
+
+  @Test
   void aManifestOfAnEarlierReleaseIsReadButCannotPredateItsSnapshot() throws IOException {
     codec = Codec.withKey(new byte[32]);
     backUp("c0", 2);
     Path manifest = manifests("c0").getFirst();
-    edit(manifest, json -> json.replaceAll(",\\s*\"(clusterId|sealed)\": \".*\"", ""));
+    edit(
+        manifest,
+        json -> json.replaceAll(",\\s*\"(clusterId|sealed|incarnation|format)\": [^,\n]*", ""));
     assertThat(restore("c0", LATEST)).isEqualTo(cluster.index);
 
     edit(
@@ -150,7 +162,12 @@ class ArchiveTamperingTest {
     Agent agent =
         new Agent(
             new Agent.Parts(
-                cluster, archive(clusterId), CountingCluster.REPLICAS, scratch.child(), () -> now),
+                cluster,
+                archives(),
+                clusterId,
+                CountingCluster.REPLICAS,
+                scratch.child(),
+                () -> now),
             new Policy(
                 "", new Schedule("@hourly"), new Retention(3, Optional.empty()), true, false));
     for (int round = 0; round < rounds; round++) {
@@ -163,7 +180,11 @@ class ArchiveTamperingTest {
   }
 
   private Archive archive(String clusterId) {
-    return new Archive(new DirectoryStore(storage), clusterId, codec, scratch);
+    return archives().get(clusterId, 1);
+  }
+
+  private Archives archives() {
+    return new Archives(new DirectoryStore(storage), codec, scratch);
   }
 
   private long restore(String clusterId, RecoveryTarget target) throws IOException {

@@ -6,72 +6,144 @@ import com.google.protobuf.ByteString;
 import io.coxswain.api.backup.ReadLogResponse;
 import io.coxswain.api.etcd.HashKVResponse;
 import io.coxswain.server.backup.Replica;
+import io.grpc.Status;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
-import java.util.Collections;
 import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.LongStream;
 
-/// A cluster whose whole state is a number: its index, its revision and its hash.
+/// A cluster whose whole state is its index, which is also its revision, and a hash of all its entries.
 final class CountingCluster implements Source {
   long index = 1;
   long released;
   int snapshots;
+  int hashes;
+  boolean down;
+
+  /// 0: feature level 1.
+  long incarnation = 7;
+
+  /// 0: that of the feature level.
+  int format;
 
   /// Added to the hash that it tells.
   int hashError;
 
+  /// The compacted revision that [#hash()] reports.
+  long compacted;
+
+  /// The entries from each index on consist of this text and their index.
+  private final TreeMap<Long, String> texts = new TreeMap<>();
+
+  /// Replaces the entries from an index on.
+  void rewrite(long from, String text) {
+    texts.tailMap(from).clear();
+    texts.put(from, text);
+  }
+
+  /// Starts again with the same cluster ID and other entries.
+  void bootstrapAgain(long newIncarnation, long newIndex) {
+    rewrite(1, "again " + newIncarnation);
+    incarnation = newIncarnation;
+    index = newIndex;
+    released = 0;
+  }
+
+  private List<ByteString> entries(long first, long last) {
+    return LongStream.rangeClosed(first, last)
+        .mapToObj(at -> (texts.floorKey(at) == null ? "" : texts.floorEntry(at).getValue()) + at)
+        .map(ByteString::copyFromUtf8)
+        .toList();
+  }
+
+  /// The content of a snapshot file of the current state.
+  String content() {
+    return state().content();
+  }
+
+  private State state() {
+    State state = new State(0, 0);
+    state.apply(entries(1, index));
+    return state;
+  }
+
   @Override
   public ReadLogResponse read(long from) {
+    if (down) {
+      throw Status.UNAVAILABLE.asRuntimeException();
+    }
     return ReadLogResponse.newBuilder()
         .setAppliedIndex(index)
         .setRevision(index)
-        .addAllEntries(
-            Collections.nCopies(
-                from <= released ? 0 : Math.clamp(index - from + 1, 0, 5), ByteString.EMPTY))
+        .setFormat(format != 0 ? format : incarnation == 0 ? 2 : 3)
+        .setIncarnation(incarnation)
+        .addAllEntries(from <= released ? List.of() : entries(from, Math.min(index, from + 4)))
         .build();
+  }
+
+  @Override
+  public Hash hash() {
+    hashes++;
+    return new Hash(
+        read(0).getAppliedIndex(), told().toBuilder().setCompactRevision(compacted).build());
   }
 
   @Override
   public HashKVResponse snapshot(OutputStream file) throws IOException {
     snapshots++;
-    new State(index).save(file);
-    return new State(index + hashError).hash(index);
+    state().save(file);
+    return told();
+  }
+
+  private HashKVResponse told() {
+    return new State(index, state().sum + hashError).hash(index);
   }
 
   static final Replica.Loader REPLICAS =
-      (file, _) -> new State(Long.parseLong(Files.readString(file)));
+      (file, _) -> {
+        String[] parts = Files.readString(file).split(" ", -1);
+        return new State(Long.parseLong(parts[0]), Integer.parseInt(parts[1]));
+      };
 
   private static final class State implements Replica {
-    private long value;
+    private long count;
+    private int sum;
 
-    State(long value) {
-      this.value = value;
+    State(long count, int sum) {
+      this.count = count;
+      this.sum = sum;
+    }
+
+    String content() {
+      return count + " " + sum;
     }
 
     @Override
     public long index() {
-      return value;
+      return count;
     }
 
     @Override
     public long revision() {
-      return value;
+      return count;
     }
 
     @Override
     public HashKVResponse hash(long revision) {
-      return HashKVResponse.newBuilder().setHash((int) value).build();
+      return HashKVResponse.newBuilder().setHash(sum).setHashRevision(count).build();
     }
 
     @Override
     public void apply(List<ByteString> entries) {
-      value += entries.size();
+      count += entries.size();
+      entries.forEach(entry -> sum = 31 * sum + entry.toStringUtf8().hashCode());
     }
 
     @Override
     public void save(OutputStream file) throws IOException {
-      file.write(Long.toString(value).getBytes(UTF_8));
+      file.write(content().getBytes(UTF_8));
     }
 
     @Override

@@ -72,6 +72,7 @@ class BackupOracleIT {
         client.draw(requests, 300);
         awaitStored(agent);
 
+        assertThat(agent.await(AgentReport::hasChainVerifiedAt).getProblemsList()).isEmpty();
         assertThat(servedByEtcd("then", "--time=" + moment)).isEqualTo(then);
         assertThat(
                 servedByEtcd(

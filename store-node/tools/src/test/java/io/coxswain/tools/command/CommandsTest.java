@@ -2,6 +2,7 @@ package io.coxswain.tools.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchIOException;
 
 import io.coxswain.server.node.ToolSupport;
 import io.coxswain.tools.archive.Scratch;
@@ -11,6 +12,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,6 +41,46 @@ class CommandsTest {
 
     assertThat(exitCode).isZero();
     assertThat(out.toString()).isEqualTo(ToolSupport.version());
+  }
+
+  /// The snapshots are empty objects, so the error of a restore shows which archive it chose.
+  @Test
+  void aRestoreNeverGuessesBetweenHistories(@TempDir Path directory) throws IOException {
+    String first = "20260101T000000.000Z";
+    String second = "20260202T000000.000Z";
+    putBackup(directory.resolve("c0"), first, "{'id': '%s', 'clusterName': 'a'}".formatted(first));
+    putBackup(
+        directory.resolve("c0.2"), second, "{'id': '%s', 'clusterName': 'a'}".formatted(second));
+    putBackup(directory.resolve("c1"), first, "{");
+
+    assertThat(restoreError(directory, null, null))
+        .contains(
+            "specify one of the cluster IDs", "c0.2 (a, last backup", "c1 (no usable backup)");
+    assertThat(restoreError(directory, "c0", null))
+        .contains("bootstrapped again", "c0.1 (a, last backup " + first, "c0.2")
+        .doesNotContain("c1 (");
+    assertThat(restoreError(directory, "c0.1", null)).startsWith("c0/snapshots/" + first);
+    assertThat(restoreError(directory, "c0.2", null)).startsWith("c0.2/snapshots/" + second);
+    assertThat(restoreError(directory, "c0", second)).startsWith("c0.2/snapshots/" + second);
+  }
+
+  private static void putBackup(Path archive, String id, String manifest) throws IOException {
+    Path snapshots = Files.createDirectories(archive.resolve("snapshots"));
+    Files.writeString(snapshots.resolve(id + ".json"), manifest.replace('\'', '"'));
+    Files.createFile(snapshots.resolve(id + ".db.gz"));
+  }
+
+  private static String restoreError(
+      Path storage, @Nullable String clusterId, @Nullable String backup) throws IOException {
+    RecoveryOptions options = new RecoveryOptions();
+    options.storage.storage = storage.toString();
+    options.clusterId = clusterId;
+    options.backup = backup;
+    try (Scratch scratch = Scratch.in(storage)) {
+      return String.valueOf(
+          catchIOException(() -> options.fetch(scratch, scratch.file("out"), new Progress()))
+              .getMessage());
+    }
   }
 
   @Test

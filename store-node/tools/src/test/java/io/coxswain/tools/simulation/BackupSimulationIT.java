@@ -32,7 +32,7 @@ class BackupSimulationIT {
     }
     System.out.println(seeds.length + " simulation runs: " + seen);
     if (seeds.length >= THOROUGH_SEEDS) {
-      assertThat(seen).containsKeys("gap", "revision", "time");
+      assertThat(seen).containsKeys("gap", "revision", "time", "verified");
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.coxswain.tools.simulation;
 
+import static io.coxswain.tools.archive.RecoveryTarget.LATEST;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -26,7 +27,7 @@ import io.coxswain.server.sim.cluster.SimulatedHost;
 import io.coxswain.server.sim.cluster.SimulatedLife;
 import io.coxswain.tools.agent.Agent;
 import io.coxswain.tools.agent.Policy;
-import io.coxswain.tools.archive.Archive;
+import io.coxswain.tools.archive.Archives;
 import io.coxswain.tools.archive.Codec;
 import io.coxswain.tools.archive.PointInTimeRestore;
 import io.coxswain.tools.archive.RecoveryTarget;
@@ -54,10 +55,9 @@ import java.util.stream.Stream;
 ///
 /// - whatever is restored has the keys that the members had at its revision, and at the end their leases and users;
 /// - what the agent calls restorable is, and a time brings back nothing that was written after it;
-/// - members that are restored under their old names take nothing from the one that was not.
+/// - members that are restored under their old names take nothing from the one that was not;
+/// - a cluster that is bootstrapped again gets an archive of its own, and the earlier one stays as it is.
 final class BackupWorld {
-  private static final RecoveryTarget LATEST =
-      new RecoveryTarget(Optional.empty(), Optional.empty(), OptionalLong.empty());
   private static final int ROUNDS = 300;
   private static final List<String> FLAGS =
       List.of(
@@ -74,6 +74,9 @@ final class BackupWorld {
   private final List<Moment> moments = new ArrayList<>();
   private final AtomicLong told = new AtomicLong();
   private Agent agent;
+
+  /// The number of the archive that the cluster continues.
+  private int history = 1;
 
   /// All keys of a member at a time.
   ///
@@ -94,8 +97,8 @@ final class BackupWorld {
     return Instant.parse("2026-01-01T00:00:00Z").plusMillis(cluster.world().nowNanos() / 1_000_000);
   }
 
-  private Archive archive() {
-    return new Archive(store, "c0", Codec.PLAIN, scratch);
+  private Archives archives() {
+    return new Archives(store, Codec.PLAIN, scratch);
   }
 
   private static Replica load(Path file) throws IOException {
@@ -110,7 +113,8 @@ final class BackupWorld {
     return new Agent(
         new Agent.Parts(
             new SimulatedSource(cluster, told),
-            archive(),
+            archives(),
+            "c0",
             (file, _) -> load(file),
             scratch.child(),
             this::now),
@@ -140,7 +144,11 @@ final class BackupWorld {
     byte[] last = requireAllRestorable();
     clients.leave();
     cluster.run(Duration.ofSeconds(10));
-    restoreTwoOfThree(last);
+    if (random.chance(0.3)) {
+      bootstrapAgain(last);
+    } else {
+      restoreTwoOfThree(last);
+    }
     return last;
   }
 
@@ -155,7 +163,12 @@ final class BackupWorld {
         var _ = step.get();
       }
       AgentReport report = agent.report();
-      assertThat(report.getProblemsList().toString()).doesNotContain("hash differs", "Exception");
+      assertThat(report.getProblemsList().toString())
+          .doesNotContain("hash differs", "Exception", "failed verification");
+      assertThat(archives().get("c0", history + 1).location()).isNotEqualTo(report.getLocation());
+      if (report.hasChainVerifiedAt()) {
+        seen.put("verified", 1);
+      }
       if (report.getGap() && report.getBackupsCount() > 0) {
         seen.merge("gap", 1, Integer::sum);
       }
@@ -221,7 +234,7 @@ final class BackupWorld {
 
   private byte[] export(RecoveryTarget target) throws IOException {
     var _ =
-        new PointInTimeRestore(archive(), target, _ -> {})
+        new PointInTimeRestore(archives().get("c0", history), target, _ -> {})
             .run((file, _) -> load(file), scratch, scratch.file("file"));
     return ExportedStore.judged(Files.readAllBytes(scratch.file("file")));
   }
@@ -248,6 +261,34 @@ final class BackupWorld {
         .isEqualTo(
             ExportedStore.restored(new ExportedStore(member).snapshot(), false, 0).snapshot());
     return last;
+  }
+
+  /// @param earlier the latest state of the cluster that is wiped
+  private void bootstrapAgain(byte[] earlier) throws IOException {
+    byte[] keys = ExportedStore.restored(earlier, false, 0).snapshot();
+    cluster.hosts().forEach(SimulatedHost::kill);
+    cluster.beginAnew();
+    for (SimulatedHost host : cluster.hosts()) {
+      host.recoverBy("--initial-cluster-state=new");
+      host.disk().delete(DataLayout.MEMBER);
+    }
+    cluster.hosts().forEach(SimulatedHost::start);
+    cluster.await("the new cluster has a leader", () -> cluster.leader().isPresent());
+    Clients clients = new Clients(cluster, Clients.CompactedBy.CLIENTS);
+    cluster.run(Duration.ofSeconds(3));
+    if (random.chance(0.5)) {
+      agent = newAgent();
+    }
+    history = 2;
+    for (int round = 0; round < 20; round++) {
+      work();
+    }
+    clients.stop();
+    clients.awaitCalm();
+    var _ = requireAllRestorable();
+    history = 1;
+    assertThat(ExportedStore.restored(export(LATEST), false, 0).snapshot()).isEqualTo(keys);
+    seen.merge("bootstrap", 1, Integer::sum);
   }
 
   private void restoreTwoOfThree(byte[] file) throws IOException {

@@ -47,6 +47,8 @@ final class FailingStore implements ObjectStore {
     return objects.keySet().stream()
         .filter(key -> key.startsWith(directory))
         .map(key -> key.substring(directory.length()))
+        .map(name -> name.replaceFirst("/.*", "/"))
+        .distinct()
         .filter(name -> name.compareTo(after) > 0)
         .limit(7)
         .toList();

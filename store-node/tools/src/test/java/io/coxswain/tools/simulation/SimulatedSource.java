@@ -45,16 +45,31 @@ record SimulatedSource(SimulatedCluster cluster, AtomicLong told) implements Sou
   }
 
   @Override
+  public Hash hash() throws IOException {
+    AppliedState state = currentState();
+    return new Hash(state.position().index(), hashOf(state));
+  }
+
+  @Override
   public HashKVResponse snapshot(OutputStream file) throws IOException {
-    SimulatedHost host = cluster.anyHost();
-    var _ = read(host, 0);
-    AppliedState state = host.core().orElseThrow(Status.UNAVAILABLE::asRuntimeException).state();
-    HashAnswer hash = state.hash(0);
-    told.accumulateAndGet(hash.hashRevision(), Math::max);
+    AppliedState state = currentState();
+    HashKVResponse hash = hashOf(state);
     ExportLane.Source member = state::scanStore;
     ExportedStore.Client client = new ExportedStore(member).ask(1);
     cluster.run(Duration.ofMillis(300)); // half-way
     file.write(client.readAll());
+    return hash;
+  }
+
+  private AppliedState currentState() {
+    SimulatedHost host = cluster.anyHost();
+    var _ = read(host, 0);
+    return host.core().orElseThrow(Status.UNAVAILABLE::asRuntimeException).state();
+  }
+
+  private HashKVResponse hashOf(AppliedState state) {
+    HashAnswer hash = state.hash(0);
+    told.accumulateAndGet(hash.hashRevision(), Math::max);
     return HashKVResponse.newBuilder()
         .setHash(hash.hash())
         .setHashRevision(hash.hashRevision())

@@ -1,0 +1,120 @@
+package io.coxswain.tools.agent;
+
+import io.coxswain.api.backup.AgentReport;
+import io.coxswain.api.backup.Manifest;
+import io.coxswain.tools.archive.Archive;
+import io.coxswain.tools.archive.FormatTooNew;
+import io.grpc.StatusRuntimeException;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Finds the archive that the cluster continues, or starts a new one next to those of other histories.
+final class ArchiveChooser {
+  private static final Logger LOG = LoggerFactory.getLogger(ArchiveChooser.class);
+
+  private final Agent.Parts parts;
+
+  /// Kept between attempts, so that their manifests are fetched once.
+  private List<Archive> candidates = List.of();
+
+  /// By number. The members discard the entries that showed the difference, so it must be remembered.
+  private final Map<Integer, OtherHistory> others = new HashMap<>();
+
+  /// The newest archive, while the members cannot say whether it is theirs.
+  private volatile @Nullable Listing unconfirmed;
+
+  private record Listing(Archive archive, List<Manifest> backups) {}
+
+  record Choice(Archive archive, List<Manifest> backups, HistoryGuard guard) {}
+
+  ArchiveChooser(Agent.Parts parts) {
+    this.parts = parts;
+  }
+
+  /// For one thread at a time.
+  ///
+  /// @throws OtherHistory at feature level 1, where a new archive would be invisible to the last release
+  Choice choose() throws IOException {
+    candidates = parts.archives().of(parts.clusterId()).stream().map(this::reuse).toList();
+    OtherHistory newest = null;
+    for (Archive archive : candidates.reversed()) {
+      try {
+        return open(archive);
+      } catch (OtherHistory other) {
+        others.put(archive.number(), other);
+        newest = newest == null ? other : newest;
+      }
+    }
+    if (newest == null) {
+      return open(parts.archives().get(parts.clusterId(), 1));
+    }
+    if (parts.source().probe(0).getIncarnation() == 0) {
+      throw newest;
+    }
+    Choice next = open(parts.archives().get(parts.clusterId(), candidates.getLast().number() + 1));
+    LOG.atWarn()
+        .addKeyValue("path", next.archive().location())
+        .log(
+            "starting a new backup directory because the cluster was bootstrapped again or rolled"
+                + " back; the earlier backups stay until you delete them");
+    return next;
+  }
+
+  private Archive reuse(Archive listed) {
+    return candidates.stream()
+        .filter(known -> known.number() == listed.number())
+        .findFirst()
+        .orElse(listed);
+  }
+
+  private Choice open(Archive archive) throws IOException {
+    List<Manifest> backups = archive.backups();
+    try {
+      HistoryGuard guard = new HistoryGuard(parts, archive, backups);
+      unconfirmed = null;
+      if (!guard.isConfirmed()) {
+        requireNotRefusedEarlier(archive);
+        LOG.atWarn()
+            .addKeyValue("path", archive.location())
+            .log(
+                "the existing backups cannot be compared with the members' Raft log; if the cluster"
+                    + " was bootstrapped again, use another prefix, or retention will expire them");
+      }
+      return new Choice(archive, backups, guard);
+    } catch (StatusRuntimeException membersDown) {
+      unconfirmed = new Listing(archive, backups);
+      throw membersDown;
+    } catch (OtherHistory | FormatTooNew refused) {
+      unconfirmed = null;
+      throw refused;
+    }
+  }
+
+  private void requireNotRefusedEarlier(Archive archive) throws OtherHistory {
+    OtherHistory earlier = others.get(archive.number());
+    if (earlier != null) {
+      throw earlier;
+    }
+  }
+
+  /// An agent that starts during an outage still reports what can be restored.
+  void describe(AgentReport.Builder report) {
+    Listing listing = unconfirmed;
+    if (listing == null) {
+      report.setLocation(parts.archives().get(parts.clusterId(), 1).location());
+      return;
+    }
+    report
+        .setLocation(listing.archive().location())
+        .setListed(true)
+        .addAllBackups(listing.backups());
+    if (!listing.backups().isEmpty()) {
+      report.setRestorableUntil(listing.backups().getLast().getBeganAt());
+    }
+  }
+}

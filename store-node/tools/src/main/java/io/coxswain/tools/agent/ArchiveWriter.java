@@ -1,0 +1,67 @@
+package io.coxswain.tools.agent;
+
+import io.coxswain.api.backup.AgentReport;
+import io.coxswain.api.backup.Manifest;
+import io.coxswain.tools.archive.Archive;
+import io.coxswain.tools.archive.Times;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
+
+/// The agent's work on one archive, until the cluster stops continuing the history in it.
+final class ArchiveWriter {
+  final HistoryGuard guard;
+  final LogShipper shipper;
+  private final Archive archive;
+  private final SnapshotTaker snapshots;
+  private final ChainVerifier verifier;
+
+  /// The last coverage that joined a backup: it stays restorable while a later one joins none yet.
+  private LogShipper.Coverage joined = new LogShipper.Coverage(0, Instant.EPOCH);
+
+  ArchiveWriter(
+      Agent.Parts parts,
+      Policy policy,
+      ArchiveChooser.Choice choice,
+      CopyOnWriteArrayList<String> requests,
+      AtomicLong failedVerifications) {
+    this.archive = choice.archive();
+    this.guard = choice.guard();
+    this.shipper = new LogShipper(guard, archive, parts.scratch(), parts.clock());
+    this.snapshots = new SnapshotTaker(parts, policy, choice, shipper, requests);
+    this.verifier =
+        new ChainVerifier(parts, policy, choice, shipper, snapshots, failedVerifications);
+  }
+
+  /// Snapshots and verification share a thread, so that only one copy of the data is loaded at a time.
+  Duration step() throws IOException {
+    guard.requireNoRefusal();
+    Duration pause = snapshots.step();
+    verifier.step();
+    return pause;
+  }
+
+  /// Drops a snapshot that is not stored yet. For the thread that steps.
+  void abandon() throws IOException {
+    snapshots.abandon();
+  }
+
+  synchronized void describe(AgentReport.Builder report) {
+    report.setLocation(archive.location());
+    if (guard.hasRefused()) {
+      return; // these backups do not restore the cluster
+    }
+    snapshots.describe(report);
+    verifier.describe(report);
+    if (report.getBackupsCount() > 0) {
+      Manifest newest = report.getBackupsList().getLast();
+      joined = shipper.stored().filter(snapshots::joins).orElse(joined);
+      Instant began = Times.instant(newest.getBeganAt());
+      report.setRestorableUntil(
+          Times.stamp(
+              snapshots.joins(joined) && joined.until().isAfter(began) ? joined.until() : began));
+    }
+  }
+}

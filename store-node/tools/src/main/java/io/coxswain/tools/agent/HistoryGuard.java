@@ -1,0 +1,160 @@
+package io.coxswain.tools.agent;
+
+import io.coxswain.api.backup.Manifest;
+import io.coxswain.api.backup.ReadLogResponse;
+import io.coxswain.tools.agent.MemberLog.Comparison;
+import io.coxswain.tools.archive.Archive;
+import io.coxswain.tools.archive.ArchiveEnd;
+import io.coxswain.tools.archive.FormatTooNew;
+import io.coxswain.tools.archive.LogDigest;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/// Checks that the cluster still continues the history in one archive. After one refusal it refuses permanently.
+///
+/// [#read] is for one thread; the other methods are thread-safe.
+final class HistoryGuard {
+  /// A cluster cannot be replaced and catch up within this time without a failed read.
+  private static final Duration UNCHECKED_PAUSE_MAX = Duration.ofSeconds(5);
+
+  private final Source source;
+  private final MemberLog log;
+  private final Archive archive;
+  private final InstantSource clock;
+  private final AtomicReference<ArchiveEnd> end;
+
+  /// The archive's last index when it was opened, if that was shown to be the cluster's; else -1.
+  private final long confirmedIndex;
+
+  private volatile @Nullable IOException refusal;
+  private volatile Instant lastRead = Instant.EPOCH;
+
+  /// @throws OtherHistory if the archive is not this cluster's
+  HistoryGuard(Agent.Parts parts, Archive archive, List<Manifest> backups) throws IOException {
+    this.source = parts.source();
+    this.log = new MemberLog(source);
+    this.archive = archive;
+    this.clock = parts.clock();
+    archive.requireKnownFormat();
+    ArchiveEnd stored = ArchiveEnd.of(archive, backups);
+    this.end = new AtomicReference<>(stored);
+    checkPosition(stored, source.probe(0));
+    checkManifests(backups);
+    boolean confirmed =
+        checkEntries(stored) == Comparison.SAME || stored.incarnation() != 0 || stored.index() == 0;
+    this.confirmedIndex = confirmed ? stored.index() : -1;
+  }
+
+  /// Whether the archive is empty, or was shown to be this cluster's. If not, nothing showed the opposite either.
+  boolean isConfirmed() {
+    return confirmedIndex >= 0;
+  }
+
+  /// Whether the incarnation or the last entries showed that the cluster continues this backup and its log.
+  ///
+  /// @param endOfLog the last index that follows the backup without a gap
+  boolean confirms(Manifest backup, long endOfLog) {
+    return backup.getIncarnation() != 0 || confirmedIndex == endOfLog;
+  }
+
+  /// False during a [#read] and after one that failed.
+  boolean lastReadSucceeded() {
+    return !lastRead.equals(Instant.EPOCH);
+  }
+
+  boolean hasRefused() {
+    return refusal != null;
+  }
+
+  void requireNoRefusal() throws IOException {
+    IOException earlier = refusal;
+    if (earlier != null) {
+      throw earlier;
+    }
+  }
+
+  /// Like [Source#read]. It compares entries only after an interruption, because that takes several requests.
+  ReadLogResponse read(long fromIndex) throws IOException {
+    Instant previous = lastRead;
+    lastRead = Instant.EPOCH;
+    ArchiveEnd known = end();
+    ReadLogResponse answer = source.read(fromIndex);
+    checkPosition(known, answer);
+    if (Duration.between(previous, clock.instant()).abs().compareTo(UNCHECKED_PAUSE_MAX) > 0
+        || answer.getIncarnation() != known.incarnation()) {
+      var _ = checkEntries(known);
+    }
+    lastRead = clock.instant();
+    return answer;
+  }
+
+  /// Runs all checks, and returns the cluster's position.
+  ReadLogResponse check() throws IOException {
+    ArchiveEnd known = end();
+    ReadLogResponse position = source.probe(0);
+    checkPosition(known, position);
+    var _ = checkEntries(known);
+    return position;
+  }
+
+  /// The digest of the members' entries up to an applied index.
+  LogDigest digestAt(long index) throws IOException {
+    LogDigest digest = log.digestAt(index);
+    var _ = check();
+    return digest;
+  }
+
+  /// Refuses if another agent has written to the archive for a later release or another incarnation.
+  void checkManifests(List<Manifest> backups) throws IOException {
+    try {
+      archive.requireKnownFormat();
+    } catch (FormatTooNew tooNew) {
+      throw refuse(tooNew);
+    }
+    long incarnation = end.get().incarnation();
+    if (incarnation != 0 && !Set.of(incarnation).containsAll(ArchiveEnd.incarnations(backups))) {
+      throw refuse(new OtherHistory(archive, "it has a snapshot of another incarnation"));
+    }
+  }
+
+  /// Records a position that the cluster has passed.
+  void advance(ArchiveEnd position) {
+    end.updateAndGet(known -> known.after(position));
+  }
+
+  /// Take it before a request: the other thread may advance it beyond the response.
+  private ArchiveEnd end() throws IOException {
+    requireNoRefusal();
+    return end.get();
+  }
+
+  private void checkPosition(ArchiveEnd known, ReadLogResponse cluster) throws IOException {
+    FormatTooNew.check("the cluster", Integer.toUnsignedLong(cluster.getFormat()));
+    if (known.incarnation() != 0 && cluster.getIncarnation() != known.incarnation()) {
+      throw refuse(new OtherHistory(archive, "its incarnation ID differs"));
+    }
+    if (cluster.getAppliedIndex() < known.index() || cluster.getRevision() < known.revision()) {
+      throw refuse(new OtherHistory(archive, "it has Raft log entries that the cluster lacks"));
+    }
+    advance(new ArchiveEnd(0, 0, cluster.getIncarnation(), LogDigest.UNKNOWN));
+  }
+
+  private Comparison checkEntries(ArchiveEnd known) throws IOException {
+    Comparison found = log.compare(known.digest());
+    if (found == Comparison.DIFFERENT) {
+      throw refuse(new OtherHistory(archive, "its last Raft log entries differ from the members'"));
+    }
+    return found;
+  }
+
+  private IOException refuse(IOException cause) {
+    refusal = cause;
+    return cause;
+  }
+}

@@ -1,0 +1,60 @@
+package io.coxswain.tools.agent;
+
+import com.google.protobuf.ByteString;
+import io.coxswain.api.backup.EntryRange;
+import io.coxswain.tools.archive.LogDigest;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+
+/// Hashes past entries of the members' Raft log.
+record MemberLog(Source source) {
+  enum Comparison {
+    SAME,
+    DIFFERENT,
+    /// The members have discarded the entries, or all of them are empty.
+    UNKNOWN
+  }
+
+  private record Hashed(LogDigest digest, boolean hasContent) {}
+
+  /// The digest up to an applied index, as far back as the members have the entries.
+  LogDigest digestAt(long index) throws IOException {
+    long start = LogDigest.blockStart(index);
+    Optional<Hashed> found = hash(Math.max(1, start - LogDigest.BLOCK), index);
+    if (found.isEmpty() && start > 1) {
+      found = hash(start, index);
+    }
+    return found.map(Hashed::digest).orElse(LogDigest.UNKNOWN);
+  }
+
+  Comparison compare(LogDigest archived) throws IOException {
+    Comparison result = Comparison.UNKNOWN;
+    for (EntryRange range : archived.ranges()) {
+      Optional<Hashed> found = hash(range.getFirstIndex(), range.getLastIndex());
+      if (found.filter(hashed -> hashed.digest().contradicts(archived)).isPresent()) {
+        return Comparison.DIFFERENT;
+      }
+      if (found.filter(Hashed::hasContent).isPresent()) {
+        result = Comparison.SAME;
+      }
+    }
+    return result;
+  }
+
+  private Optional<Hashed> hash(long first, long last) throws IOException {
+    LogDigest digest = LogDigest.UNKNOWN;
+    boolean hasContent = false;
+    for (long next = first; next <= last; ) {
+      List<ByteString> entries = source.probe(next).getEntriesList();
+      if (entries.isEmpty()) {
+        return Optional.empty();
+      }
+      entries = entries.subList(0, (int) Math.min(entries.size(), last + 1 - next));
+      digest = digest.append(next, entries);
+      hasContent |= entries.stream().anyMatch(entry -> !entry.isEmpty());
+      next += entries.size();
+    }
+    return Optional.of(new Hashed(digest, hasContent));
+  }
+}

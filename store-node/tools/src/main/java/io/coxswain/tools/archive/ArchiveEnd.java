@@ -1,0 +1,103 @@
+package io.coxswain.tools.archive;
+
+import io.coxswain.api.backup.LogBatch;
+import io.coxswain.api.backup.Manifest;
+import io.coxswain.tools.storage.StorageFailure;
+import java.io.IOException;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The last position that an archive knows of its cluster. An agent may add to the archive only if the cluster has passed through it.
+///
+/// @param index 0: the archive is empty
+/// @param revision the cluster had reached at least this one
+/// @param incarnation 0: none is recorded
+/// @param digest of the last entries that can be read
+public record ArchiveEnd(long index, long revision, long incarnation, LogDigest digest) {
+  private static final Logger LOG = LoggerFactory.getLogger(ArchiveEnd.class);
+
+  /// Segments of earlier releases name no preceding entries, and the last may hold only an election.
+  private static final int SEGMENTS_MAX = 16;
+
+  private static final ArchiveEnd EMPTY = new ArchiveEnd(0, 0, 0, LogDigest.UNKNOWN);
+
+  public static ArchiveEnd of(Manifest backup) {
+    return new ArchiveEnd(
+        backup.getIndex(),
+        backup.getRevision(),
+        backup.getIncarnation(),
+        new LogDigest(backup.getPrecedingList()));
+  }
+
+  /// Combines the manifests and the last segments.
+  public static ArchiveEnd of(Archive archive, List<Manifest> backups) throws IOException {
+    ArchiveEnd end = backups.stream().map(ArchiveEnd::of).reduce(EMPTY, ArchiveEnd::after);
+    for (Segment segment : lastOf(archive.segmentsFrom(end.index()))) {
+      end = end.after(archive, segment);
+    }
+    return end;
+  }
+
+  /// The incarnations that these manifests name. An agent writes only one into an archive.
+  public static Set<Long> incarnations(List<Manifest> backups) {
+    return backups.stream()
+        .map(Manifest::getIncarnation)
+        .filter(incarnation -> incarnation != 0)
+        .collect(Collectors.toSet());
+  }
+
+  private static List<Segment> lastOf(List<Segment> segments) {
+    int from = segments.size();
+    while (from > Math.max(0, segments.size() - SEGMENTS_MAX)) {
+      from--;
+      if (segments.getLast().last() - segments.get(from).first() >= 2 * LogDigest.BLOCK) {
+        break;
+      }
+    }
+    return segments.subList(from, segments.size());
+  }
+
+  private ArchiveEnd after(Archive archive, Segment segment) throws IOException {
+    ArchiveEnd end = this;
+    try (SegmentReader reader = archive.open(segment)) {
+      for (LogBatch batch = reader.next(); batch != null; batch = reader.next()) {
+        end = end.after(batch);
+      }
+      return end;
+    } catch (StorageFailure | FormatTooNew refused) {
+      throw refused;
+    } catch (IOException unreadable) {
+      // A damaged segment, or one with the previous encryption key, must not stop new backups.
+      LOG.atWarn()
+          .addKeyValue("path", archive.location())
+          .addKeyValue("reason", unreadable.getMessage())
+          .log("a segment cannot be compared with the members' Raft log");
+      return new ArchiveEnd(Math.max(index, segment.last()), revision, incarnation, digest);
+    }
+  }
+
+  private ArchiveEnd after(LogBatch batch) {
+    long last = batch.getFirstIndex() + batch.getEntriesCount() - 1;
+    LogDigest before =
+        batch.getPrecedingCount() > 0 ? new LogDigest(batch.getPrecedingList()) : digest;
+    return after(
+        new ArchiveEnd(
+            last,
+            batch.getRevision(),
+            batch.getIncarnation(),
+            before.append(batch.getFirstIndex(), batch.getEntriesList())));
+  }
+
+  /// Combines what is known of two positions in one history.
+  public ArchiveEnd after(ArchiveEnd other) {
+    boolean later = other.index > index && !other.digest.ranges().isEmpty();
+    return new ArchiveEnd(
+        Math.max(index, other.index),
+        Math.max(revision, other.revision),
+        incarnation != 0 ? incarnation : other.incarnation,
+        later || digest.ranges().isEmpty() ? other.digest : digest);
+  }
+}

@@ -1,0 +1,59 @@
+package io.coxswain.tools.archive;
+
+import io.coxswain.tools.storage.ObjectStore;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// The archives in one storage location.
+///
+/// A cluster ID can have several histories, such as after a bootstrap with the same flags. The first is in the directory `CLUSTER_ID`, and
+/// the later ones are in `CLUSTER_ID.2` and so on, which earlier releases ignore.
+public record Archives(ObjectStore store, Codec codec, Scratch scratch) {
+  private static final Pattern DIRECTORY =
+      Pattern.compile("([0-9a-f]{1,16})(?:\\.([2-9]|[1-9]\\d{1,5}))?/");
+
+  /// An archive that need not exist yet.
+  ///
+  /// @param clusterId in hex
+  /// @param number from 1
+  public Archive get(String clusterId, int number) {
+    return new Archive(this, clusterId, number);
+  }
+
+  /// The directories of one cluster ID, by number.
+  public List<Archive> of(String clusterId) throws IOException {
+    return directories().stream().filter(one -> one.clusterId().equals(clusterId)).toList();
+  }
+
+  /// The archives that have a manifest, even if it is rejected.
+  public List<Archive> withBackups() throws IOException {
+    List<Archive> found = new ArrayList<>();
+    for (Archive archive : directories()) {
+      if (!archive.backups().isEmpty() || !archive.rejected().isEmpty()) {
+        found.add(archive);
+      }
+    }
+    return found;
+  }
+
+  /// The value of `--cluster-id` that selects `archive` among `all`: the cluster ID, followed by the number if the ID is ambiguous.
+  public static String nameOf(Archive archive, List<Archive> all) {
+    return all.stream().filter(one -> one.clusterId().equals(archive.clusterId())).count() == 1
+        ? archive.clusterId()
+        : archive.clusterId() + "." + archive.number();
+  }
+
+  private List<Archive> directories() throws IOException {
+    return store.list("").stream()
+        .map(DIRECTORY::matcher)
+        .filter(Matcher::matches)
+        .map(
+            name -> get(name.group(1), name.group(2) == null ? 1 : Integer.parseInt(name.group(2))))
+        .sorted(Comparator.comparing(Archive::clusterId).thenComparingInt(Archive::number))
+        .toList();
+  }
+}

@@ -1,0 +1,142 @@
+package io.coxswain.tools.archive;
+
+import com.google.protobuf.ByteString;
+import io.coxswain.api.backup.LogBatch;
+import io.coxswain.api.backup.Manifest;
+import io.coxswain.server.backup.Replica;
+import io.coxswain.tools.archive.SegmentReader.Mismatch;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/// Applies segments to a loaded snapshot, and refuses any batch that does not continue the same history.
+final class Replay {
+  private final Archive archive;
+  private final Replica replica;
+  private final RecoveryTarget target;
+  private final long indexMax;
+  private Instant moment;
+  private boolean pastTargetTime;
+
+  /// Of the entries up to the replica's index.
+  private LogDigest digest;
+
+  /// 0 until an object names one.
+  private long incarnation;
+
+  /// The replica is past the entry that assigned the incarnation, so every later batch names it.
+  private boolean raised;
+
+  /// @param replica loaded from `base`
+  /// @param indexMax the last entry to apply, if the target is not reached before
+  Replay(Archive archive, Manifest base, Replica replica, RecoveryTarget target, long indexMax)
+      throws IOException {
+    if (replica.index() != base.getIndex() || replica.revision() != base.getRevision()) {
+      throw new IOException(
+          "the manifest of backup %s does not match its snapshot, which is at revision %d; restore another backup"
+              .formatted(base.getId(), replica.revision()));
+    }
+    this.archive = archive;
+    this.replica = replica;
+    this.target = target;
+    this.indexMax = indexMax;
+    this.moment = Times.instant(base.getTakenAt());
+    this.digest = new LogDigest(base.getPrecedingList());
+    this.incarnation = base.getIncarnation();
+    this.raised = incarnation != 0;
+  }
+
+  /// Nothing in the replica was written later.
+  Instant moment() {
+    return moment;
+  }
+
+  boolean hasReachedTarget() {
+    return pastTargetTime
+        || replica.revision() == target.revisionMax()
+        || target.time().equals(Optional.of(moment));
+  }
+
+  /// Whether no further entry may be applied.
+  boolean isFinished() {
+    return pastTargetTime
+        || replica.revision() >= target.revisionMax()
+        || replica.index() >= indexMax;
+  }
+
+  /// @param segment the next one of an [Archive.Chain]
+  void apply(Segment segment) throws IOException {
+    try (SegmentReader reader = archive.open(segment)) {
+      while (!isFinished()) {
+        LogBatch batch = reader.next();
+        if (batch == null) {
+          return;
+        }
+        pastTargetTime = !target.allows(batch.getReadAt());
+        if (!pastTargetTime) {
+          apply(segment, batch);
+        }
+      }
+    } catch (Mismatch mismatch) {
+      throw new IOException(
+          "the archived Raft log in %s is damaged: %s; restore revision %d or an earlier one"
+              .formatted(archive.location(), mismatch.getMessage(), replica.revision()),
+          mismatch);
+    }
+  }
+
+  private void apply(Segment segment, LogBatch batch) throws IOException {
+    long last = batch.getFirstIndex() + batch.getEntriesCount() - 1;
+    if (last > replica.index()) {
+      checkIncarnation(segment, batch);
+      checkPredecessor(segment, batch);
+    }
+    while (replica.index() < last && !isFinished()) {
+      int from = (int) (replica.index() + 1 - batch.getFirstIndex());
+      // An entry makes one revision at most.
+      long count =
+          Math.min(
+              Math.min(last, indexMax) - replica.index(),
+              target.revisionMax() - replica.revision());
+      List<ByteString> entries = batch.getEntriesList().subList(from, from + (int) count);
+      digest = digest.append(replica.index() + 1, entries);
+      replica.apply(entries);
+      moment = Times.instant(batch.getReadAt());
+    }
+    if (replica.index() == last
+        && batch.getRevision() != 0
+        && batch.getRevision() != replica.revision()) {
+      throw new IOException(
+          "the archived Raft log in %s does not match its snapshot: after entry %d the cluster was at revision %d, but the replay is at %d; restore the backup without a time or revision"
+              .formatted(archive.location(), last, batch.getRevision(), replica.revision()));
+    }
+  }
+
+  private void checkIncarnation(Segment segment, LogBatch batch) throws Mismatch {
+    if (batch.getIncarnation() == 0 && !raised) {
+      return;
+    }
+    if (incarnation != 0 && batch.getIncarnation() != incarnation) {
+      throw new Mismatch(segment, "belongs to another incarnation of the cluster");
+    }
+    incarnation = batch.getIncarnation();
+    // An agent that lags reads entries from before the raise after it. A batch with a revision
+    // does not lag.
+    raised |= batch.getRevision() != 0;
+  }
+
+  private void checkPredecessor(Segment segment, LogBatch batch) throws Mismatch {
+    int applied = (int) (replica.index() + 1 - batch.getFirstIndex());
+    LogDigest claimed =
+        new LogDigest(batch.getPrecedingList())
+            .append(batch.getFirstIndex(), batch.getEntriesList().subList(0, applied));
+    if (claimed.contradicts(digest)) {
+      throw new Mismatch(
+          segment,
+          "continues another history of the cluster: the entries before %d differ"
+              .formatted(replica.index() + 1));
+    }
+    digest = digest.orLonger(claimed);
+  }
+}
