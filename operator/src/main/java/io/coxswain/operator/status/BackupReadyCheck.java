@@ -99,7 +99,15 @@ public final class BackupReadyCheck implements ConditionCheck {
           moment + "; the change log has a gap after that, and a new snapshot is in progress");
     }
     return current || !spec.shipsLog()
-        ? Finding.yes(Reason.BACKUP_CURRENT, moment)
-        : Finding.no(Reason.BACKUP_BEHIND, moment);
+        ? Finding.yes(Reason.BACKUP_CURRENT, moment + verification(report))
+        : Finding.no(Reason.BACKUP_BEHIND, moment + verification(report));
+  }
+
+  /// A time and not an age, so that the status changes only when the agent has verified again.
+  private static String verification(AgentReport report) {
+    return report.hasChainVerifiedAt()
+        ? "; the snapshot and the Raft log were last verified against the cluster at "
+            + Instant.ofEpochSecond(report.getChainVerifiedAt().getSeconds())
+        : "";
   }
 }

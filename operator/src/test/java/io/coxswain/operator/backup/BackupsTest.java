@@ -68,6 +68,18 @@ class BackupsTest {
   }
 
   @Test
+  void theTimeOfTheLastVerificationIsShownAndChangesOnlyWithIt() throws IOException {
+    report("restorable_until {seconds: 95} chain_verified_at {seconds: 30 nanos: 5}");
+    String message = backupReady();
+    assertThat(message).endsWith("last verified against the cluster at 1970-01-01T00:00:30Z");
+    helpers.agent =
+        TextFormat.parse(
+            "now {seconds: 900} restorable_until {seconds: 898} chain_verified_at {seconds: 30}",
+            AgentReport.class);
+    assertThat(backupReady()).isEqualTo(message);
+  }
+
+  @Test
   void aRecentEvictionOfTheAgentIsNamedUntilBackupsWork() throws IOException {
     report("listed: true");
     PodView pod = ModelViews.of(world.cluster).helpers().pods().getFirst().pod();
