@@ -18,6 +18,8 @@ enum World {
   HISTORY("io.coxswain.history.JudgedHistories"),
   /// Scheduled and gap snapshots under the backup agent's retention.
   RETENTION("io.coxswain.tools.archive.RetentionHistories"),
+  /// Two histories of one cluster ID in one storage, with objects that are swapped or edited.
+  ARCHIVE("io.coxswain.tools.agent.ArchiveHistories"),
 
   /// The operator's planners, in a Kubernetes where anything may happen.
   OPERATOR("io.coxswain.operator.model.HostileKubernetes"),

@@ -45,7 +45,7 @@ public final class ArchiveHistories implements LongConsumer {
     if (random.nextBoolean()) {
       cluster.rewrite(cluster.index - random.nextInt(4), "rolled back");
     } else {
-      cluster.bootstrapAgain(2 * random.nextInt(2), 1 + random.nextInt(200));
+      cluster.bootstrapAgain(2L * random.nextInt(2), 1 + random.nextInt(200));
       cluster.released = hadIncarnation && random.nextBoolean() ? cluster.index : 0;
     }
     if (random.nextBoolean()) {
