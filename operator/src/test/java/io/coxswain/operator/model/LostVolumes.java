@@ -26,7 +26,8 @@ public final class LostVolumes {
   /// The pods whose container is in the middle of another attempt to start, by name, with their UIDs.
   private final Map<String, String> attempts = new HashMap<>();
 
-  private boolean failsToApply;
+  private String lastWords =
+      "exit code 1: a record can't be used. Keep the directory. [LOG_DAMAGED]";
 
   LostVolumes(ModelCluster cluster) {
     this.cluster = cluster;
@@ -50,15 +51,20 @@ public final class LostVolumes {
   /// A pod's member exits at a Raft log entry, at every start from this volume.
   public void failToApply(String pod) {
     damage(pod);
-    failsToApply = true;
+    lastWords =
+        "exit code 1: Raft log entry 42 of term 3 (txn) cannot be applied, because applying it"
+            + " raised X. [APPLY_FAILED]";
+  }
+
+  /// A pod's volume is an older copy of its member's data.
+  public void setBack(String pod) {
+    damage(pod);
+    lastWords = "exit code 1: This member's data directory was set back. [DATA_SET_BACK]";
   }
 
   /// The termination message of a member with a damaged volume.
   String lastWords() {
-    return failsToApply
-        ? "exit code 1: Raft log entry 42 of term 3 (txn) cannot be applied, because applying it"
-            + " raised X. [APPLY_FAILED]"
-        : "exit code 1: a record can't be used. Keep the directory. [LOG_DAMAGED]";
+    return lastWords;
   }
 
   /// A restore puts other data on the PVC with this UID.

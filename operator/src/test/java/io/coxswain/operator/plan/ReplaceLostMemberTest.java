@@ -51,6 +51,13 @@ class ReplaceLostMemberTest {
         .containsExactly(pod, "LOG_DAMAGED");
   }
 
+  @Test
+  void aMemberThatWasSetBackIsReplaced() {
+    cluster.lost.setBack("config-2");
+    assertThat(acts(60)).startsWith("BeginOperation", "RemoveMember").endsWith("Promote");
+    assertThat(cluster.status.lastReplacement().code()).isEqualTo("DATA_SET_BACK");
+  }
+
   @ParameterizedTest
   @EnumSource(names = {"RUNNING", "CRASHING"})
   void aSidecarDoesNotHideTheLoss(ModelSidecar sidecar) {
