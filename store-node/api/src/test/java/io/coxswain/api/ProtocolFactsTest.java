@@ -78,6 +78,7 @@ class ProtocolFactsTest {
         .containsExactlyInAnyOrder(
             "etcdserverpb.InternalRaftRequest.coxswain_timing",
             "etcdserverpb.InternalRaftRequest.coxswain_import",
+            "etcdserverpb.InternalRaftRequest.coxswain_feature_level",
             "etcdserverpb.RequestHeader.coxswain_member_id",
             "etcdserverpb.RequestHeader.coxswain_own");
   }
