@@ -13,7 +13,7 @@ public final class LostData {
 
   /// The codes that are cured by a fresh volume alone (`docs/errors.md`).
   private static final Pattern CODE =
-      Pattern.compile("\\[(DATA_MISSING|DATA_SET_BACK|LOG_DAMAGED|STATE_DAMAGED)]");
+      Pattern.compile("\\[(DATA_MISSING|DATA_REVERTED|LOG_DAMAGED|STATE_DAMAGED)]");
 
   private static final String NOTHING_THERE = "DATA_MISSING";
 

@@ -57,9 +57,9 @@ public final class LostVolumes {
   }
 
   /// A pod's volume is an older copy of its member's data.
-  public void setBack(String pod) {
+  public void revert(String pod) {
     damage(pod);
-    lastWords = "exit code 1: This member's data directory was set back. [DATA_SET_BACK]";
+    lastWords = "exit code 1: This member's data directory was reverted. [DATA_REVERTED]";
   }
 
   /// The termination message of a member with a damaged volume.

@@ -52,10 +52,10 @@ class ReplaceLostMemberTest {
   }
 
   @Test
-  void aMemberThatWasSetBackIsReplaced() {
-    cluster.lost.setBack("config-2");
+  void aMemberThatWasRevertedIsReplaced() {
+    cluster.lost.revert("config-2");
     assertThat(acts(60)).startsWith("BeginOperation", "RemoveMember").endsWith("Promote");
-    assertThat(cluster.status.lastReplacement().code()).isEqualTo("DATA_SET_BACK");
+    assertThat(cluster.status.lastReplacement().code()).isEqualTo("DATA_REVERTED");
   }
 
   @ParameterizedTest

@@ -38,14 +38,14 @@ public final class Bootstrap {
 
   private final WalBootstrap origin;
   private final DirectoryId mark;
-  private final SetBackMarker setBack;
+  private final RevertMarker reverted;
   private final NodeConfig config;
   private final UrlComparison urls;
 
   public Bootstrap(Disk disk, NodeConfig config, Randomness randomness, UrlComparison urls) {
     this.origin = new WalBootstrap(disk);
     this.mark = new DirectoryId(disk, randomness);
-    this.setBack = new SetBackMarker(disk);
+    this.reverted = new RevertMarker(disk);
     this.config = config;
     this.urls = urls;
   }
@@ -105,7 +105,7 @@ public final class Bootstrap {
   /// @param census asks members of a running cluster, if this one joins it
   public Plan plan(Census census) throws IOException, InterruptedException {
     if (origin.exists()) {
-      setBack.requireAbsent();
+      reverted.requireAbsent();
       WriteAheadLog.Opened opened = origin.reopen(config);
       MemberList known = MemberList.EMPTY;
       if (opened.recovered().lastIndex() == 0) {

@@ -158,7 +158,7 @@ public final class QuorumRecovery {
   /// Whose log it is from now on.
   private LogIdentity goOnAlone(
       Recovery asked, Survivor survivor, WriteAheadLog log, RecoveredLog found) throws IOException {
-    new SetBackMarker(disk).clear();
+    new RevertMarker(disk).clear();
     LogIdentity identity = found.identity();
     List<Entry> removals = survivor.removals();
     HardState after =

@@ -116,7 +116,7 @@ public final class RemotePeers implements Bootstrap.Census {
     int members = plan.others().size() + 1;
     if (members - foreign.size() < Quorum.of(members)) {
       throw new StoreFault(
-          FaultCode.DATA_SET_BACK,
+          FaultCode.DATA_REVERTED,
           "This member was restored from a snapshot and cannot join its running cluster",
           "a restore creates the new cluster %x, and %d of the other members belong to cluster %x"
               .formatted(

@@ -5,7 +5,7 @@
 ///
 /// - A member votes and acknowledges entries only after a quorum of the other members has registered its member ID and data directory ID (decision 007).
 /// - A cluster is bootstrapped once.
-/// - A member that has lost its data never participates again under its old ID. Nor does one whose directory is found to be set back.
+/// - A member that has lost its data never participates again under its old ID. Nor does one whose directory is found to be an older copy.
 ///
 /// Start reading at `Bootstrap`, and at `QuorumRecovery` for recovery from quorum loss.
 @NullMarked

@@ -19,7 +19,7 @@ package io.coxswain.server.disk;
 ///   reserve                 room that is held back for the log
 ///   boot-counter            how often this member has started
 ///   birth-mark, births      the id of this directory until there is a log, and those of other members
-///   set-back                says that this directory has lost entries that peers remember
+///   reverted                says that this directory has lost entries that peers remember
 ///   recovered               says that a lost quorum was recovered here
 ///   space, disk-was-full    quota and compaction as told while it ran; why the NOSPACE alarm was raised
 /// ```

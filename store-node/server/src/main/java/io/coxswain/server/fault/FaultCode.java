@@ -17,7 +17,7 @@ public enum FaultCode {
   /// A part of the data directory is gone that this member can't do without.
   DATA_MISSING,
   /// The data directory is an older copy of this member's, or was restored while its cluster runs.
-  DATA_SET_BACK,
+  DATA_REVERTED,
   /// A committed entry is of a kind that this version does not know.
   ENTRY_UNKNOWN,
   /// A committed entry holds bytes that are no entry.

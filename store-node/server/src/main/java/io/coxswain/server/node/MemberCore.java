@@ -3,8 +3,8 @@ package io.coxswain.server.node;
 import io.coxswain.raft.Timing;
 import io.coxswain.server.apply.ApplyObserver;
 import io.coxswain.server.apply.WorkObserver;
-import io.coxswain.server.bootstrap.SetBackGuard;
-import io.coxswain.server.bootstrap.SetBackMarker;
+import io.coxswain.server.bootstrap.RevertGuard;
+import io.coxswain.server.bootstrap.RevertMarker;
 import io.coxswain.server.config.NodeConfig;
 import io.coxswain.server.consensus.ConsensusEvent;
 import io.coxswain.server.consensus.ConsensusLoop;
@@ -70,7 +70,7 @@ public final class MemberCore {
   public record Running(
       long memberId,
       long clusterId,
-      SetBackGuard.Start logAtStart,
+      RevertGuard.Start logAtStart,
       AppliedState state,
       PendingCalls pending,
       Mailbox<ConsensusEvent> consensusBox,
@@ -101,7 +101,7 @@ public final class MemberCore {
       Outside outside)
       throws IOException {
     // Read first, because the Raft core takes over the entries.
-    SetBackGuard.Start logAtStart = SetBackGuard.Start.of(log.recovered());
+    RevertGuard.Start logAtStart = RevertGuard.Start.of(log.recovered());
     LateWatchFeed watchers = new LateWatchFeed();
     RecoveredMember found =
         RecoveredMember.read(world, lanes, config, log.recovered(), watchers, outside);
@@ -167,7 +167,7 @@ public final class MemberCore {
         new ApplierDoor(lanes.applier(), () -> state.standing().index()),
         outside.peers(),
         notifier,
-        new SetBackMarker(world.disk()),
+        new RevertMarker(world.disk()),
         new ReadyHandler.Witnesses(outside.measured(), leaders, world.memory()));
   }
 

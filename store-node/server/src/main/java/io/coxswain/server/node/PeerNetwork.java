@@ -4,8 +4,8 @@ import io.coxswain.server.bootstrap.Bootstrap;
 import io.coxswain.server.bootstrap.BootstrapAnswers;
 import io.coxswain.server.bootstrap.DirectoryIds;
 import io.coxswain.server.bootstrap.RemotePeers;
-import io.coxswain.server.bootstrap.SetBackGuard;
-import io.coxswain.server.bootstrap.SetBackMarker;
+import io.coxswain.server.bootstrap.RevertGuard;
+import io.coxswain.server.bootstrap.RevertMarker;
 import io.coxswain.server.config.NodeConfig;
 import io.coxswain.server.disk.DataLayout;
 import io.coxswain.server.fault.StoreFault;
@@ -93,7 +93,7 @@ final class PeerNetwork {
                 new PeerRequests(
                     answers(nobody, BootstrapAnswers.Origin.NOBODY, _ -> {}),
                     new IncomingSnapshots(new StateDirectory(world.disk()), _ -> {}),
-                    setBackGuard(_ -> {}),
+                    revertGuard(_ -> {}),
                     () -> {}))) {
       return new RemotePeers(transport).find(addresses);
     }
@@ -108,12 +108,12 @@ final class PeerNetwork {
     return new PeerRequests(
         answers(identity(plan), BootstrapAnswers.Origin.of(plan), onLost),
         new IncomingSnapshots(new StateDirectory(world.disk()), check),
-        setBackGuard(onLost),
+        revertGuard(onLost),
         onRemoved);
   }
 
-  private SetBackGuard setBackGuard(Consumer<StoreFault> onSetBack) {
-    return new SetBackGuard(process.bootId(), new SetBackMarker(world.disk()), onSetBack);
+  private RevertGuard revertGuard(Consumer<StoreFault> onReverted) {
+    return new RevertGuard(process.bootId(), new RevertMarker(world.disk()), onReverted);
   }
 
   private BootstrapAnswers answers(

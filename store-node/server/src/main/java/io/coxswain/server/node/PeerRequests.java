@@ -9,7 +9,7 @@ import io.coxswain.api.peer.RecallRequest;
 import io.coxswain.raft.Input;
 import io.coxswain.raft.Message;
 import io.coxswain.server.bootstrap.BootstrapAnswers;
-import io.coxswain.server.bootstrap.SetBackGuard;
+import io.coxswain.server.bootstrap.RevertGuard;
 import io.coxswain.server.consensus.ConsensusEvent;
 import io.coxswain.server.forward.ForwardCodec;
 import io.coxswain.server.forward.ForwardHandler;
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 public final class PeerRequests implements PeerHandler {
   private final BootstrapAnswers bootstrap;
   private final IncomingSnapshots snapshots;
-  private final SetBackGuard setBack;
+  private final RevertGuard reverted;
   private final Runnable onRemoved;
   private volatile @Nullable ForwardHandler forwarded;
   private volatile @Nullable Mailbox<ConsensusEvent> consensus;
@@ -38,11 +38,11 @@ public final class PeerRequests implements PeerHandler {
   public PeerRequests(
       BootstrapAnswers bootstrap,
       IncomingSnapshots snapshots,
-      SetBackGuard setBack,
+      RevertGuard reverted,
       Runnable onRemoved) {
     this.bootstrap = bootstrap;
     this.snapshots = snapshots;
-    this.setBack = setBack;
+    this.reverted = reverted;
     this.onRemoved = onRemoved;
   }
 
@@ -64,7 +64,7 @@ public final class PeerRequests implements PeerHandler {
   public void open(MemberCore.Running core) {
     answerForwarded(core);
     bootstrap.open(() -> core.consensus().view().term(), core.state()::standing);
-    setBack.open(core.logAtStart(), () -> core.state().standing().index());
+    reverted.open(core.logAtStart(), () -> core.state().standing().index());
     consensus = core.consensusBox();
   }
 
@@ -147,12 +147,12 @@ public final class PeerRequests implements PeerHandler {
 
   @Override
   public long appliedIndex() {
-    return setBack.appliedIndex();
+    return reverted.appliedIndex();
   }
 
   @Override
   public void onRemembered(long peer, AppliedProgress progress) {
-    setBack.check(peer, progress);
+    reverted.check(peer, progress);
   }
 
   @Override

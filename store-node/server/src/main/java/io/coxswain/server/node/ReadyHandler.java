@@ -5,7 +5,7 @@ import io.coxswain.raft.Message;
 import io.coxswain.raft.Ready;
 import io.coxswain.raft.RoleKind;
 import io.coxswain.raft.SnapshotMeta;
-import io.coxswain.server.bootstrap.SetBackMarker;
+import io.coxswain.server.bootstrap.RevertMarker;
 import io.coxswain.server.consensus.ConsensusLoop;
 import io.coxswain.server.consensus.ConsensusView;
 import io.coxswain.server.contract.LeaderFeed;
@@ -28,7 +28,7 @@ final class ReadyHandler implements ConsensusLoop.Outlets {
   private final ApplierDoor applier;
   private final PeerLinks peers;
   private final LeadershipNotifier notifier;
-  private final SetBackMarker setBack;
+  private final RevertMarker reverted;
   private final Witnesses witnesses;
 
   /// Who only looks on.
@@ -39,13 +39,13 @@ final class ReadyHandler implements ConsensusLoop.Outlets {
       ApplierDoor applier,
       PeerLinks peers,
       LeadershipNotifier notifier,
-      SetBackMarker setBack,
+      RevertMarker reverted,
       Witnesses witnesses) {
     this.log = log;
     this.applier = applier;
     this.peers = peers;
     this.notifier = notifier;
-    this.setBack = setBack;
+    this.reverted = reverted;
     this.witnesses = witnesses;
   }
 
@@ -94,7 +94,7 @@ final class ReadyHandler implements ConsensusLoop.Outlets {
 
   @Override
   public void onLostEntry(long leader, long index) {
-    throw setBack.record(leader, index);
+    throw reverted.record(leader, index);
   }
 
   @Override

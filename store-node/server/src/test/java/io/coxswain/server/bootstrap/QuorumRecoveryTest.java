@@ -129,15 +129,15 @@ class QuorumRecoveryTest {
   }
 
   @Test
-  void aMemberThatWasSetBackCanStillBeTheLastCopy() throws IOException {
-    SetBackMarker marker = new SetBackMarker(disk);
+  void aMemberThatWasRevertedCanStillBeTheLastCopy() throws IOException {
+    RevertMarker marker = new RevertMarker(disk);
     var _ = marker.record(genesis.idOf("b"), LAST + 1);
 
     carryOut(Recovery.FORCE_NEW_CLUSTER);
 
     marker.requireAbsent();
     assertAlone(log());
-    assertThat(SetBackGuard.Start.of(log()).removed())
+    assertThat(RevertGuard.Start.of(log()).removed())
         .containsExactlyInAnyOrder(genesis.idOf("b"), genesis.idOf("c"));
   }
 

@@ -7,8 +7,8 @@ import io.coxswain.server.bootstrap.Bootstrap;
 import io.coxswain.server.bootstrap.BootstrapAnswers;
 import io.coxswain.server.bootstrap.DirectoryIds;
 import io.coxswain.server.bootstrap.RemotePeers;
-import io.coxswain.server.bootstrap.SetBackGuard;
-import io.coxswain.server.bootstrap.SetBackMarker;
+import io.coxswain.server.bootstrap.RevertGuard;
+import io.coxswain.server.bootstrap.RevertMarker;
 import io.coxswain.server.config.NodeConfig;
 import io.coxswain.server.consensus.LeadershipRequests;
 import io.coxswain.server.disk.AtomicFile;
@@ -83,9 +83,9 @@ final class SimulatedBootstrap {
             new IncomingSnapshots(
                 new StateDirectory(guarded),
                 ModelStateStore.on(host.disk(), cluster.world().split())::verify),
-            new SetBackGuard(
+            new RevertGuard(
                 self.bootId(),
-                new SetBackMarker(guarded),
+                new RevertMarker(guarded),
                 fault -> {
                   throw fault;
                 }),

@@ -20,12 +20,12 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Somebody repairs one member with a snapshot of its VM, or with a snapshot of the cluster.
 @Timeout(300)
-class SetBackMemberIT {
+class RevertedMemberIT {
   @TempDir Path directory;
 
   /// A new leader does not know what this member has acknowledged, so only the memory of its peers can tell.
   @Test
-  void aMemberThatIsSetBackWhileTheLeaderChangesStopsAndStaysOut() throws Exception {
+  void aMemberThatIsRevertedWhileTheLeaderChangesStopsAndStaysOut() throws Exception {
     try (ProcessCluster cluster =
         new ProcessCluster(directory, List.of("a", "b", "c"), List.of())) {
       cluster.start();
@@ -44,7 +44,7 @@ class SetBackMemberIT {
 
       MoreFiles.deleteRecursively(victim.data(), RecursiveDeleteOption.ALLOW_INSECURE);
       Files.move(copy, victim.data());
-      requireRefused(victim, "was set back to an older copy");
+      requireRefused(victim, "was reverted to an older copy");
       assertThat(other.pairs("later", "latez")).containsEntry("later", "1");
 
       cluster.members().forEach(MemberProcess::kill);
@@ -101,7 +101,7 @@ class SetBackMemberIT {
     int earlier = member.log().length();
     member.start();
     assertThat(member.awaitExit()).isEqualTo(1);
-    assertThat(member.log().substring(earlier)).contains(cause, "[DATA_SET_BACK]");
+    assertThat(member.log().substring(earlier)).contains(cause, "[DATA_REVERTED]");
   }
 
   private static void copy(Path from, Path to) throws IOException {

@@ -9,11 +9,11 @@ import java.io.IOException;
 
 /// Records that this member has lost entries that it once had on disk. It may have lost votes too, so it must not vote again, even after
 /// the peer that knew better has restarted and forgotten.
-public final class SetBackMarker {
+public final class RevertMarker {
   private final AtomicFile file;
 
-  public SetBackMarker(Disk disk) {
-    this.file = new AtomicFile(disk, DataLayout.MEMBER, "set-back");
+  public RevertMarker(Disk disk) {
+    this.file = new AtomicFile(disk, DataLayout.MEMBER, "reverted");
   }
 
   /// Writes the marker, and returns the fault that must end this process.
@@ -30,7 +30,7 @@ public final class SetBackMarker {
     return fault;
   }
 
-  /// @throws StoreFault `DATA_SET_BACK` if an earlier process wrote the marker
+  /// @throws StoreFault `DATA_REVERTED` if an earlier process wrote the marker
   void requireAbsent() throws IOException {
     if (file.exists()) {
       throw fault(file.text());
@@ -44,8 +44,8 @@ public final class SetBackMarker {
 
   private static StoreFault fault(String evidence) {
     return new StoreFault(
-        FaultCode.DATA_SET_BACK,
-        "This member's data directory was set back to an older copy, or its disk lost synced"
+        FaultCode.DATA_REVERTED,
+        "This member's data directory was reverted to an older copy, or its disk lost synced"
             + " writes",
         evidence,
         "It must not vote again. Remove it from the cluster and add a new member with an empty data"

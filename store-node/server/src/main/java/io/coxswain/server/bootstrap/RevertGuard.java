@@ -13,14 +13,14 @@ import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// Finds out that this member's data directory was set back, from what its peers remember. Thread-safe.
+/// Finds out that this member's data directory was reverted, from what its peers remember. Thread-safe.
 ///
 /// Every member tells the others how far it has applied the log, and hears the highest such index back whenever it connects. An applied
 /// entry is committed and on the member's own disk, so no crash and no later leader can remove it.
-public final class SetBackGuard {
+public final class RevertGuard {
   private final long bootId;
-  private final SetBackMarker marker;
-  private final Consumer<StoreFault> onSetBack;
+  private final RevertMarker marker;
+  private final Consumer<StoreFault> onReverted;
 
   /// What peers said before the log was read.
   private final Map<Long, AppliedProgress> early = new HashMap<>();
@@ -47,11 +47,11 @@ public final class SetBackGuard {
 
   private record Opened(Start start, LongSupplier appliedIndex) {}
 
-  /// @param onSetBack ends the process
-  public SetBackGuard(long bootId, SetBackMarker marker, Consumer<StoreFault> onSetBack) {
+  /// @param onReverted ends the process
+  public RevertGuard(long bootId, RevertMarker marker, Consumer<StoreFault> onReverted) {
     this.bootId = bootId;
     this.marker = marker;
-    this.onSetBack = onSetBack;
+    this.onReverted = onReverted;
   }
 
   /// To be called before the member takes part.
@@ -76,7 +76,7 @@ public final class SetBackGuard {
     // The process itself is older than its own reports if a VM was resumed with its memory.
     long own = remembered.getBootId() == bootId ? appliedIndex() : now.start.lastIndex;
     if (remembered.getIndex() > own && !now.start.removed.contains(peer)) {
-      onSetBack.accept(marker.record(peer, remembered.getIndex()));
+      onReverted.accept(marker.record(peer, remembered.getIndex()));
     }
   }
 }

@@ -16,16 +16,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class SetBackGuardTest {
+class RevertGuardTest {
   private static final long THIS_BOOT = 2;
   private static final long REMOVED = 9;
 
   private final SimulatedDisk disk = new SimulatedDisk(new SeededRandomness(1));
-  private final SetBackMarker marker = new SetBackMarker(disk);
+  private final RevertMarker marker = new RevertMarker(disk);
   private final List<StoreFault> faults = new ArrayList<>();
-  private final SetBackGuard guard = new SetBackGuard(THIS_BOOT, marker, faults::add);
+  private final RevertGuard guard = new RevertGuard(THIS_BOOT, marker, faults::add);
 
-  SetBackGuardTest() throws IOException {
+  RevertGuardTest() throws IOException {
     disk.createDirectories(DataLayout.MEMBER);
     disk.syncDirectory("");
   }
@@ -39,10 +39,10 @@ class SetBackGuardTest {
     "5, 2, 151, true, the VM was resumed with its memory",
     "9, 1, 101, false, a quorum recovery has removed that peer"
   })
-  void comparesWhatAPeerRemembers(long peer, long boot, long index, boolean setBack, String why) {
+  void comparesWhatAPeerRemembers(long peer, long boot, long index, boolean reverted, String why) {
     open();
     guard.check(peer, AppliedProgress.newBuilder().setBootId(boot).setIndex(index).build());
-    assertThat(faults).as(why).hasSize(setBack ? 1 : 0);
+    assertThat(faults).as(why).hasSize(reverted ? 1 : 0);
   }
 
   @Test
@@ -56,10 +56,10 @@ class SetBackGuardTest {
     assertThatThrownBy(marker::requireAbsent)
         .hasMessage(faults.getFirst().getMessage())
         .hasMessageContainingAll(
-            "member 5 remembers that it had Raft log entry 101", "[DATA_SET_BACK]");
+            "member 5 remembers that it had Raft log entry 101", "[DATA_REVERTED]");
   }
 
   private void open() {
-    guard.open(new SetBackGuard.Start(100, Set.of(REMOVED)), () -> 150);
+    guard.open(new RevertGuard.Start(100, Set.of(REMOVED)), () -> 150);
   }
 }
