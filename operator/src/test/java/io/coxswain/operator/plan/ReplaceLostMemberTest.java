@@ -55,7 +55,9 @@ class ReplaceLostMemberTest {
   void aMemberThatWasRevertedIsReplaced() {
     cluster.lost.revert("config-2");
     assertThat(acts(60)).startsWith("BeginOperation", "RemoveMember").endsWith("Promote");
-    assertThat(cluster.status.lastReplacement().code()).isEqualTo("DATA_REVERTED");
+    assertThat(cluster.status.lastReplacement())
+        .extracting(ReplacementStatus::member, ReplacementStatus::code)
+        .containsExactly("config-2", "DATA_REVERTED");
   }
 
   @ParameterizedTest
