@@ -4,6 +4,7 @@ import static io.coxswain.server.apply.StateWorld.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.base.Throwables;
 import io.coxswain.api.etcd.DeleteRangeRequest;
 import io.coxswain.api.etcd.InternalRaftRequest;
 import io.coxswain.api.etcd.LeaseRevokeRequest;
@@ -70,7 +71,9 @@ class LargeDeletionIT {
           fill(world);
           List<String> before = keysIn(world);
           breaking.writesLeft = pieces;
-          assertThatThrownBy(() -> world.apply(request.getValue())).isInstanceOf(Crash.class);
+          assertThatThrownBy(() -> world.apply(request.getValue()))
+              .extracting(Throwables::getRootCause)
+              .isInstanceOf(Crash.class);
           world.crash();
           assertThat(keysIn(world)).as("%s, cut off", request.getKey()).isEqualTo(before);
 

@@ -25,6 +25,7 @@ import io.coxswain.api.raftpb.SnapshotMetadata;
 import io.coxswain.harness.FreePorts;
 import io.coxswain.raft.MemberId;
 import io.coxswain.server.metrics.MetricText;
+import io.coxswain.server.version.FeatureLevel;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.StreamObserver;
@@ -66,6 +67,7 @@ class PeerFailureCountsIT {
             .setFromId(added.getMember().getID())
             .setToId(added.getHeader().getMemberId())
             .setBootId(1)
+            .setSupportedFeatureLevel(FeatureLevel.HIGHEST.number())
             .build();
     from = "From=" + MemberId.format(route.getFromId());
   }
