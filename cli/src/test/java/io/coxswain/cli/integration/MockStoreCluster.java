@@ -27,7 +27,7 @@ final class MockStoreCluster implements AutoCloseable {
           bootstrapped: true
           clusterId: "%s"
           genesis: [config-0, config-1, config-2]
-          version: {current: 0.1.0, target: 0.1.0, image: "store:0.1.0", defaults: {version: 0.1.0, repository: store}}
+          version: {current: 9.0.0, target: 9.0.0, image: "store:9.0.0", defaults: {version: 9.0.0, repository: store}}
           members:
           - {name: config-0, role: Voter, phase: Running, zone: zone-a, node: node-0}
           - {name: config-1, role: Voter, phase: Running, zone: zone-b, node: node-1}
