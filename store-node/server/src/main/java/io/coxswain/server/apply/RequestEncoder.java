@@ -37,12 +37,6 @@ public final class RequestEncoder {
         : header.setUsername(caller.user()).setAuthRevision(caller.authRevision()).build();
   }
 
-  /// Encodes a request that members of every feature level can apply.
-  public static Bytes encode(
-      long requestId, long memberId, Caller caller, RequestKind kind, MessageLite request) {
-    return encode(FeatureLevel.LOWEST, requestId, memberId, caller, kind, request);
-  }
-
   /// Encodes a request without its unknown fields.
   ///
   /// @param level that every member supports

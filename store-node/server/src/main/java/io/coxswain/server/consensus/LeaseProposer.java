@@ -6,8 +6,6 @@ import io.coxswain.api.etcd.LeaseCheckpoint;
 import io.coxswain.api.etcd.LeaseCheckpointRequest;
 import io.coxswain.api.etcd.LeaseRevokeRequest;
 import io.coxswain.raft.Payload;
-import io.coxswain.server.apply.RequestEncoder;
-import io.coxswain.server.contract.Caller;
 import io.coxswain.server.contract.RequestKind;
 import io.coxswain.server.lane.Mailbox;
 import io.coxswain.server.lease.LeaseAuthority;
@@ -22,13 +20,10 @@ public final class LeaseProposer implements LeaseAuthority {
 
   private final RequestProposer requests;
   private final Mailbox<ConsensusEvent> consensus;
-  private final RequestIds ids;
 
-  public LeaseProposer(
-      RequestProposer requests, Mailbox<ConsensusEvent> consensus, RequestIds ids) {
+  public LeaseProposer(RequestProposer requests, Mailbox<ConsensusEvent> consensus) {
     this.requests = requests;
     this.consensus = consensus;
-    this.ids = ids;
   }
 
   /// A read round. Should leadership be lost before it ends, the lessor has heard so by then: the consensus
@@ -65,12 +60,7 @@ public final class LeaseProposer implements LeaseAuthority {
   }
 
   private void proposeAsLeader(long term, RequestKind kind, Stream<? extends MessageLite> wanted) {
-    List<Payload> payloads =
-        wanted
-            .<Payload>map(request ->
-                new Payload.Command(
-                    RequestEncoder.encode(ids.next(), 0, Caller.MEMBER, kind, request)))
-            .toList();
+    List<Payload> payloads = wanted.map(request -> requests.leaderCommand(kind, request)).toList();
     consensus.offer(new ConsensusEvent.ProposeAsLeader(term, payloads));
   }
 }

@@ -85,6 +85,14 @@ public final class RequestProposer implements Proposals, Reads {
     return hand(id, new Payload.Command(bytes));
   }
 
+  /// A request of the leader itself, for which nobody waits.
+  ///
+  /// @throws RequestFailed `NOT_CAPABLE` if the kind needs a higher feature level
+  public Payload leaderCommand(RequestKind kind, MessageLite request) {
+    return new Payload.Command(
+        RequestEncoder.encode(level.get(), ids.next(), 0, Caller.MEMBER, kind, request));
+  }
+
   /// Proposes a payload that the caller has built under an id of [RequestIds].
   CompletableFuture<Applied> hand(long id, Payload payload) {
     Optional<CompletableFuture<Applied>> waiting =

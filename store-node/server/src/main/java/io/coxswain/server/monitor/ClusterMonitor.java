@@ -11,13 +11,10 @@ import io.coxswain.raft.Bytes;
 import io.coxswain.raft.MemberId;
 import io.coxswain.raft.Payload;
 import io.coxswain.raft.Timing;
-import io.coxswain.server.apply.RequestEncoder;
 import io.coxswain.server.config.ApiVersion;
 import io.coxswain.server.consensus.ConsensusEvent;
 import io.coxswain.server.consensus.ConsensusView;
-import io.coxswain.server.consensus.RequestIds;
 import io.coxswain.server.consensus.RequestProposer;
-import io.coxswain.server.contract.Caller;
 import io.coxswain.server.contract.RequestKind;
 import io.coxswain.server.lane.Lane;
 import io.coxswain.server.lane.Mailbox;
@@ -80,7 +77,6 @@ public final class ClusterMonitor implements Lane<ClusterMonitor.Event> {
       String name,
       List<String> clientUrls,
       Timing configured,
-      RequestIds ids,
       RequestProposer requests,
       AppliedState state,
       FeatureLevels levels,
@@ -236,9 +232,7 @@ public final class ClusterMonitor implements Lane<ClusterMonitor.Event> {
   }
 
   private void propose(RequestKind kind, MessageLite request) {
-    propose(
-        new Payload.Command(
-            RequestEncoder.encode(member.ids().next(), 0, Caller.MEMBER, kind, request)));
+    propose(member.requests().leaderCommand(kind, request));
   }
 
   private void propose(Payload payload) {

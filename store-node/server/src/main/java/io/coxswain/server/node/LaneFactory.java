@@ -83,7 +83,7 @@ final class LaneFactory {
     return new Lessor(
         lanes.lessor(),
         found.leases(),
-        new LeaseProposer(requests, lanes.consensus(), found.ids()),
+        new LeaseProposer(requests, lanes.consensus()),
         world.clock(),
         outside.peers().deadlines()::revocationRetry,
         config.features().leaseCheckpoints());
@@ -221,7 +221,6 @@ final class LaneFactory {
             config.name(),
             config.urls().advertiseClient().stream().map(URI::toString).toList(),
             MemberCore.configuredTiming(config.timing()),
-            found.ids(),
             requests,
             state,
             levels,

@@ -35,7 +35,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/// What may reach the Raft log while members of different versions run.
+/// Requests reach the Raft log only in a form that every member can apply, while members of different versions run.
 class RequestEncoderTest {
   private static final UnknownFieldSet UNKNOWN =
       UnknownFieldSet.newBuilder()
@@ -131,7 +131,8 @@ class RequestEncoderTest {
   }
 
   private static Object encode(RequestKind kind, Message request) {
-    return Request.decode(RequestEncoder.encode(1, 2, Caller.MEMBER, kind, request), 1)
+    return Request.decode(
+            RequestEncoder.encode(FeatureLevel.LOWEST, 1, 2, Caller.MEMBER, kind, request), 1)
         .command()
         .request();
   }

@@ -19,6 +19,7 @@ import io.coxswain.server.contract.Proposals;
 import io.coxswain.server.contract.RequestFailed;
 import io.coxswain.server.contract.RequestKind;
 import io.coxswain.server.state.ApplierEvent;
+import io.coxswain.server.version.FeatureLevel;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -144,7 +145,9 @@ class ConsensusLoopTest {
     var write =
         member.desk.hand(
             id,
-            new Payload.Command(RequestEncoder.encode(id, 1, Caller.MEMBER, RequestKind.PUT, PUT)));
+            new Payload.Command(
+                RequestEncoder.encode(
+                    FeatureLevel.LOWEST, id, 1, Caller.MEMBER, RequestKind.PUT, PUT)));
     member.lane.turn();
     member.hearLeader(3, 8);
 
