@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 public final class FeatureLevels {
   private FeatureLevels() {}
 
-  /// What the status records, unless the leader belongs to another cluster: a restore can lower the level.
+  /// The level in the status, unless the leader belongs to another cluster: a restore can lower the level.
   public static Optional<FeatureLevelStatus> recorded(ClusterView view) {
     return Optional.ofNullable(view.status().version())
         .map(VersionStatus::featureLevel)

@@ -118,7 +118,7 @@ public final class FeatureLevelSoak {
     return Rollout.of(view).isComplete() && FeatureLevels.allRespond(view);
   }
 
-  /// What a level that has been soaked waits for. The texts name no member, so that they rarely change.
+  /// Why a soaked level is not raised yet. The texts name no member, so that they rarely change.
   private static Optional<String> obstacle(ClusterView view) {
     if (view.spec().changesStopped()) {
       return Optional.of("spec.paused is false");

@@ -31,7 +31,7 @@ final class ModelUpgrades {
     }
   }
 
-  /// What happens in a second, in words; empty if nothing does.
+  /// Describes the fault of the next second; empty if there is none.
   String next() {
     boolean first =
         OLD.equals(cluster.version) && Boolean.TRUE.equals(cluster.status.bootstrapped());

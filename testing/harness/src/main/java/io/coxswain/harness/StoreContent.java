@@ -115,7 +115,7 @@ public record StoreContent(Channel channel) {
     return lines;
   }
 
-  /// What a data directory keeps and a backup does not: the IDs, the member list and the feature level.
+  /// The IDs, the member list and the feature level, which a data directory keeps and a backup does not.
   public List<String> cluster() {
     MemberListResponse list =
         timed(ClusterGrpc.newBlockingStub(channel))

@@ -22,7 +22,7 @@ public final class RevertGuard {
   private final RevertMarker marker;
   private final Consumer<StoreFault> onReverted;
 
-  /// What peers said before the log was read.
+  /// Reports of peers that arrived before the WAL was read.
   private final Map<Long, AppliedProgress> early = new HashMap<>();
 
   private volatile @Nullable Opened opened;
@@ -60,7 +60,7 @@ public final class RevertGuard {
     early.forEach(this::check);
   }
 
-  /// What this member tells its peers.
+  /// The index that this member reports to its peers.
   public long appliedIndex() {
     Opened now = opened;
     return now == null ? 0 : now.appliedIndex.getAsLong();

@@ -77,7 +77,7 @@ public final class FeatureLevels {
     this.drawnIncarnation = randomness.nextLong() | 1; // 0 stands for none
   }
 
-  /// What this member tells another that asks. Any thread.
+  /// The response to another member's request for the supported level. Any thread.
   public FeatureSupport support() {
     return FeatureSupport.newBuilder()
         .setLevel(FeatureLevel.HIGHEST.number())

@@ -69,21 +69,10 @@ final class IncomingStream implements StreamObserver<Envelope> {
     if (peer == MemberId.NONE && !greet(envelope)) {
       return;
     }
-    if (handler.isRemoved(peer)) {
-      // It may never hear that its removal was committed: those who would tell it no longer talk to
-      // it.
-      turnAway(Refusal.removed(peer));
-      return;
-    }
-    if (handler.hasForgotten(peer)) {
-      // It could not tell yet when this stream was opened.
-      turnAway(Refusal.forgotten(peer));
-      return;
-    }
-    Optional<Status> conflict = self.levelConflict(route);
-    if (conflict.isPresent()) {
-      // The level has risen since this stream was opened.
-      turnAway(conflict.get());
+    // The peer may have been removed, or the feature level raised, since this stream was opened.
+    Optional<Status> refusal = service.refusalOfSender(route);
+    if (refusal.isPresent()) {
+      turnAway(refusal.get());
       return;
     }
     witness.received(peer, envelope.getSerializedSize());

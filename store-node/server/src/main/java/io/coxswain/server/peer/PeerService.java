@@ -102,12 +102,8 @@ final class PeerService extends PeerGrpc.PeerImplBase {
               Refusal.of(
                   "member %s was called, this is member %s"
                       .formatted(format(route.getToId()), format(self.memberId()))));
-    } else if (handler.isRemoved(route.getFromId())) {
-      refusal = Optional.of(Refusal.removed(route.getFromId()));
-    } else if (handler.hasForgotten(route.getFromId())) {
-      refusal = Optional.of(Refusal.forgotten(route.getFromId()));
     } else {
-      refusal = self.levelConflict(route);
+      refusal = refusalOfSender(route);
     }
     refusal.ifPresent(status ->
         log.warn(
@@ -115,6 +111,17 @@ final class PeerService extends PeerGrpc.PeerImplBase {
             route.getFromId(),
             Map.of("reason", String.valueOf(status.getDescription()))));
     return refusal;
+  }
+
+  /// Why the sender must not take part in this cluster, if so. A removed member may learn of its removal in no other way.
+  Optional<Status> refusalOfSender(Route route) {
+    if (handler.isRemoved(route.getFromId())) {
+      return Optional.of(Refusal.removed(route.getFromId()));
+    }
+    if (handler.hasForgotten(route.getFromId())) {
+      return Optional.of(Refusal.forgotten(route.getFromId()));
+    }
+    return self.levelConflict(route);
   }
 
   /// Empty: this member has no link to that one.
