@@ -734,9 +734,11 @@ spec:
                       clusterId:
                         description: "ID of the source cluster. Required if the storage\
                           \ holds backups of several clusters; the status then lists\
-                          \ them. Default in a StoreTask: the current cluster's ID."
-                        maxLength: 16
-                        pattern: "^[0-9a-f]{1,16}$"
+                          \ them. If the ID has several histories, append the number\
+                          \ of one, such as .2. Default in a StoreTask: the current\
+                          \ cluster's ID."
+                        maxLength: 23
+                        pattern: "^[0-9a-f]{1,16}([.][1-9][0-9]{0,5})?$"
                         type: "string"
                       failedEntry:
                         description: "Restores the first member's own data, up to\

@@ -119,6 +119,7 @@ final class ClusterRows {
             "an age in months",
             sized + "backup: {storage: {claimName: a}, retention: {age: 1m}}",
             Messages.BACKUP_AGE),
+        accepted("one history of a cluster ID", sized + "restore: {from: {clusterId: 'f2cb.2'}}"),
         refused("twice", sized + "restore: {from: {backup: a, file: b}}", Messages.RESTORE_FROM),
         refused(
             "a failed entry and a backup",

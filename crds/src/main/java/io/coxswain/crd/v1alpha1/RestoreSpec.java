@@ -46,9 +46,9 @@ public record RestoreSpec(
           @Nullable BackupStorageSpec storage,
       @JsonPropertyDescription(
               "ID of the source cluster. Required if the storage holds backups of several clusters;"
-                  + " the status then lists them. Default in a StoreTask: the current cluster's"
-                  + " ID.")
-          @Size(max = 16) @Pattern("^[0-9a-f]{1,16}$") @Nullable String clusterId,
+                  + " the status then lists them. If the ID has several histories, append the"
+                  + " number of one, such as .2. Default in a StoreTask: the current cluster's ID.")
+          @Size(max = 23) @Pattern("^[0-9a-f]{1,16}([.][1-9][0-9]{0,5})?$") @Nullable String clusterId,
       @JsonPropertyDescription(
               "Path of a file written by etcdctl snapshot save, relative to the storage prefix.")
           @Size(max = 253) @Pattern(BackupStorageSpec.PATH) @Nullable String file,
