@@ -1,6 +1,7 @@
 package io.coxswain.tools.command;
 
 import io.coxswain.api.schedule.Schedule;
+import io.coxswain.client.Failures;
 import io.coxswain.server.node.ToolSupport;
 import io.coxswain.tools.agent.Agent;
 import io.coxswain.tools.agent.AgentMetrics;
@@ -13,6 +14,8 @@ import io.coxswain.tools.process.StatusServer;
 import io.coxswain.tools.storage.DirectoryStore;
 import io.coxswain.tools.storage.ObjectStore;
 import io.coxswain.tools.storage.StorageRelay;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -34,6 +37,11 @@ final class RunCommand implements Callable<Integer> {
   private static final Duration KEY_CHECKED_EVERY = Duration.ofSeconds(10);
   private static final Duration STOP_MAX = Duration.ofSeconds(20);
   private static final int KEPT = 28;
+
+  /// A service manager may start the agent together with the members.
+  private static final Duration MEMBERS_START_MAX = Duration.ofMinutes(1);
+
+  private static final Duration ASKED_EVERY = Duration.ofSeconds(1);
 
   @Mixin StorageOptions storage = new StorageOptions();
   @Mixin ClusterOptions cluster = new ClusterOptions();
@@ -90,7 +98,7 @@ final class RunCommand implements Callable<Integer> {
   public Integer call() throws IOException, InterruptedException {
     long known = clusterId == null ? 0 : Long.parseUnsignedLong(clusterId, 16);
     GrpcSource source = new GrpcSource(cluster.endpoints(), known);
-    String id = Long.toHexString(known != 0 ? known : source.read(0).getClusterId());
+    String id = Long.toHexString(known != 0 ? known : askClusterId(source));
     Scratch scratch = storage.scratch.open();
     ObjectStore store = storage.store();
     Archives archives = new Archives(store, storage.codec(), scratch);
@@ -126,6 +134,27 @@ final class RunCommand implements Callable<Integer> {
     return Commands.fail(
         "the encryption key has changed; the backup agent exits and must be restarted to use the"
             + " new key");
+  }
+
+  private static long askClusterId(GrpcSource source) throws IOException, InterruptedException {
+    long began = System.nanoTime();
+    for (boolean first = true; ; first = false) {
+      try {
+        return source.read(0).getClusterId();
+      } catch (StatusRuntimeException failed) {
+        Status.Code code = failed.getStatus().getCode();
+        boolean starting = code == Status.Code.UNAVAILABLE || code == Status.Code.DEADLINE_EXCEEDED;
+        if (!starting || System.nanoTime() - began > MEMBERS_START_MAX.toNanos()) {
+          throw failed;
+        }
+        if (first) {
+          System.err.printf(
+              "waiting up to %d s for a member to respond: %s%n",
+              MEMBERS_START_MAX.toSeconds(), Failures.words(failed));
+        }
+        Thread.sleep(ASKED_EVERY);
+      }
+    }
   }
 
   private static void stop(Agent agent, Scratch scratch) {
