@@ -25,6 +25,7 @@ public final class JwtTokenProvider implements TokenProvider {
   private static final String USER = "username";
   private static final String REVISION = "revision";
   private static final String EXPIRY = "exp";
+  private static final String NOT_BEFORE = "nbf";
   private static final long MILLIS = 1000;
 
   private final TokenSettings.Jwt settings;
@@ -49,10 +50,7 @@ public final class JwtTokenProvider implements TokenProvider {
       signed.setCompactSerialization(token);
       signed.setKey(keys.checking());
       Map<String, Object> claims = JsonUtil.parseJson(signed.getPayload());
-      boolean current =
-          !(claims.get(EXPIRY) instanceof Number end)
-              || clock.wallMillis() < end.doubleValue() * MILLIS;
-      if (current
+      if (isCurrent(claims)
           && claims.get(USER) instanceof String user
           && claims.get(REVISION) instanceof Number revision
           && revision.longValue() > 0
@@ -63,6 +61,15 @@ public final class JwtTokenProvider implements TokenProvider {
       throw new RequestFailed(WireError.INVALID_AUTH_TOKEN);
     }
     throw new RequestFailed(WireError.INVALID_AUTH_TOKEN);
+  }
+
+  /// Both claims are optional, but one that is not a number makes the token invalid.
+  private boolean isCurrent(Map<String, Object> claims) {
+    long now = clock.wallMillis();
+    return claims.getOrDefault(EXPIRY, Double.MAX_VALUE) instanceof Number end
+        && claims.getOrDefault(NOT_BEFORE, 0) instanceof Number start
+        && now < end.doubleValue() * MILLIS
+        && now >= start.doubleValue() * MILLIS;
   }
 
   /// The library reads past characters at the end that encode nothing, so one token could be written in many ways.

@@ -147,10 +147,38 @@ class AuthOracleIT {
     }
   }
 
+  @Test
+  void claimsOfTokensSignedElsewhereAreCheckedAsInEtcd() throws Exception {
+    Path key = Files.writeString(directory.resolve("key"), SIGNING_KEY);
+    try (Sides sides =
+        new Sides(
+            directory, "--bcrypt-cost=4", "--auth-token=jwt,sign-method=HS256,priv-key=" + key)) {
+      turnOn(sides);
+      Map<String, Boolean> theirs = new HashMap<>();
+      Map<String, Boolean> ours = new HashMap<>();
+      for (String name : List.of("exp", "nbf", "iat")) {
+        for (String value :
+            List.of(
+                "1000", "4102444800", "4.1e9", "-1", "\"1000\"", "\"4102444800\"", "null", "[]")) {
+          String claim = "\"%s\":%s".formatted(name, value);
+          String token = tokenOfRoot(claim);
+          sides.speakAs(token, token);
+          theirs.put(claim, isRefused(sides.theirs, RequestLines.method("UserList")));
+          ours.put(claim, isRefused(sides.ours, RequestLines.method("UserList")));
+        }
+      }
+      assertThat(theirs).containsValues(true, false);
+      assertThat(ours).containsExactlyInAnyOrderEntriesOf(theirs);
+    }
+  }
+
   private static String tokenOfRoot(Instant end) throws GeneralSecurityException {
+    return tokenOfRoot("\"exp\":" + end.getEpochSecond());
+  }
+
+  private static String tokenOfRoot(String claim) throws GeneralSecurityException {
     Base64.Encoder base64 = Base64.getUrlEncoder().withoutPadding();
-    String claims =
-        "{\"username\":\"root\",\"revision\":7,\"exp\":%d}".formatted(end.getEpochSecond());
+    String claims = "{\"username\":\"root\",\"revision\":7,%s}".formatted(claim);
     String signed =
         base64.encodeToString("{\"alg\":\"HS256\"}".getBytes(UTF_8))
             + "."
