@@ -69,8 +69,7 @@ final class ConfigFile {
     } catch (IllegalArgumentException malformed) {
       throw new ConfigRefused("%s is not valid YAML: %s".formatted(path, malformed.getMessage()));
     } catch (IOException unreadable) {
-      throw new ConfigRefused(
-          "%s cannot be read (%s).".formatted(path, unreadable.getClass().getSimpleName()));
+      throw new ConfigRefused("--config-file: " + unreadable.getMessage());
     }
   }
 

@@ -12,9 +12,9 @@ import io.coxswain.server.fault.FaultCode;
 import io.coxswain.server.fault.StoreFault;
 import io.coxswain.server.platform.HostAddresses;
 import io.coxswain.server.platform.ServiceManager;
+import io.coxswain.server.platform.SystemFiles;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -69,7 +69,7 @@ public final class CoxswainStore {
   static final class ThisMachine implements Machine {
     @Override
     public String read(String path) throws IOException {
-      return Files.readString(Path.of(path));
+      return new String(new SystemFiles().read(path), StandardCharsets.UTF_8);
     }
 
     @Override

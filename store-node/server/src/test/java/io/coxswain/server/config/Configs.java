@@ -1,6 +1,6 @@
 package io.coxswain.server.config;
 
-import java.nio.file.NoSuchFileException;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 
@@ -8,7 +8,7 @@ import java.util.Map;
 final class Configs {
   static final Machine NO_FILES =
       path -> {
-        throw new NoSuchFileException(path);
+        throw new IOException("there is no file " + path);
       };
 
   private Configs() {}
