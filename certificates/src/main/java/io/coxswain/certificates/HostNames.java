@@ -4,25 +4,37 @@ import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /// The DNS names that a certificate is valid for (RFC 6125, 6.4). As in Go, the common name is none of them.
 public final class HostNames {
   private static final int DNS_NAME = 2;
+  private static final int IP_ADDRESS = 7;
 
   private HostNames() {}
+
+  /// The DNS names and IP addresses, for messages.
+  public static List<String> all(X509Certificate certificate) {
+    return alternativeNames(certificate, Set.of(DNS_NAME, IP_ADDRESS));
+  }
 
   /// Whether one of them is `name`, or a wildcard for its first label. A wildcard is covered only by itself.
   public static boolean covers(X509Certificate certificate, String name) {
     String wildcard = name.contains(".") ? "*" + name.substring(name.indexOf('.')) : name;
+    return alternativeNames(certificate, Set.of(DNS_NAME)).stream()
+        .anyMatch(own -> own.equalsIgnoreCase(name) || own.equalsIgnoreCase(wildcard));
+  }
+
+  private static List<String> alternativeNames(X509Certificate certificate, Set<Object> types) {
     try {
       return Optional.ofNullable(certificate.getSubjectAlternativeNames())
           .orElse(List.of())
           .stream()
-          .filter(entry -> entry.get(0).equals(DNS_NAME))
+          .filter(entry -> types.contains(entry.get(0)))
           .map(entry -> (String) entry.get(1))
-          .anyMatch(own -> own.equalsIgnoreCase(name) || own.equalsIgnoreCase(wildcard));
+          .toList();
     } catch (CertificateParsingException unreadable) {
-      return false;
+      return List.of();
     }
   }
 }

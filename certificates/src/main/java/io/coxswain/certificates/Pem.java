@@ -13,10 +13,12 @@ import java.security.PublicKey;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.TrustManagerFactory;
@@ -32,6 +34,7 @@ import org.bouncycastle.crypto.params.RSAKeyParameters;
 import org.bouncycastle.crypto.params.RSAPrivateCrtKeyParameters;
 import org.bouncycastle.crypto.util.PrivateKeyFactory;
 import org.bouncycastle.crypto.util.SubjectPublicKeyInfoFactory;
+import org.bouncycastle.openssl.PEMException;
 import org.bouncycastle.openssl.PEMKeyPair;
 import org.bouncycastle.openssl.PEMParser;
 import org.bouncycastle.openssl.jcajce.JcaPEMKeyConverter;
@@ -43,40 +46,81 @@ import org.bouncycastle.openssl.jcajce.JcaPKCS8Generator;
 /// @param source where it is from, for messages
 /// @param text its content, one character per byte
 public record Pem(String source, String text) {
+  private static final Pattern BLOCK =
+      Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----.*?-----END \\1-----", Pattern.DOTALL);
+
   /// The content of a file.
   public static Pem of(String source, byte[] content) {
     return new Pem(source, new String(content, StandardCharsets.ISO_8859_1));
   }
 
-  /// All certificates, in their order.
+  /// All certificates, in their order. Other PEM blocks, such as a key, are passed over. DER and PKCS #7 are read too.
   ///
   /// @throws IOException if there is none, or one can't be read
   public List<X509Certificate> certificates() throws IOException {
+    String blocks = blocks(type -> type.matches("(X509 |TRUSTED )?CERTIFICATE"));
+    List<X509Certificate> found;
     try {
-      List<X509Certificate> found = new ArrayList<>();
-      for (var certificate :
+      found =
           CertificateFactory.getInstance("X.509")
               .generateCertificates(
-                  new ByteArrayInputStream(text.getBytes(StandardCharsets.ISO_8859_1)))) {
-        found.add((X509Certificate) certificate);
-      }
-      if (found.isEmpty()) {
-        throw new IOException(source + " holds no certificate");
-      }
-      return found;
+                  new ByteArrayInputStream(
+                      (blocks.isEmpty() ? text : blocks).getBytes(StandardCharsets.ISO_8859_1)))
+              .stream()
+              .map(X509Certificate.class::cast)
+              .toList();
     } catch (CertificateException malformed) {
-      throw new IOException(source + " holds no certificate: " + malformed.getMessage(), malformed);
+      throw new IOException(
+          "%s holds no certificate: %s"
+              .formatted(source, blocks.isEmpty() ? content() : "a PEM block is damaged"),
+          malformed);
     }
+    if (found.isEmpty()) {
+      throw new IOException(source + " holds no certificate: " + content());
+    }
+    return found;
+  }
+
+  private String blocks(Predicate<String> type) {
+    return BLOCK
+        .matcher(text)
+        .results()
+        .filter(block -> type.test(block.group(1)))
+        .map(block -> block.group() + "\n")
+        .collect(Collectors.joining());
+  }
+
+  /// Describes a file that lacks the wanted block, without quoting it.
+  private String content() {
+    List<String> types = BLOCK.matcher(text).results().map(block -> block.group(1)).toList();
+    if (!types.isEmpty()) {
+      return "its PEM blocks are " + types;
+    }
+    if (text.contains("-----BEGIN ")) {
+      return "a PEM block is cut off";
+    }
+    return text.isBlank() ? "it is empty" : "it is not in PEM format";
   }
 
   /// The first key: RSA, EC or Ed25519; PKCS#8, PKCS#1 or SEC 1.
   public PrivateKey privateKey() throws IOException {
-    return new JcaPEMKeyConverter().getPrivateKey(keyInfo());
+    PrivateKeyInfo info = keyInfo();
+    try {
+      return new JcaPEMKeyConverter().getPrivateKey(info);
+    } catch (PEMException unusable) {
+      throw new IOException(source + " holds a private key of an unsupported type", unusable);
+    }
   }
 
   private PrivateKeyInfo keyInfo() throws IOException {
+    String blocks = blocks(type -> type.endsWith("PRIVATE KEY"));
+    if (blocks.startsWith("-----BEGIN ENCRYPTED") || blocks.contains("Proc-Type: 4,ENCRYPTED")) {
+      throw new IOException(
+          source + " holds an encrypted private key; remove the passphrase with openssl pkey");
+    }
     return first(
-        "private key that is not encrypted",
+        "private key",
+        blocks,
         found ->
             switch (found) {
               case PEMKeyPair pair -> Optional.of(pair.getPrivateKeyInfo());
@@ -91,6 +135,7 @@ public record Pem(String source, String text) {
         .getPublicKey(
             first(
                 "public key",
+                blocks(type -> type.endsWith("PUBLIC KEY") || type.endsWith("CERTIFICATE")),
                 found ->
                     switch (found) {
                       case SubjectPublicKeyInfo info -> Optional.of(info);
@@ -116,19 +161,20 @@ public record Pem(String source, String text) {
         .getPublicKey(SubjectPublicKeyInfoFactory.createSubjectPublicKeyInfo(belonging));
   }
 
-  private <T> T first(String what, Function<Object, Optional<T>> wanted) throws IOException {
-    try (PEMParser parser = new PEMParser(new StringReader(text))) {
+  private <T> T first(String what, String blocks, Function<Object, Optional<T>> wanted)
+      throws IOException {
+    try (PEMParser parser = new PEMParser(new StringReader(blocks))) {
       for (Object found = parser.readObject(); found != null; found = parser.readObject()) {
         Optional<T> fitting = wanted.apply(found);
         if (fitting.isPresent()) {
           return fitting.get();
         }
       }
-    } catch (IllegalArgumentException | IllegalStateException malformed) {
+    } catch (IOException | IllegalArgumentException | IllegalStateException malformed) {
       throw new IOException(
           source + " holds no " + what + ": the PEM encoding is invalid", malformed);
     }
-    throw new IOException(source + " holds no " + what);
+    throw new IOException(source + " holds no " + what + ": " + content());
   }
 
   /// A certificate as PEM.

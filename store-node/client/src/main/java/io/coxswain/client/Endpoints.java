@@ -4,8 +4,11 @@ import io.grpc.ChannelCredentials;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
-import io.grpc.TlsChannelCredentials;
+import io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.NettyChannelBuilder;
+import io.grpc.netty.NettySslContextChannelCredentials;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslProvider;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -73,9 +76,11 @@ public record Endpoints(
     if (!url.getScheme().equals("https")) {
       return InsecureChannelCredentials.create();
     }
-    TlsChannelCredentials.Builder tls = TlsChannelCredentials.newBuilder();
+    // Not BoringSSL, which gRPC would prefer: it accepts no P-521 or Ed25519 key of a server.
+    SslContextBuilder tls =
+        GrpcSslContexts.configure(SslContextBuilder.forClient(), SslProvider.JDK);
     credentials.trust().ifPresent(tls::trustManager);
     credentials.identity().ifPresent(tls::keyManager);
-    return tls.build();
+    return NettySslContextChannelCredentials.create(tls.build());
   }
 }

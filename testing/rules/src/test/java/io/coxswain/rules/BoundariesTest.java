@@ -212,7 +212,7 @@ class BoundariesTest {
     Set<String> classes =
         Set.of(
             "io.coxswain.server.lane.LaneThread", // the thread of a lane
-            "io.coxswain.server.tls.CallerRules", // a signature of the JDK names sockets
+            "io.coxswain.server.tls.CertificateVerifier", // a signature of the JDK names sockets
             "io.coxswain.server.metrics.ProcessFigures", // what the kernel says of this process
             "io.coxswain.server.node.CoxswainStore", // main()
             "io.coxswain.server.bootstrap.RemotePeers"); // waits before the member takes part

@@ -5,7 +5,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Cipher suites that `--cipher-suites` may name. Go knows more, with RSA key exchange, RC4 or 3DES, which no JDK serves any more.
+/// Cipher suites that `--cipher-suites` may name.
 final class CipherSuites {
   /// Those of TLS 1.3.
   static final List<String> NEWEST =
@@ -25,6 +25,20 @@ final class CipherSuites {
                               "AES_256_CBC_SHA")
                           .map(cipher -> "TLS_ECDHE_" + key + "_WITH_" + cipher)))
           .collect(Collectors.toUnmodifiableSet());
+
+  /// Go also has these, and hardening guides for etcd list some. The JDK disables RSA key exchange, RC4 and 3DES.
+  static final Set<String> OMITTED =
+      Set.of(
+          "TLS_RSA_WITH_AES_128_GCM_SHA256",
+          "TLS_RSA_WITH_AES_256_GCM_SHA384",
+          "TLS_RSA_WITH_AES_128_CBC_SHA256",
+          "TLS_RSA_WITH_AES_128_CBC_SHA",
+          "TLS_RSA_WITH_AES_256_CBC_SHA",
+          "TLS_RSA_WITH_3DES_EDE_CBC_SHA",
+          "TLS_RSA_WITH_RC4_128_SHA",
+          "TLS_ECDHE_RSA_WITH_3DES_EDE_CBC_SHA",
+          "TLS_ECDHE_RSA_WITH_RC4_128_SHA",
+          "TLS_ECDHE_ECDSA_WITH_RC4_128_SHA");
 
   private CipherSuites() {}
 }

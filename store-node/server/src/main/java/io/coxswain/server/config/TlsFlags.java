@@ -186,11 +186,19 @@ final class TlsFlags {
     if (!suites.isEmpty() && min == VERSIONS.size() - 1) {
       throw new ConfigRefused("cipher suites cannot be configured when only TLS1.3 is enabled");
     }
+    List<String> omitted = suites.stream().filter(CipherSuites.OMITTED::contains).toList();
+    if (!suites.isEmpty() && omitted.size() == suites.size()) {
+      throw new ConfigRefused(
+          "--cipher-suites names only suites with RSA key exchange, RC4 or 3DES, which are not"
+              + " supported; add one such as TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256, or remove the"
+              + " flag");
+    }
     return new TlsSettings.Protocols(
         VERSIONS.subList(min, max + 1).stream()
             .map(version -> version.replace("TLS", "TLSv"))
             .toList(),
-        suites.isEmpty() ? List.of() : suites(suites, max == VERSIONS.size() - 1));
+        suites.isEmpty() ? List.of() : suites(suites, max == VERSIONS.size() - 1),
+        omitted);
   }
 
   private int version(Flag flag, int unset) {
@@ -210,10 +218,13 @@ final class TlsFlags {
     Set<String> suites = new LinkedHashSet<>();
     for (String given : wanted) {
       String name = given.endsWith(SHORT_CHACHA) ? given + "_SHA256" : given;
-      if (!CipherSuites.SERVED.contains(name)) {
-        throw new ConfigRefused("unexpected TLS cipher suite \"%s\"".formatted(given));
+      if (CipherSuites.SERVED.contains(name)) {
+        suites.add(name);
+      } else if (!CipherSuites.OMITTED.contains(name)) {
+        throw new ConfigRefused(
+            "unexpected TLS cipher suite \"%s\" in --cipher-suites; use IANA names such as TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256"
+                .formatted(given));
       }
-      suites.add(name);
     }
     return Stream.concat(newest ? CipherSuites.NEWEST.stream() : Stream.empty(), suites.stream())
         .distinct()

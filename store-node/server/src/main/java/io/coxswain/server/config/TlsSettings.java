@@ -41,15 +41,14 @@ public record TlsSettings(
   }
 
   /// Versions as the JDK names them, and cipher suites by their IANA names; none = the usual ones.
-  public record Protocols(List<String> versions, List<String> cipherSuites) {
+  ///
+  /// @param omittedSuites named in `--cipher-suites`, but not supported
+  public record Protocols(
+      List<String> versions, List<String> cipherSuites, List<String> omittedSuites) {
     public Protocols {
       versions = List.copyOf(versions);
       cipherSuites = List.copyOf(cipherSuites);
+      omittedSuites = List.copyOf(omittedSuites);
     }
-  }
-
-  /// What this member shows where it calls others.
-  public Optional<KeyPair> shownToOthers() {
-    return calling.or(() -> own);
   }
 }

@@ -32,7 +32,7 @@ public final class HttpPort implements AutoCloseable {
                 new ChannelInitializer<>() {
                   @Override
                   protected void initChannel(Channel channel) {
-                    channel.pipeline().addLast(security.before(http1.inPlace()));
+                    channel.pipeline().addLast(security.beforeHttp1(http1.inPlace()));
                   }
                 })
             .bind(address)

@@ -21,6 +21,7 @@ import io.coxswain.server.timing.Meters;
 import io.coxswain.server.tls.PlaintextCallers;
 import io.coxswain.server.tls.SelfSignedFiles;
 import io.coxswain.server.tls.TlsContexts;
+import io.coxswain.server.tls.TlsSide;
 import io.coxswain.server.world.Clock;
 import io.coxswain.server.world.Disk;
 import io.coxswain.server.world.Randomness;
@@ -101,15 +102,15 @@ record ProcessWorld(
 
   /// For the ports of clients; empty if there is no certificate for them.
   Optional<TlsContexts> clientTls(TlsSettings settings) throws IOException {
-    return tls("clients", settings, plaintextClients);
+    return tls(TlsSide.CLIENTS, settings, plaintextClients);
   }
 
   /// For the port of peers, and for calling them.
   Optional<TlsContexts> peerTls(TlsSettings settings) throws IOException {
-    return tls("peers", settings, new PlaintextCallers(environment.clock()));
+    return tls(TlsSide.PEERS, settings, new PlaintextCallers(environment.clock()));
   }
 
-  private Optional<TlsContexts> tls(String side, TlsSettings settings, PlaintextCallers plaintext)
+  private Optional<TlsContexts> tls(TlsSide side, TlsSettings settings, PlaintextCallers plaintext)
       throws IOException {
     if (settings.selfSigned().isPresent()) {
       new SelfSignedFiles(whole, environment.clock())
@@ -122,7 +123,9 @@ record ProcessWorld(
                 new TlsContexts(side, settings, new SystemFiles(), environment.clock(), plaintext));
     tls.ifPresent(contexts ->
         metrics.compute(
-            Metric.CERTIFICATE_EXPIRES, () -> contexts.expires().getEpochSecond(), side));
+            Metric.CERTIFICATE_EXPIRES,
+            () -> contexts.expires().getEpochSecond(),
+            side.toString()));
     return tls;
   }
 }

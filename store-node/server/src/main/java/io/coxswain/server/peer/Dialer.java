@@ -2,6 +2,7 @@ package io.coxswain.server.peer;
 
 import com.google.common.net.InetAddresses;
 import io.coxswain.server.platform.Sockets;
+import io.coxswain.server.tls.HandshakeReporter;
 import io.coxswain.server.tls.TlsContexts;
 import io.coxswain.server.world.Endpoint;
 import io.grpc.ManagedChannel;
@@ -91,7 +92,11 @@ final class Dialer {
     if (!Endpoint.isTls(address)) {
       return builder.usePlaintext();
     }
-    return tls.map(contexts -> builder.sslContext(contexts.calling())).orElse(builder);
+    return tls.map(contexts ->
+            builder
+                .sslContext(contexts.calling())
+                .intercept(new HandshakeReporter(contexts, address.toString())))
+        .orElse(builder);
   }
 
   /// Whether the URL has a host name, as opposed to an IP address or a unix socket.

@@ -9,38 +9,85 @@ import java.security.cert.X509CRL;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
-/// All that the files of one side held at one moment.
+/// The content of one side's files at one moment.
 ///
 /// @param authorities empty: the system's are trusted
 record Material(
     Shown own, Shown calling, List<X509Certificate> authorities, Optional<X509CRL> revoked) {
 
   /// A certificate with those that lead to its CA, and its key.
-  record Shown(List<X509Certificate> chain, PrivateKey key) {}
-
-  /// @throws IOException if a file can't be read, or a key is not that of its certificate: they may be being replaced
-  static Material read(TlsSettings settings, PemFiles files) throws IOException {
-    KeyPair own = settings.own().orElseThrow();
-    Shown shown = shown(own, files);
-    return new Material(
-        shown,
-        settings.calling().isPresent() ? shown(settings.calling().get(), files) : shown,
-        settings.trustedCaFile().isEmpty()
-            ? List.of()
-            : files.certificates(settings.trustedCaFile()),
-        settings.crlFile().isEmpty()
-            ? Optional.empty()
-            : Optional.of(files.revocations(settings.crlFile())));
+  record Shown(List<X509Certificate> chain, PrivateKey key) {
+    X509Certificate leaf() {
+      return chain.getFirst();
+    }
   }
 
-  private static Shown shown(KeyPair pair, PemFiles files) throws IOException {
-    Shown shown = new Shown(files.certificates(pair.certFile()), files.key(pair.keyFile()));
-    if (!new KeyedCertificate(shown.chain.getFirst(), shown.key).keyMatches()) {
-      throw new IOException(
-          "the key in %s does not match the certificate in %s"
-              .formatted(pair.keyFile(), pair.certFile()));
+  private interface Reader<T> {
+    T read(String path) throws IOException;
+  }
+
+  /// @throws IOException if a file can't be used, which may also mean that it is being replaced. The message names its flag
+  static Material read(TlsSide side, TlsSettings settings, PemFiles files) throws IOException {
+    Shown own = shown(side.flag(""), settings.own().orElseThrow(), files);
+    requireCipherSuite(side, settings.protocols(), own);
+    return new Material(
+        own,
+        settings.calling().isPresent()
+            ? shown(side.flag("client-"), settings.calling().get(), files)
+            : own,
+        settings.trustedCaFile().isEmpty()
+            ? List.of()
+            : read(side.caFlag(), settings.trustedCaFile(), files::certificates),
+        settings.crlFile().isEmpty()
+            ? Optional.empty()
+            : Optional.of(read(side.crlFlag(), settings.crlFile(), files::revocations)));
+  }
+
+  private static <T> T read(String flag, String path, Reader<T> reader) throws IOException {
+    try {
+      return reader.read(path);
+    } catch (IOException unusable) {
+      throw new IOException(flag + ": " + unusable.getMessage(), unusable);
     }
-    return shown;
+  }
+
+  private static Shown shown(String flagPrefix, KeyPair pair, PemFiles files) throws IOException {
+    String certFlag = flagPrefix + "cert-file";
+    String keyFlag = flagPrefix + "key-file";
+    List<X509Certificate> chain = read(certFlag, pair.certFile(), files::certificates);
+    if (KeyType.of(chain.getFirst()).isEmpty()) {
+      throw new IOException(
+          "%s: the certificate in %s has a type of key that TLS clients do not support; issue one for %s"
+              .formatted(certFlag, pair.certFile(), KeyType.ALL));
+    }
+    PrivateKey key = read(keyFlag, pair.keyFile(), files::key);
+    if (!new KeyedCertificate(chain.getFirst(), key).keyMatches()) {
+      throw new IOException(
+          "%s: the key in %s does not match the certificate in %s (%s); in a chain, the member's own certificate comes first"
+              .formatted(keyFlag, pair.keyFile(), pair.certFile(), certFlag));
+    }
+    return new Shown(chain, key);
+  }
+
+  /// The suites of TLS 1.3 work with every key.
+  private static void requireCipherSuite(TlsSide side, TlsSettings.Protocols protocols, Shown own)
+      throws IOException {
+    KeyType type = KeyType.of(own.leaf()).orElseThrow();
+    if (!protocols.versions().contains("TLSv1.3")
+        && !protocols.cipherSuites().isEmpty()
+        && protocols.cipherSuites().stream().noneMatch(type::serves)) {
+      throw new IOException(
+          "--cipher-suites has no suite for the %s key of %s; add one, or allow TLS1.3"
+              .formatted(own.leaf().getPublicKey().getAlgorithm(), side.flag("cert-file")));
+    }
+  }
+
+  /// Whether a key in the files suggests that handshakes will need the JDK's TLS.
+  boolean needsJdk() {
+    return Stream.of(own.chain, calling.chain, authorities)
+        .flatMap(List::stream)
+        .anyMatch(KeyType::needsJdk);
   }
 }

@@ -1,7 +1,9 @@
 package io.coxswain.server.tls;
 
 import io.netty.channel.ChannelHandler;
+import io.netty.handler.ssl.SslContext;
 import java.util.Optional;
+import java.util.function.Function;
 
 /// Whether the connections to one address are wrapped in TLS: all, none, or those that begin so, where it is the address of an http URL and of an https
 /// URL.
@@ -16,7 +18,18 @@ public record PortSecurity(Optional<TlsContexts> tls, boolean plain) {
   ///
   /// @param next takes over when the connection is as it should be
   public ChannelHandler before(ChannelHandler next) {
-    return tls.<ChannelHandler>map(contexts -> new TlsDetector(contexts, plain, next)).orElse(next);
+    return before(next, NettyContexts::accepting);
+  }
+
+  /// As [#before(ChannelHandler)], for a port that speaks only HTTP/1.1.
+  public ChannelHandler beforeHttp1(ChannelHandler next) {
+    return before(next, NettyContexts::acceptingHttp1);
+  }
+
+  private ChannelHandler before(
+      ChannelHandler next, Function<NettyContexts, SslContext> protocols) {
+    return tls.<ChannelHandler>map(contexts -> new TlsDetector(contexts, plain, protocols, next))
+        .orElse(next);
   }
 
   /// For log lines.

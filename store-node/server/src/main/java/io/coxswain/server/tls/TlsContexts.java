@@ -4,22 +4,17 @@ import io.coxswain.server.config.ConfigRefused;
 import io.coxswain.server.config.TlsSettings;
 import io.coxswain.server.world.Clock;
 import io.coxswain.server.world.HostFiles;
-import io.grpc.netty.GrpcSslContexts;
-import io.netty.handler.ssl.ApplicationProtocolConfig;
-import io.netty.handler.ssl.ApplicationProtocolConfig.Protocol;
-import io.netty.handler.ssl.ApplicationProtocolConfig.SelectedListenerFailureBehavior;
-import io.netty.handler.ssl.ApplicationProtocolConfig.SelectorFailureBehavior;
-import io.netty.handler.ssl.ApplicationProtocolNames;
-import io.netty.handler.ssl.ClientAuth;
-import io.netty.handler.ssl.OpenSsl;
 import io.netty.handler.ssl.SslContext;
-import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
+import javax.net.ssl.SSLException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,48 +27,100 @@ public final class TlsContexts {
   private static final Duration WARNED_BEFORE = Duration.ofDays(30);
   private static final Duration WARNED_EVERY = Duration.ofDays(1);
 
-  private final String side;
+  private final TlsSide side;
   private final TlsSettings settings;
   private final PemFiles files;
   private final Clock clock;
-  private final RefusedCallers refused;
+  private final HandshakeLog log;
+  private final ProviderChoice providers = new ProviderChoice();
   private final PlaintextCallers plaintext;
   private Made made;
   private String reported = "";
   private Instant warned = Instant.EPOCH;
   private long lookedNanos;
 
-  private record Made(Material material, SslContext accepting, SslContext calling) {}
+  /// @param contexts gains the second provider when a connection needs it
+  private record Made(
+      Material material,
+      Authorities authorities,
+      CertificateVerifier trust,
+      Map<SslProvider, NettyContexts> contexts) {}
 
-  /// @param side whom it is for, in log lines
   /// @param settings with a certificate
   /// @param plaintext hears who comes without TLS where that is allowed, too
   /// @throws ConfigRefused if the files can't be used
   public TlsContexts(
-      String side, TlsSettings settings, HostFiles files, Clock clock, PlaintextCallers plaintext) {
+      TlsSide side,
+      TlsSettings settings,
+      HostFiles files,
+      Clock clock,
+      PlaintextCallers plaintext) {
     this.side = side;
     this.settings = settings;
     this.files = new PemFiles(files);
     this.clock = clock;
-    this.refused = new RefusedCallers(side, clock);
+    this.log = new HandshakeLog(side, clock);
     this.plaintext = plaintext;
     this.lookedNanos = clock.nanoTime();
     try {
-      this.made = make(Material.read(settings, this.files));
+      this.made = make(Material.read(side, settings, this.files));
     } catch (IOException | GeneralSecurityException unusable) {
       throw new ConfigRefused(
           "TLS for %s cannot be set up: %s".formatted(side, unusable.getMessage()));
     }
+    if (!settings.protocols().omittedSuites().isEmpty()) {
+      LOG.atWarn()
+          .addKeyValue("side", side.toString())
+          .addKeyValue("flags", "--cipher-suites")
+          .addKeyValue("reason", settings.protocols().omittedSuites() + " are not secure")
+          .log("ignoring cipher suites with RSA key exchange, RC4 or 3DES");
+    }
   }
 
-  /// For connections that come in.
-  public SslContext accepting() {
-    return current().accepting;
+  /// For a connection from this host.
+  public SslContext accepting(String host) {
+    return incoming(host).accepting();
   }
 
-  /// Who was turned away.
-  RefusedCallers refused() {
-    return refused;
+  synchronized NettyContexts incoming(String host) {
+    Made now = current();
+    return contexts(now, providers.forIncoming(now.material, host));
+  }
+
+  /// For connections to others.
+  public synchronized SslContext calling() {
+    Made now = current();
+    return contexts(now, providers.forOutgoing(now.material)).calling();
+  }
+
+  private NettyContexts contexts(Made of, SslProvider provider) {
+    return of.contexts.computeIfAbsent(
+        provider,
+        _ -> {
+          try {
+            return NettyContexts.of(provider, settings, of.material, of.trust);
+          } catch (SSLException unusable) {
+            throw new UncheckedIOException(unusable);
+          }
+        });
+  }
+
+  void incomingFailed(String host, String address, Throwable cause) {
+    HandshakeFailure failure = HandshakeFailure.of(cause, current().material.own().leaf());
+    if (settings.demandsCertificate()) {
+      providers.failed(host, failure);
+    }
+    log.incoming(host, address, failure);
+  }
+
+  void plaintextRefused(String host, String address) {
+    log.incoming(host, address, HandshakeFailure.plaintextClient());
+  }
+
+  HandshakeFailure outgoingFailed(String address, Throwable cause) {
+    HandshakeFailure failure = HandshakeFailure.of(cause, current().material.calling().leaf());
+    log.outgoing(address, failure);
+    return failure;
   }
 
   /// Who came without TLS.
@@ -81,14 +128,9 @@ public final class TlsContexts {
     return plaintext;
   }
 
-  /// For connections to others.
-  public SslContext calling() {
-    return current().calling;
-  }
-
   /// Until when the own certificate is valid.
   public Instant expires() {
-    return current().material.own().chain().getFirst().getNotAfter().toInstant();
+    return current().material.own().leaf().getNotAfter().toInstant();
   }
 
   private synchronized Made current() {
@@ -103,12 +145,12 @@ public final class TlsContexts {
 
   /// Once a day, from [#WARNED_BEFORE] on.
   private void warnOfExpiry() {
-    Instant now = Instant.ofEpochMilli(clock.wallMillis());
-    Instant end = made.material.own().chain().getFirst().getNotAfter().toInstant();
+    Instant now = now();
+    Instant end = made.material.own().leaf().getNotAfter().toInstant();
     if (now.plus(WARNED_BEFORE).isAfter(end) && now.isAfter(warned.plus(WARNED_EVERY))) {
       warned = now;
       LOG.atWarn()
-          .addKeyValue("side", side)
+          .addKeyValue("side", side.toString())
           .addKeyValue("expires", end)
           .log(
               "the certificate has expired or expires soon; replace its files (no restart is"
@@ -118,12 +160,16 @@ public final class TlsContexts {
 
   private void look() {
     try {
-      Material found = Material.read(settings, files);
+      // First, so that a CA also expires while the files can't be read.
+      if (!made.authorities.holdAt(now())) {
+        made = make(made.material);
+      }
+      Material found = Material.read(side, settings, files);
       if (!found.equals(made.material)) {
         made = make(found);
         LOG.atInfo()
-            .addKeyValue("side", side)
-            .addKeyValue("expires", made.material.own().chain().getFirst().getNotAfter())
+            .addKeyValue("side", side.toString())
+            .addKeyValue("expires", made.material.own().leaf().getNotAfter())
             .log("reloaded the TLS certificates");
       }
       reported = "";
@@ -132,7 +178,7 @@ public final class TlsContexts {
       if (!reason.equals(reported)) {
         reported = reason;
         LOG.atWarn()
-            .addKeyValue("side", side)
+            .addKeyValue("side", side.toString())
             .addKeyValue("reason", reason)
             .log("failed to load the changed TLS certificates; keeping the previous ones");
       }
@@ -140,35 +186,20 @@ public final class TlsContexts {
   }
 
   private Made make(Material material) throws IOException, GeneralSecurityException {
-    CallerRules trust = CallerRules.of(settings, material);
-    SslContextBuilder accepting =
-        SslContextBuilder.forServer(material.own().key(), material.own().chain())
-            .trustManager(trust)
-            .clientAuth(settings.demandsCertificate() ? ClientAuth.REQUIRE : ClientAuth.NONE)
-            .applicationProtocolConfig(
-                new ApplicationProtocolConfig(
-                    Protocol.ALPN,
-                    SelectorFailureBehavior.NO_ADVERTISE,
-                    SelectedListenerFailureBehavior.ACCEPT,
-                    ApplicationProtocolNames.HTTP_2,
-                    ApplicationProtocolNames.HTTP_1_1));
-    SslContextBuilder calling =
-        GrpcSslContexts.configure(
-            SslContextBuilder.forClient()
-                .keyManager(material.calling().key(), material.calling().chain())
-                .trustManager(trust),
-            provider());
-    return new Made(material, restricted(accepting).build(), restricted(calling).build());
+    Authorities authorities =
+        settings.selfSigned().isPresent()
+            ? new Authorities(List.of(), List.of())
+            : Authorities.at(now(), material.authorities());
+    CertificateVerifier trust =
+        new CertificateVerifier(
+            side, settings, authorities, material.revoked(), clock, providers::verified);
+    SslProvider provider = providers.forOutgoing(material);
+    Map<SslProvider, NettyContexts> contexts = new EnumMap<>(SslProvider.class);
+    contexts.put(provider, NettyContexts.of(provider, settings, material, trust));
+    return new Made(material, authorities, trust, contexts);
   }
 
-  private SslContextBuilder restricted(SslContextBuilder builder) {
-    List<String> suites = settings.protocols().cipherSuites();
-    builder.sslProvider(provider()).protocols(settings.protocols().versions());
-    return suites.isEmpty() ? builder : builder.ciphers(suites);
-  }
-
-  /// BoringSSL takes a quarter less CPU for a call than the JDK; it is there on Linux.
-  private static SslProvider provider() {
-    return OpenSsl.isAvailable() ? SslProvider.OPENSSL : SslProvider.JDK;
+  private Instant now() {
+    return Instant.ofEpochMilli(clock.wallMillis());
   }
 }

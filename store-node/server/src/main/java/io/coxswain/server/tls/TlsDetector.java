@@ -1,17 +1,20 @@
 package io.coxswain.server.tls;
 
+import com.google.common.net.HostAndPort;
 import io.coxswain.server.grpc.NegotiationEvent;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.codec.ByteToMessageDecoder;
+import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
+import java.net.InetSocketAddress;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +28,7 @@ public final class TlsDetector extends ByteToMessageDecoder {
 
   private final TlsContexts contexts;
   private final boolean plainToo;
+  private final Function<NettyContexts, SslContext> protocols;
   private final ChannelHandler next;
 
   private @Nullable Future<?> patience;
@@ -33,8 +37,14 @@ public final class TlsDetector extends ByteToMessageDecoder {
   private final NegotiationEvent negotiation = new NegotiationEvent();
 
   /// @param plainToo whether the address is also that of an http URL
+  /// @param protocols picks the context that offers what `next` speaks
   /// @param next takes over when the connection is secure, or plain
-  public TlsDetector(TlsContexts contexts, boolean plainToo, ChannelHandler next) {
+  TlsDetector(
+      TlsContexts contexts,
+      boolean plainToo,
+      Function<NettyContexts, SslContext> protocols,
+      ChannelHandler next) {
+    this.protocols = protocols;
     this.contexts = contexts;
     this.plainToo = plainToo;
     this.next = next;
@@ -69,7 +79,8 @@ public final class TlsDetector extends ByteToMessageDecoder {
   @Override
   protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
     if (in.getByte(in.readerIndex()) == HANDSHAKE) {
-      SslHandler tls = contexts.accepting().newHandler(context.alloc());
+      SslHandler tls =
+          protocols.apply(contexts.incoming(hostOf(context))).newHandler(context.alloc());
       tls.setHandshakeTimeoutMillis(HANDSHAKE_MILLIS_MAX);
       context.pipeline().addAfter(context.name(), null, new Handshake());
       context.pipeline().addAfter(context.name(), null, tls);
@@ -79,13 +90,24 @@ public final class TlsDetector extends ByteToMessageDecoder {
       negotiation.fire(context);
     } else {
       in.skipBytes(in.readableBytes());
-      contexts
-          .refused()
-          .tell(context.channel().remoteAddress(), "the client did not start a TLS handshake");
+      contexts.plaintextRefused(hostOf(context), addressOf(context));
       var _ = context.close();
       return;
     }
     context.pipeline().remove(this);
+  }
+
+  /// All clients of a unix socket count as one host.
+  private static String hostOf(ChannelHandlerContext context) {
+    return context.channel().remoteAddress() instanceof InetSocketAddress remote
+        ? remote.getHostString()
+        : "unix";
+  }
+
+  private static String addressOf(ChannelHandlerContext context) {
+    return context.channel().remoteAddress() instanceof InetSocketAddress remote
+        ? HostAndPort.fromParts(remote.getHostString(), remote.getPort()).toString()
+        : "unix";
   }
 
   /// Waits for the end of the handshake.
@@ -98,12 +120,7 @@ public final class TlsDetector extends ByteToMessageDecoder {
           context.pipeline().replace(this, null, next);
           negotiation.fireSecured(context, session);
         } else {
-          contexts
-              .refused()
-              .tell(
-                  context.channel().remoteAddress(),
-                  Objects.requireNonNullElse(
-                      end.cause().getMessage(), "the client aborted the TLS handshake"));
+          contexts.incomingFailed(hostOf(context), addressOf(context), end.cause());
           var _ = context.close();
         }
       } else {

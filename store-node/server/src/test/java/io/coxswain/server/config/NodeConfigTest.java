@@ -30,7 +30,7 @@ class NodeConfigTest {
           List.of(),
           List.of(),
           "",
-          new TlsSettings.Protocols(List.of("TLSv1.2", "TLSv1.3"), List.of()));
+          new TlsSettings.Protocols(List.of("TLSv1.2", "TLSv1.3"), List.of(), List.of()));
 
   @Test
   void defaultsAreThoseOfEtcd() {
@@ -170,7 +170,7 @@ class NodeConfigTest {
         commonNames,
         "/t/gone.crl",
         new TlsSettings.Protocols(
-            List.of("TLSv1.2"), List.of("TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305_SHA256")));
+            List.of("TLSv1.2"), List.of("TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305_SHA256"), List.of()));
   }
 
   private static final NodeConfig ALL_OTHER =
@@ -364,8 +364,9 @@ class NodeConfigTest {
           --cert-file=/c | KeyFile and CertFile must both be present[key: , cert: /c]
           --peer-client-key-file=/k | ClientKeyFile and ClientCertFile must both be present or both absent: key: /k, cert: ]
           --tls-min-version=TLS1.1 | unexpected TLS version "TLS1.1" (must be one of: TLS1.2, TLS1.3)
-          --cipher-suites=TLS_RSA_WITH_AES_128_CBC_SHA | unexpected TLS cipher suite "TLS_RSA_WITH_AES_128_CBC_SHA"
-          --config-file=gone.yml | gone.yml cannot be read (NoSuchFileException).
+          --cipher-suites=TLS_RSA_WITH_AES_128_CBC_SHA | --cipher-suites names only suites with RSA key exchange, RC4 or 3DES, which are not supported; add one such as TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256, or remove the flag
+          --cipher-suites=ECDHE-RSA-AES128-SHA | unexpected TLS cipher suite "ECDHE-RSA-AES128-SHA" in --cipher-suites; use IANA names such as TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256
+          --config-file=gone.yml | --config-file: there is no file gone.yml
           """)
   void refusesInOneLine(String argument, String message) {
     assertThatThrownBy(() -> flags(argument))

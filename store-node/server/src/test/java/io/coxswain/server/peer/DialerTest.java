@@ -12,6 +12,7 @@ import io.coxswain.server.timing.Deadlines;
 import io.coxswain.server.tls.PlaintextCallers;
 import io.coxswain.server.tls.TestAuthority;
 import io.coxswain.server.tls.TlsContexts;
+import io.coxswain.server.tls.TlsSide;
 import io.grpc.ManagedChannel;
 import io.grpc.Server;
 import io.grpc.Status;
@@ -55,10 +56,10 @@ class DialerTest {
             List.of(),
             List.of(),
             "",
-            new TlsSettings.Protocols(List.of("TLSv1.3"), List.of()));
+            new TlsSettings.Protocols(List.of("TLSv1.3"), List.of(), List.of()));
     TlsContexts contexts =
         new TlsContexts(
-            "peers",
+            TlsSide.PEERS,
             settings,
             new SystemFiles(),
             new SystemClock(),
@@ -69,7 +70,7 @@ class DialerTest {
             Optional.of(contexts));
     server =
         NettyServerBuilder.forAddress(new InetSocketAddress("0.0.0.0", 0))
-            .sslContext(contexts.accepting())
+            .sslContext(contexts.accepting("127.0.0.1"))
             .build()
             .start();
   }

@@ -8,6 +8,7 @@ import io.coxswain.api.admin.AdminGrpc;
 import io.coxswain.api.admin.DescribeRequest;
 import io.coxswain.api.etcd.KVGrpc;
 import io.coxswain.api.etcd.PutRequest;
+import io.coxswain.certificates.Pem;
 import io.coxswain.harness.FreePorts;
 import io.coxswain.server.tls.TestAuthority;
 import io.grpc.ChannelCredentials;
@@ -26,11 +27,16 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -50,6 +56,7 @@ class TlsMemberIT {
   private static int port;
   private static int plainToo;
   private static int metrics;
+  private static int secureMetrics;
   private static RealMember member;
 
   @BeforeAll
@@ -64,13 +71,15 @@ class TlsMemberIT {
     port = FreePorts.one();
     plainToo = FreePorts.one();
     metrics = FreePorts.one();
+    secureMetrics = FreePorts.one();
     member =
         RealMember.start(
             directory,
             "--listen-client-urls=https://127.0.0.1:%d,http://127.0.0.1:%d,https://127.0.0.1:%d"
                 .formatted(port, plainToo, plainToo),
             "--advertise-client-urls=https://127.0.0.1:" + port,
-            "--listen-metrics-urls=http://127.0.0.1:" + metrics,
+            "--listen-metrics-urls=http://127.0.0.1:%d,https://127.0.0.1:%d"
+                .formatted(metrics, secureMetrics),
             "--cert-file=" + authority.path("server.crt"),
             "--key-file=" + authority.path("server.key"),
             "--trusted-ca-file=" + authority.path("ca.crt"),
@@ -98,6 +107,27 @@ class TlsMemberIT {
                 ask("/debug/vars"),
                 ask("/version")))
         .containsOnly(404);
+  }
+
+  /// Prometheus and curl offer HTTP/2, which these ports do not speak.
+  @Test
+  void aPortForHttpOnlyServesAClientThatPrefersHttp2() throws Exception {
+    SSLContext tls = SSLContext.getInstance("TLS");
+    tls.init(
+        new KeyManager[] {pem("client.crt").keyManager(pem("client.key"))},
+        new TrustManager[] {pem("ca.crt").trustManager()},
+        null);
+    try (HttpClient http =
+        HttpClient.newBuilder().version(HttpClient.Version.HTTP_2).sslContext(tls).build()) {
+      HttpRequest health =
+          HttpRequest.newBuilder(URI.create("https://127.0.0.1:%d/health".formatted(secureMetrics)))
+              .build();
+      assertThat(http.send(health, HttpResponse.BodyHandlers.ofString()).body()).contains("true");
+    }
+  }
+
+  private static Pem pem(String file) throws IOException {
+    return Pem.of(file, Files.readAllBytes(directory.resolve(file)));
   }
 
   private int ask(String path) throws IOException, InterruptedException {

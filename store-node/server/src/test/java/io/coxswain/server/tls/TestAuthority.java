@@ -65,7 +65,7 @@ public final class TestAuthority {
   }
 
   /// RSA as PKCS#1 and EC as SEC 1 with its curve, as kubeadm and cfssl write them; others as PKCS#8.
-  private static Object asGoTools(PrivateKey key) {
+  static Object asGoTools(PrivateKey key) {
     if (!(key instanceof ECPrivateKey curve)) {
       return key;
     }

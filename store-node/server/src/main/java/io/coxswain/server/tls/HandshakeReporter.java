@@ -1,0 +1,42 @@
+package io.coxswain.server.tls;
+
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.ClientCall;
+import io.grpc.ClientInterceptor;
+import io.grpc.ForwardingClientCall.SimpleForwardingClientCall;
+import io.grpc.ForwardingClientCallListener.SimpleForwardingClientCallListener;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.Status;
+
+/// Logs why TLS failed an outgoing call, and puts the cause into its status. gRPC says only `ssl exception` or `io exception`.
+///
+/// @param address of the member that the channel leads to
+public record HandshakeReporter(TlsContexts contexts, String address) implements ClientInterceptor {
+
+  @Override
+  public <Q, R> ClientCall<Q, R> interceptCall(
+      MethodDescriptor<Q, R> method, CallOptions options, Channel next) {
+    return new SimpleForwardingClientCall<>(next.newCall(method, options)) {
+      @Override
+      public void start(Listener<R> listener, Metadata headers) {
+        super.start(
+            new SimpleForwardingClientCallListener<R>(listener) {
+              @Override
+              public void onClose(Status status, Metadata trailers) {
+                super.onClose(explained(status), trailers);
+              }
+            },
+            headers);
+      }
+    };
+  }
+
+  private Status explained(Status status) {
+    Throwable cause = status.getCause();
+    return cause == null || !HandshakeFailure.isTls(cause)
+        ? status
+        : status.withDescription("TLS failed: " + contexts.outgoingFailed(address, cause).reason());
+  }
+}

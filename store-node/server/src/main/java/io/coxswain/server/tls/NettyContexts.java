@@ -1,0 +1,65 @@
+package io.coxswain.server.tls;
+
+import io.coxswain.server.config.TlsSettings;
+import io.grpc.netty.GrpcSslContexts;
+import io.netty.handler.ssl.ApplicationProtocolConfig;
+import io.netty.handler.ssl.ApplicationProtocolConfig.Protocol;
+import io.netty.handler.ssl.ApplicationProtocolConfig.SelectedListenerFailureBehavior;
+import io.netty.handler.ssl.ApplicationProtocolConfig.SelectorFailureBehavior;
+import io.netty.handler.ssl.ApplicationProtocolNames;
+import io.netty.handler.ssl.ClientAuth;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslProvider;
+import java.util.List;
+import javax.net.ssl.SSLException;
+
+/// Netty's contexts for one set of certificates and one TLS implementation.
+///
+/// @param acceptingHttp1 for ports that do not speak HTTP/2, and so must not offer it
+record NettyContexts(SslContext accepting, SslContext acceptingHttp1, SslContext calling) {
+
+  static NettyContexts of(
+      SslProvider provider, TlsSettings settings, Material material, CertificateVerifier trust)
+      throws SSLException {
+    SslContextBuilder accepting =
+        server(
+            settings,
+            material,
+            trust,
+            ApplicationProtocolNames.HTTP_2,
+            ApplicationProtocolNames.HTTP_1_1);
+    SslContextBuilder http1 = server(settings, material, trust, ApplicationProtocolNames.HTTP_1_1);
+    SslContextBuilder calling =
+        GrpcSslContexts.configure(
+            SslContextBuilder.forClient()
+                .keyManager(material.calling().key(), material.calling().chain())
+                .trustManager(trust),
+            provider);
+    return new NettyContexts(
+        build(accepting, provider, settings.protocols()),
+        build(http1, provider, settings.protocols()),
+        build(calling, provider, settings.protocols()));
+  }
+
+  private static SslContextBuilder server(
+      TlsSettings settings, Material material, CertificateVerifier trust, String... protocols) {
+    return SslContextBuilder.forServer(material.own().key(), material.own().chain())
+        .trustManager(trust)
+        .clientAuth(settings.demandsCertificate() ? ClientAuth.REQUIRE : ClientAuth.NONE)
+        .applicationProtocolConfig(
+            new ApplicationProtocolConfig(
+                Protocol.ALPN,
+                SelectorFailureBehavior.NO_ADVERTISE,
+                SelectedListenerFailureBehavior.ACCEPT,
+                protocols));
+  }
+
+  private static SslContext build(
+      SslContextBuilder builder, SslProvider provider, TlsSettings.Protocols protocols)
+      throws SSLException {
+    List<String> suites = protocols.cipherSuites();
+    builder.sslProvider(provider).protocols(protocols.versions());
+    return (suites.isEmpty() ? builder : builder.ciphers(suites)).build();
+  }
+}
