@@ -22,6 +22,9 @@ public final class RangeChunks {
   /// A chunk ends behind the key that reaches it.
   static final int CHUNK_BYTES = 256 << 10;
 
+  /// Small, because no budget counts it.
+  private static final int SORTED_BYTES_MAX = 32 << 10;
+
   private final KvReads kv;
   private final RangeRequest request;
   private final Runnable allowed;
@@ -76,14 +79,26 @@ public final class RangeChunks {
       fail(failure);
       return;
     }
+    scan(request);
+  }
+
+  /// A sort target without an order sorts a small range, as in etcd. A large one comes in key order, where etcd sorts each chunk.
+  private void scan(RangeRequest wanted) {
+    boolean sorted = wanted.getSortTarget() != RangeRequest.SortTarget.KEY;
     try {
       allowed.run(); // first: a stranger is not told which revisions there are
-      RangeRequest inKeyOrder = request.toBuilder().clearSortTarget().build();
-      RangeScan begun =
-          kv.scan(RangeTranslation.query(inKeyOrder), 0); // nothing is held to be sorted
+      RangeScan begun = kv.scan(RangeTranslation.query(wanted), sorted ? SORTED_BYTES_MAX : 0);
       call.whenEnded(begun::close);
       allowed.run(); // nothing that is written from now on will be seen
-      replies.onLoop(SteppedScan.prepare(begun, replies.loops().current()), this::prepared);
+      replies.onLoop(
+          SteppedScan.prepare(begun, replies.loops().current()),
+          (found, failure) -> {
+            if (sorted && found == null && !done) {
+              scan(wanted.toBuilder().clearSortTarget().build());
+            } else {
+              prepared(found, failure);
+            }
+          });
     } catch (RuntimeException unreadable) {
       fail(unreadable);
     }
