@@ -45,7 +45,7 @@ import java.util.stream.Stream;
 
 /// etcd's services over one member, ready to be served by any gRPC server.
 public final class ClientApi {
-  private final LeaderRequired leaderRequired = new LeaderRequired();
+  private final LeaderRequired leaderRequired;
   private final List<ServerServiceDefinition> services;
   private final List<ServerStreamTracer.Factory> tracers;
   private final ApiLimits limits;
@@ -99,6 +99,7 @@ public final class ClientApi {
             .map(BindableService::bindService)
             .toList();
     Metrics.Count sentBytes = metrics.count(Metric.CLIENT_SENT_BYTES);
+    leaderRequired = new LeaderRequired(backend.facts());
     CallGate gate = new CallGate(backend.facts(), leaderRequired, metrics);
     CallCounts counts =
         new CallCounts(
@@ -167,6 +168,7 @@ public final class ClientApi {
   public void tick() {
     answers.tick();
     access.tick();
+    var _ = leaderRequired.hasLeader();
     usage.tick();
   }
 

@@ -12,6 +12,7 @@ import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
+import io.grpc.Status;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -53,11 +54,11 @@ public final class CallGate implements ServerInterceptor {
     boolean unary = call.getMethodDescriptor().getType() == MethodDescriptor.MethodType.UNARY;
     if (facts.isLearner()
         && !SERVED_BY_LEARNER.contains(call.getMethodDescriptor().getFullMethodName())) {
-      return refuse(call, WireError.NOT_SUPPORTED_FOR_LEARNER);
+      return refuse(call, WireError.NOT_SUPPORTED_FOR_LEARNER.status());
     }
     Optional<String> version = versionOf(headers);
     if (version.isEmpty()) {
-      return refuse(call, WireError.INVALID_CLIENT_API_VERSION);
+      return refuse(call, WireError.INVALID_CLIENT_API_VERSION.status());
     }
     versions.count(unary, version.get());
     if (!"true".equals(headers.get(REQUIRE_LEADER))) {
@@ -65,14 +66,14 @@ public final class CallGate implements ServerInterceptor {
     }
     // An election is soon over. A stream that began in it ends if it is not; a Go client never
     // opens a refused watch again.
-    if (facts.leaderId() == 0 && unary) {
-      return refuse(call, WireError.NO_LEADER);
+    if (!leaderRequired.hasLeader() && unary) {
+      return refuse(call, leaderRequired.refusal());
     }
     return unary ? next.startCall(call, headers) : leaderRequired.start(call, headers, next);
   }
 
-  private static <Q, R> ServerCall.Listener<Q> refuse(ServerCall<Q, R> call, WireError error) {
-    call.close(error.status(), new Metadata());
+  private static <Q, R> ServerCall.Listener<Q> refuse(ServerCall<Q, R> call, Status status) {
+    call.close(status, new Metadata());
     return new ServerCall.Listener<>() {};
   }
 

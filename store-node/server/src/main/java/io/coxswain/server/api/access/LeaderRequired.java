@@ -2,10 +2,12 @@ package io.coxswain.server.api.access;
 
 import io.coxswain.api.error.ClosedOnce;
 import io.coxswain.api.error.WireError;
+import io.coxswain.server.contract.MemberFacts;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
+import io.grpc.Status;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -13,6 +15,28 @@ import java.util.concurrent.ConcurrentHashMap;
 /// from cut off.
 public final class LeaderRequired {
   private final Set<Guarded<?, ?>> open = ConcurrentHashMap.newKeySet();
+  private final MemberFacts facts;
+  private volatile boolean hadLeader;
+
+  public LeaderRequired(MemberFacts facts) {
+    this.facts = facts;
+  }
+
+  /// Whether a leader is known now. To be called regularly, so that the first one is noticed.
+  public boolean hasLeader() {
+    boolean has = facts.leaderId() != 0;
+    if (has && !hadLeader) {
+      hadLeader = true;
+    }
+    return has;
+  }
+
+  /// etcd opens its client port only once it has had a leader. Until then its clients retry, while "no leader" would end their watches.
+  Status refusal() {
+    return hadLeader
+        ? WireError.NO_LEADER.status()
+        : Status.UNAVAILABLE.withDescription("the member is starting and has no leader yet");
+  }
 
   <Q, R> ServerCall.Listener<Q> start(
       ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
@@ -33,9 +57,10 @@ public final class LeaderRequired {
     };
   }
 
-  /// Ends all of them with "no leader". Thread-safe.
+  /// Ends all of them. Thread-safe.
   public void endAll() {
-    open.forEach(Guarded::end);
+    Status refusal = refusal();
+    open.forEach(call -> call.close(refusal, new Metadata()));
   }
 
   /// Closed by its handler or from here. The handler hears of it as of any closed call.
@@ -47,10 +72,6 @@ public final class LeaderRequired {
     @Override
     public boolean isCancelled() {
       return isClosed() || super.isCancelled();
-    }
-
-    void end() {
-      close(WireError.NO_LEADER.status(), new Metadata());
     }
   }
 }

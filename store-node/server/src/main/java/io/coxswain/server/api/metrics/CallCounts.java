@@ -5,6 +5,8 @@ import io.coxswain.server.metrics.Metric;
 import io.coxswain.server.metrics.Metrics;
 import io.coxswain.server.metrics.Metrics.Count;
 import io.coxswain.server.world.Clock;
+import io.grpc.Context;
+import io.grpc.Deadline;
 import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Metadata;
@@ -52,36 +54,63 @@ public final class CallCounts implements ServerInterceptor {
       return next.startCall(call, headers);
     }
     counts.started.increment();
-    Runnable timer = counts.timer();
-    ServerCall<Q, R> counted =
-        new SimpleForwardingServerCall<>(call) {
-          @Override
-          public void sendMessage(R message) {
-            if (!counts.unary) {
-              counts.sent.increment();
-            }
-            super.sendMessage(message);
-          }
-
-          @Override
-          public void close(Status status, Metadata trailers) {
-            // A chunked response bypasses sendMessage, but every successful unary call has sent
-            // one.
-            if (counts.unary && status.isOk()) {
-              counts.sent.increment();
-            }
-            counts.handled(status.getCode());
-            timer.run();
-            super.close(status, trailers);
-          }
-        };
+    CountedCall<Q, R> counted = new CountedCall<>(call, counts);
     return new SimpleForwardingServerCallListener<>(next.startCall(counted, headers)) {
       @Override
       public void onMessage(Q message) {
         counts.received.increment();
         super.onMessage(message);
       }
+
+      // Nothing closes a call that the client has given up, which is how most watches end.
+      @Override
+      public void onCancel() {
+        Deadline deadline = Context.current().getDeadline();
+        counted.end(
+            deadline != null && deadline.isExpired()
+                ? Status.Code.DEADLINE_EXCEEDED
+                : Status.Code.CANCELLED);
+        super.onCancel();
+      }
     };
+  }
+
+  private static final class CountedCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
+    private final MethodCounts counts;
+    private final Runnable timer;
+    private boolean ended;
+
+    CountedCall(ServerCall<Q, R> call, MethodCounts counts) {
+      super(call);
+      this.counts = counts;
+      this.timer = counts.timer();
+    }
+
+    @Override
+    public void sendMessage(R message) {
+      if (!counts.unary) {
+        counts.sent.increment();
+      }
+      super.sendMessage(message);
+    }
+
+    @Override
+    public void close(Status status, Metadata trailers) {
+      // A chunked response bypasses sendMessage, but every successful unary call has sent one.
+      if (counts.unary && status.isOk()) {
+        counts.sent.increment();
+      }
+      end(status.getCode());
+      super.close(status, trailers);
+    }
+
+    synchronized void end(Status.Code code) {
+      if (!ended) {
+        ended = true;
+        counts.handled(code);
+        timer.run();
+      }
+    }
   }
 
   private static final class MethodCounts {

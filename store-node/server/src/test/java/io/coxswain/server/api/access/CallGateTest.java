@@ -22,12 +22,14 @@ import io.coxswain.api.etcd.WatchRequest;
 import io.coxswain.api.etcd.WatchResponse;
 import io.coxswain.server.api.ApiUnderTest;
 import io.coxswain.server.api.Caught;
+import io.grpc.Status;
 import io.grpc.health.v1.HealthCheckRequest;
 import io.grpc.health.v1.HealthCheckResponse;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.health.v1.HealthGrpc;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -68,6 +70,7 @@ class CallGateTest {
 
   @Test
   void aClientThatWantsALeaderIsRefusedWithoutOne() {
+    server.api.tick();
     server.member.leaderId = 0;
     Caught<PutRequest, PutResponse> wants = Caught.all();
     WithMetadata.requireLeader(KVGrpc.newStub(server.channel)).put(PUT, wants);
@@ -77,8 +80,25 @@ class CallGateTest {
     assertThat(waits.only().hasHeader()).isTrue();
   }
 
+  /// A Go client gives up its watch on "no leader", from the stream or from the login before it, and reconnects on any other UNAVAILABLE.
+  @Test
+  void aMemberThatHasHadNoLeaderYetLetsClientsRetry() {
+    server.member.leaderId = 0;
+    Caught<PutRequest, PutResponse> put = Caught.all();
+    WithMetadata.requireLeader(KVGrpc.newStub(server.channel)).put(PUT, put);
+    Caught<WatchRequest, WatchResponse> watch = Caught.all();
+    WithMetadata.requireLeader(WatchGrpc.newStub(server.channel)).watch(watch);
+    server.api.endStreamsThatRequireLeader();
+    assertThat(List.of(put.failure(), watch.failure()))
+        .allSatisfy(status -> {
+          assertThat(status.getCode()).isEqualTo(Status.Code.UNAVAILABLE);
+          assertThat(WireError.of(status)).isEmpty();
+        });
+  }
+
   @Test
   void aWatchMayBeginDuringAnElection() {
+    server.api.tick();
     server.member.leaderId = 0;
     Caught<WatchRequest, WatchResponse> watch = Caught.all();
     WithMetadata.requireLeader(WatchGrpc.newStub(server.channel))
@@ -131,6 +151,15 @@ class CallGateTest {
             "grpc_server_handled_total{grpc_code=\"DataLoss\"," + put + "} 0.0",
             "grpc_type=\"bidi_stream\"",
             "grpc_type=\"server_stream\"");
+  }
+
+  @Test
+  void aWatchThatItsClientCancelsIsCountedAsCanceled() throws IOException {
+    WatchGrpc.newStub(server.channel).watch(Caught.all()).onError(Status.CANCELLED.asException());
+    assertThat(metrics().lines().filter(line -> line.matches("grpc_server_handled_total.* 1.0")))
+        .singleElement()
+        .asString()
+        .contains("grpc_code=\"Canceled\",grpc_method=\"Watch\"");
   }
 
   @Test
