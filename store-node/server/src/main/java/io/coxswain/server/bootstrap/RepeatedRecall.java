@@ -1,5 +1,6 @@
 package io.coxswain.server.bootstrap;
 
+import com.google.common.base.Throwables;
 import io.coxswain.api.peer.RecallReply;
 import io.coxswain.api.peer.RecallRequest;
 import io.coxswain.server.peer.MemberNetwork;
@@ -64,7 +65,7 @@ final class RepeatedRecall {
         made.subList(0, i).clear();
         if (attempt.isCompletedExceptionally()) {
           Status status = Status.fromThrowable(attempt.exceptionNow());
-          failures.add("%s: %s".formatted(address, status.getDescription()));
+          failures.add("%s: %s".formatted(address, describe(status)));
         } else {
           replies.add(attempt.resultNow());
         }
@@ -72,6 +73,18 @@ final class RepeatedRecall {
       }
     }
     failures.add(address + ": no response yet");
+  }
+
+  private static String describe(Status status) {
+    // Netty quotes the first bytes of a response that is not HTTP/2. These spell "HTTP/".
+    boolean http1 =
+        Throwables.getCausalChain(status.asException()).stream()
+            .anyMatch(cause -> String.valueOf(cause.getMessage()).contains("485454502f"));
+    return http1
+        ? "it responds with HTTP/1.1, as a member of etcd does. Coxswain and etcd cannot be mixed"
+            + " in one cluster: remove this member there, then import the data live or restore a"
+            + " snapshot (docs/migrate-from-etcd.md)"
+        : String.valueOf(status.getDescription());
   }
 
   /// Whether an address has neither responded nor failed yet.
