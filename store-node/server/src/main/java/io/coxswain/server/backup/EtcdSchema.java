@@ -13,7 +13,7 @@ import java.security.NoSuchAlgorithmException;
 /// | `authRoles`, `authUsers` | name | `authpb.Role`, `authpb.User` |
 /// | `key` | revision | `mvccpb.KeyValue` |
 /// | `lease` | id | `leasepb.Lease` |
-/// | `members` | id in hex | JSON; written, never restored |
+/// | `members` | id in hex | JSON; read only from a directory of `etcdutl` |
 /// | `meta` | see below | |
 ///
 /// `alarm` and `cluster` are left out both ways: an alarm names a member that is gone, and etcd 3.6 would refuse the cluster version 3.7.

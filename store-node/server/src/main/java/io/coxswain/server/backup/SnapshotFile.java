@@ -25,20 +25,7 @@ public record SnapshotFile(BoltReader buckets, String sha256) {
   /// @param skipHashCheck takes a file with a wrong checksum, or with none, such as `member/snap/db` of a stopped etcd
   /// @throws MalformedFile if it is none, or damaged
   public static SnapshotFile open(Disk.File file, boolean skipHashCheck) throws IOException {
-    BoltReader buckets =
-        new BoltReader(
-            file,
-            Set.of(
-                EtcdSchema.AUTH,
-                EtcdSchema.ROLES,
-                EtcdSchema.USERS,
-                EtcdSchema.KEY,
-                EtcdSchema.LEASE,
-                EtcdSchema.META));
-    if (!buckets.has(EtcdSchema.KEY) || !buckets.has(EtcdSchema.META)) {
-      throw new MalformedFile(
-          0, "it is not an etcd database: the bbolt buckets key and meta are missing");
-    }
+    BoltReader buckets = bucketsOf(file);
     long end = file.size() - file.size() % SECTOR_BYTES;
     if (!skipHashCheck && file.size() - end != CHECKSUM_BYTES) {
       throw new MalformedFile(
@@ -59,5 +46,23 @@ public record SnapshotFile(BoltReader buckets, String sha256) {
               + " after it was saved");
     }
     return new SnapshotFile(buckets, HexFormat.of().formatHex(found));
+  }
+
+  static BoltReader bucketsOf(Disk.File file) throws IOException {
+    BoltReader buckets =
+        new BoltReader(
+            file,
+            Set.of(
+                EtcdSchema.AUTH,
+                EtcdSchema.ROLES,
+                EtcdSchema.USERS,
+                EtcdSchema.KEY,
+                EtcdSchema.LEASE,
+                EtcdSchema.META));
+    if (!buckets.has(EtcdSchema.KEY) || !buckets.has(EtcdSchema.META)) {
+      throw new MalformedFile(
+          0, "it is not an etcd database: the bbolt buckets key and meta are missing");
+    }
+    return buckets;
   }
 }

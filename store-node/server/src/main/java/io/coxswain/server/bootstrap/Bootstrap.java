@@ -138,7 +138,7 @@ public final class Bootstrap {
   }
 
   /// A restore leaves a log that begins at a snapshot, in term 1. The first election ends that term.
-  private static boolean isNewlyRestored(RecoveredLog log) {
+  static boolean isNewlyRestored(RecoveredLog log) {
     return log.snapshot().index() > 0 && log.hardState().term() == 1;
   }
 

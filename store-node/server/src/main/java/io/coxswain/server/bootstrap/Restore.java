@@ -14,6 +14,7 @@ import io.coxswain.server.apply.ReplicatedState;
 import io.coxswain.server.auth.StoredAuth;
 import io.coxswain.server.backup.SnapshotFile;
 import io.coxswain.server.backup.SnapshotImport;
+import io.coxswain.server.config.InitialCluster;
 import io.coxswain.server.config.NodeConfig;
 import io.coxswain.server.config.RestoreConfig;
 import io.coxswain.server.disk.DataLayout;
@@ -49,6 +50,35 @@ public final class Restore {
   public record Restored(
       LogIdentity identity, SnapshotImport.Summary content, List<String> locked) {}
 
+  /// Opens a snapshot.
+  public interface Source {
+    SnapshotFile open() throws IOException;
+  }
+
+  /// The data and the member to make of it. [RestoreConfig] explains the options.
+  ///
+  /// @param name of this member in `cluster`
+  public record Request(
+      String name,
+      InitialCluster cluster,
+      String token,
+      Source source,
+      long bumpRevision,
+      RestoreConfig.Users users,
+      boolean importing) {
+    public static Request of(Disk.File file, RestoreConfig config) {
+      NodeConfig.Bootstrap bootstrap = config.member().bootstrap();
+      return new Request(
+          config.member().name(),
+          bootstrap.cluster(),
+          bootstrap.token(),
+          () -> SnapshotFile.open(file, config.skipHashCheck()),
+          config.bumpRevision(),
+          config.users(),
+          config.importing());
+    }
+  }
+
   public Restore(Disk disk, StateStore.Opener stores, MemoryPlan memory, Timing configured) {
     this.disk = disk;
     this.stores = stores;
@@ -60,30 +90,28 @@ public final class Restore {
   ///
   /// @throws StoreFault `RESTORE_REFUSED` if the directory holds a member
   /// @throws IOException also if the file is malformed
-  public Restored run(Disk.File source, RestoreConfig config) throws IOException {
+  public Restored run(Request request) throws IOException {
     begin();
-    SnapshotFile file = SnapshotFile.open(source, config.skipHashCheck());
-    NodeConfig.Bootstrap bootstrap = config.member().bootstrap();
+    SnapshotFile file = request.source().open();
     NewCluster cluster =
         NewCluster.of(
-            bootstrap.cluster(),
+            request.cluster(),
             "%s/%s/%d/%s/%b"
                 .formatted(
-                    bootstrap.token(),
+                    request.token(),
                     file.sha256(),
-                    config.bumpRevision(),
-                    config.users(),
-                    config.importing()));
-    LogIdentity identity =
-        new LogIdentity(cluster.idOf(config.member().name()), cluster.clusterId());
+                    request.bumpRevision(),
+                    request.users(),
+                    request.importing()));
+    LogIdentity identity = new LogIdentity(cluster.idOf(request.name()), cluster.clusterId());
     SnapshotImport.Summary content;
     List<String> locked;
     try (StateStore store = stores.open(new StateDirectory(disk).current(0))) {
-      content = SnapshotImport.run(file, store, memory, config.bumpRevision());
+      content = SnapshotImport.run(file, store, memory, request.bumpRevision());
       try (StateStore.View view = store.view();
           StateStore.Batch batch = store.newBatch()) {
-        locked = resetUsers(new StoredAuth(view), batch, config.users());
-        if (config.importing()) {
+        locked = resetUsers(new StoredAuth(view), batch, request.users());
+        if (request.importing()) {
           ImportGate.close(batch, content.appliedIndex());
         }
         store.write(batch);

@@ -24,13 +24,14 @@ public final class WalBootstrap {
   ///
   /// @throws StoreFault `DATA_DIR_FOREIGN` if it is an etcd member's, whose log has the same name and format; `RESTORE_UNFINISHED` if it holds a part of a snapshot
   boolean exists() throws IOException {
-    if (disk.exists(DataLayout.ETCD_DATABASE)) {
+    if (disk.exists(
+        disk.exists(DataLayout.CONVERTED) ? DataLayout.ETCD_DATABASE : DataLayout.ETCD_SNAP)) {
       throw new StoreFault(
           FaultCode.DATA_DIR_FOREIGN,
           "The data directory cannot be used",
-          "it belongs to an etcd member: it contains " + DataLayout.ETCD_DATABASE,
-          "Nothing was changed. Set --data-dir to an empty directory. To migrate the"
-              + " data, run coxswain-store restore with an etcd snapshot.");
+          "it belongs to an etcd member that has run: it contains " + DataLayout.ETCD_SNAP,
+          "etcd's files are unchanged. To migrate the data, restore a snapshot of etcd into another"
+              + " directory, or member/snap/db with coxswain-store restore --skip-hash-check.");
     }
     if (disk.exists(DataLayout.RESTORING)) {
       throw new StoreFault(

@@ -19,6 +19,7 @@ package io.coxswain.server.disk;
 ///   reserve                 room that is held back for the log
 ///   boot-counter            how often this member has started
 ///   birth-mark, births      the id of this directory until there is a log, and those of other members
+///   converted, snap         say that the data came from etcd, and keep etcd out
 ///   reverted                says that this directory has lost entries that peers remember
 ///   recovered               says that a lost quorum was recovered here
 ///   space, disk-was-full    quota and compaction as told while it ran; why the NOSPACE alarm was raised
@@ -39,8 +40,14 @@ public final class DataLayout {
   public static final String OUTGOING = MEMBER + "/outgoing";
   static final String RESERVE = MEMBER + "/reserve";
 
-  /// Where etcd keeps its database; never ours.
-  public static final String ETCD_DATABASE = MEMBER + "/snap";
+  /// The only segment of a WAL that `etcdutl` has written.
+  public static final String FIRST_WAL_SEGMENT = WAL + "/0000000000000000-0000000000000000.wal";
+
+  /// A directory of etcd's, or a file beside [#CONVERTED].
+  public static final String ETCD_SNAP = MEMBER + "/snap";
+
+  public static final String ETCD_DATABASE = ETCD_SNAP + "/db";
+  public static final String CONVERTED = MEMBER + "/converted";
 
   private DataLayout() {}
 }

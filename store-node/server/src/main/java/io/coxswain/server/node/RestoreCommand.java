@@ -4,6 +4,7 @@ import io.coxswain.server.backup.SnapshotImport;
 import io.coxswain.server.bbolt.MalformedFile;
 import io.coxswain.server.bootstrap.Restore;
 import io.coxswain.server.bootstrap.StagedRestore;
+import io.coxswain.server.config.NodeConfig;
 import io.coxswain.server.config.RestoreConfig;
 import io.coxswain.server.disk.DataLayout;
 import io.coxswain.server.fault.FaultCode;
@@ -87,12 +88,16 @@ public final class RestoreCommand {
 
   private static Restore.Restored restore(
       Disk.File source, Disk disk, Path dataDir, RestoreConfig config) throws IOException {
+    return restore(disk, dataDir, config.member(), Restore.Request.of(source, config));
+  }
+
+  static Restore.Restored restore(
+      Disk disk, Path dataDir, NodeConfig member, Restore.Request request) throws IOException {
     MemoryPlan memory = ProcessWorld.planOfThisProcess();
     try (RocksStateStores stores =
         new RocksStateStores(dataDir, MemoryBudget.of(memory.rocksBytes()))) {
-      return new Restore(
-              disk, stores, memory, MemberCore.configuredTiming(config.member().timing()))
-          .run(source, config);
+      return new Restore(disk, stores, memory, MemberCore.configuredTiming(member.timing()))
+          .run(request);
     }
   }
 

@@ -92,6 +92,7 @@ public final class StoreNode {
     PeerNetwork network =
         new PeerNetwork(config, world, world.peerTls(config.tls().peers()), fatal);
     Environment around = world.environment();
+    EtcdutlStart.convertIfNeeded(around.disk(), dataDir, config);
     RestoreCommand.takeStaged(around.disk(), dataDir, config.bootstrap().stagedRestore());
     var _ = new FormatFile(around.disk()).read();
     new QuorumRecovery(

@@ -35,6 +35,13 @@ public final class DataDirectoryLock implements Closeable {
     return lock(directory, open(directory), false);
   }
 
+  /// Takes the lock of a file that another program locks while it uses the directory. Closing any other channel to the file releases it.
+  ///
+  /// @throws StoreFault `DATA_DIR_IN_USE` if another process has it
+  public static DataDirectoryLock acquireFile(Path directory, String file) throws IOException {
+    return lock(directory, FileChannel.open(directory.resolve(file), WRITE), false);
+  }
+
   /// Keeps a member from starting in the directory, without writing to it. Null if it has no `LOCK`, so that no member can be running in it.
   ///
   /// @throws StoreFault `DATA_DIR_IN_USE` if a member is running in it

@@ -29,7 +29,7 @@ public final class DataDirectoryCopy {
   }
 
   private static Path findWal(Path dataDir, Optional<Path> walDir) throws IOException {
-    if (Files.exists(dataDir.resolve(DataLayout.ETCD_DATABASE))) {
+    if (Files.isDirectory(dataDir.resolve(DataLayout.ETCD_SNAP))) {
       throw new IOException(
           "%s belongs to etcd; give its member/snap/db to coxswain-store restore --skip-hash-check"
               .formatted(dataDir));

@@ -229,7 +229,7 @@ class RestoreTest {
   private Restore.Restored restore(byte[] snapshot, String... flags) throws IOException {
     return new Restore(
             disk, ModelStateStore.on(disk, random), MemoryPlan.DEFAULT, ExportedStore.TIMING)
-        .run(ExportedStore.fileOf(snapshot), config(flags));
+        .run(Restore.Request.of(ExportedStore.fileOf(snapshot), config(flags)));
   }
 
   private static RestoreConfig config(String... flags) {

@@ -1,0 +1,151 @@
+package io.coxswain.server.oracle;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.coxswain.harness.FreePorts;
+import io.coxswain.harness.HarnessFailure;
+import io.coxswain.harness.MemberProcess;
+import io.coxswain.harness.Poller;
+import io.coxswain.harness.ProcessCluster;
+import io.coxswain.harness.Programs;
+import io.coxswain.harness.RealEtcd;
+import io.coxswain.harness.StoreProcess;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Members start from the output of `etcdutl snapshot restore`, as in the runbooks of Kubernetes.
+@Timeout(600)
+class EtcdutlRestoreIT {
+  private static final List<String> NAMES = List.of("a", "b", "c");
+
+  @TempDir static Path source;
+  @TempDir Path directory;
+
+  @BeforeAll
+  static void saveSnapshots() throws Exception {
+    try (RealEtcd etcd = RealEtcd.start(source)) {
+      for (String value : List.of("older", "newer")) {
+        etcdctl(etcd, "put", "key", value);
+        etcdctl(etcd, "snapshot", "save", source.resolve(value).toString());
+      }
+    }
+  }
+
+  private static void etcdctl(RealEtcd etcd, String... arguments) throws Exception {
+    List<String> command = new ArrayList<>();
+    command.add(RealEtcd.program().resolveSibling("etcdctl").toString());
+    command.addAll(List.of("--command-timeout=1m", "--endpoints=" + etcd.clientUrl()));
+    command.addAll(List.of(arguments));
+    var _ = Programs.run(command.toArray(String[]::new));
+  }
+
+  private static void restore(String snapshot, Path data, String... flags) throws Exception {
+    List<String> arguments =
+        new ArrayList<>(
+            List.of("restore", source.resolve(snapshot).toString(), "--data-dir=" + data));
+    arguments.addAll(List.of(flags));
+    RealEtcd.etcdutl(arguments);
+  }
+
+  private static void restore(String snapshot, ProcessCluster cluster, String name)
+      throws Exception {
+    restore(
+        snapshot,
+        cluster.member(name).data(),
+        "--name=" + name,
+        "--initial-cluster=" + cluster.listOf(NAMES),
+        "--initial-advertise-peer-urls=" + cluster.peerUrl(name));
+  }
+
+  @Test
+  void membersOfOneSnapshotFormAClusterThatOneOfAnotherCannotJoin() throws Exception {
+    try (ProcessCluster cluster = new ProcessCluster(directory, NAMES, List.of())) {
+      restore("newer", cluster, "a");
+      restore("newer", cluster, "b");
+      restore("older", cluster, "c");
+      cluster.member("a").start();
+      cluster.member("b").start();
+      cluster.member("a").awaitLeader();
+      assertThat(cluster.member("a").put("after", "restore")).isEqualTo(4);
+
+      MemberProcess other = cluster.member("c");
+      other.start();
+      assertThat(other.awaitExit()).isNotZero();
+      assertThat(other.log()).contains("DATA_REVERTED");
+
+      // Runbooks replace only `member`, so the remains of the first conversion are still there.
+      Path fresh = directory.resolve("fresh");
+      Files.move(other.data(), fresh);
+      restore("newer", cluster, "c");
+      Files.move(fresh.resolve("replaced"), other.data().resolve("replaced"));
+      other.start();
+      other.reconnect();
+      other.awaitLeader();
+      assertThat(other.pairs("a", "z")).isEqualTo(Map.of("key", "newer", "after", "restore"));
+      assertThat(other.data().resolve("replaced/etcdutl-2/member/snap/db")).exists();
+    }
+  }
+
+  /// Without flags, `etcdutl` names the member `default` and gives it a URL on localhost, which a single member never calls.
+  @Test
+  void aRestoreWithoutFlagsSurvivesACrashDuringTheSwapAndLocksEtcdOut() throws Exception {
+    try (ProcessCluster cluster = new ProcessCluster(directory, List.of("a"), List.of())) {
+      MemberProcess member = cluster.member("a");
+      Path data = member.data();
+      restore("newer", data, "--bump-revision=1000", "--mark-compacted");
+      cluster.start();
+      assertThat(member.put("after", "restore")).isEqualTo(1004);
+      member.kill();
+
+      Files.delete(data.resolve("replaced/etcdutl-1/taken"));
+      Files.move(data.resolve("member"), data.resolve("staged/etcdutl-1/member"));
+      member.start();
+      member.reconnect();
+      member.awaitLeader();
+      assertThat(member.pairs("a", "z")).isEqualTo(Map.of("key", "newer", "after", "restore"));
+      member.stop();
+
+      Files.move(data, directory.resolve("etcd"));
+      assertThatThrownBy(() -> RealEtcd.start(directory).close())
+          .isInstanceOf(HarnessFailure.class)
+          .hasMessageContaining("member/snap");
+    }
+  }
+
+  @Test
+  void aDirectoryThatEtcdUsesOrHasUsedIsLeftAlone() throws Exception {
+    try (ProcessCluster cluster = new ProcessCluster(directory, NAMES, List.of());
+        StoreProcess etcd =
+            new StoreProcess(
+                "etcd",
+                directory.resolve("etcd.log"),
+                List.of(
+                    "--data-dir=" + cluster.member("a").data(),
+                    "--listen-peer-urls=" + FreePorts.url(),
+                    "--listen-client-urls=" + FreePorts.url(),
+                    "--advertise-client-urls=" + FreePorts.url()))) {
+      MemberProcess member = cluster.member("a");
+      restore("newer", cluster, "a");
+      etcd.useProgram(List.of(RealEtcd.program().toString()));
+      etcd.start();
+      new Poller(List.of(etcd))
+          .until("etcd to wait for a quorum", () -> etcd.log().contains("starting etcd server"));
+      member.start();
+      assertThat(member.awaitExit()).isNotZero();
+      assertThat(member.logTail()).contains("DATA_DIR_IN_USE");
+
+      member.start("--data-dir=" + source.resolve("etcd"));
+      assertThat(member.awaitExit()).isNotZero();
+      assertThat(member.logTail()).contains("DATA_DIR_FOREIGN");
+      assertThat(source.resolve("etcd/member/snap/db")).exists();
+    }
+  }
+}
