@@ -214,6 +214,13 @@ public final class FakeMember
         new RangeScan.Found(
             new RangeScan.Summary(answer.revision(), answer.count(), answer.more(), bytes),
             answer.keyValues().iterator());
+    if (query.target() != RangeQuery.Target.KEY && bytes > heldBytesMax) {
+      return new RangeScan(
+          () -> {
+            throw new AnswerTooLarge();
+          },
+          () -> {});
+    }
     int[] steps = {searchSteps};
     return new RangeScan(() -> steps[0]-- > 0 ? null : found, () -> {});
   }

@@ -316,7 +316,18 @@ class KvServiceTest {
   }
 
   @Test
-  void aStreamedRangeIsInKeyOrderOnly() {
+  void aStreamedRangeThatIsTooLargeToSortComesInKeyOrder() {
+    server.member.put("a", "z".repeat(50_000));
+    server.member.put("b", "y".repeat(50_000));
+    Caught<RangeRequest, RangeStreamResponse> answer = Caught.all();
+    kv.rangeStream(everything().setSortTarget(RangeRequest.SortTarget.VALUE).build(), answer);
+    assertThat(answer.only().getRangeResponse().getKvsList())
+        .extracting(found -> found.getKey().toStringUtf8())
+        .containsExactly("a", "b");
+  }
+
+  @Test
+  void aStreamedRangeRefusesASortOrderAndFilters() {
     Caught<RangeRequest, RangeStreamResponse> sorted = Caught.all();
     kv.rangeStream(everything().setSortOrder(SortOrder.DESCEND).build(), sorted);
     assertThat(sorted.failure().getCode()).isEqualTo(Status.Code.UNIMPLEMENTED);
