@@ -3,6 +3,7 @@ package io.coxswain.server.tls;
 import com.google.common.base.Throwables;
 import io.coxswain.certificates.HostNames;
 import io.netty.handler.ssl.NotSslRecordException;
+import io.netty.handler.ssl.SslClosedEngineException;
 import io.netty.handler.ssl.SslHandshakeTimeoutException;
 import java.nio.channels.ClosedChannelException;
 import java.security.cert.CertificateException;
@@ -74,9 +75,11 @@ record HandshakeFailure(
         "connect with an https:// URL");
   }
 
-  /// Whether TLS is among the causes, as opposed to the network.
+  /// Whether TLS is among the causes, as opposed to the network or a member that stops.
   static boolean isTls(Throwable failure) {
-    return Throwables.getCausalChain(failure).stream().anyMatch(SSLException.class::isInstance);
+    return Throwables.getCausalChain(failure).stream()
+        .anyMatch(
+            cause -> cause instanceof SSLException && !(cause instanceof SslClosedEngineException));
   }
 
   /// @param own the certificate that this member presents on the connection

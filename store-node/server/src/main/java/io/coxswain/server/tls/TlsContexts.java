@@ -32,7 +32,7 @@ public final class TlsContexts {
   private final PemFiles files;
   private final Clock clock;
   private final HandshakeLog log;
-  private final ProviderChoice providers = new ProviderChoice();
+  private final ProviderChoice providers;
   private final PlaintextCallers plaintext;
   private Made made;
   private String reported = "";
@@ -60,6 +60,7 @@ public final class TlsContexts {
     this.files = new PemFiles(files);
     this.clock = clock;
     this.log = new HandshakeLog(side, clock);
+    this.providers = new ProviderChoice(clock);
     this.plaintext = plaintext;
     this.lookedNanos = clock.nanoTime();
     try {

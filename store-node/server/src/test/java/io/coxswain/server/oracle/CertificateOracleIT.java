@@ -111,8 +111,12 @@ class CertificateOracleIT {
     }
   }
 
-  private boolean accepts(Server server, String version, TestCertificate client) throws Exception {
-    return new TlsProbe(clients.root, client, version).get(server.clientPort).isPresent();
+  private boolean accepts(Server server, String version, TestCertificate client) {
+    try {
+      return new TlsProbe(clients.root, client, version).get(server.clientPort).isPresent();
+    } catch (IOException | GeneralSecurityException notConnected) {
+      throw new AssertionError(notConnected);
+    }
   }
 
   @Test
@@ -131,16 +135,18 @@ class CertificateOracleIT {
       TestCertificate client = leaf(type).key(type).signedBy(clients.root);
       for (String version : VERSIONS) {
         assertThat(accepts(etcd, version, client)).as("etcd, %s, %s", type, version).isTrue();
-        assertThat(accepts(ours, version, client) || accepts(ours, version, client))
-            .as("%s over %s, at the second attempt at the latest", type, version)
-            .isTrue();
+        // The first attempt may fail, and the member learns of that later than the client.
+        new Poller(List.of(ours.process))
+            .until(
+                "%s to be accepted over %s".formatted(type, version),
+                () -> accepts(ours, version, client));
       }
     }
     // Those keys have made the member use the JDK's TLS instead of BoringSSL.
     requireSameVerdicts();
   }
 
-  private void requireSameVerdicts() throws Exception {
+  private void requireSameVerdicts() {
     for (String version : VERSIONS) {
       Map<String, Boolean> differences = new TreeMap<>();
       Map<String, Boolean> verdicts = new TreeMap<>();
@@ -168,17 +174,21 @@ class CertificateOracleIT {
         List.of(
             "CHAIN\nKEY",
             "KEY\nCHAIN",
-            "Bag Attributes\n"
-                + "    localKeyID: 01\n"
-                + "subject=CN = x\n"
-                + "CHAIN\n"
-                + "Key Attributes: <No Attributes>\n"
-                + "KEY",
-            "-----BEGIN EC PARAMETERS-----\n"
-                + "BggqhkjOPQMBBw==\n"
-                + "-----END EC PARAMETERS-----\n"
-                + "KEY\n"
-                + "CHAIN",
+            """
+            Bag Attributes
+                localKeyID: 01
+            subject=CN = x
+            CHAIN
+            Key Attributes: <No Attributes>
+            KEY
+            """,
+            """
+            -----BEGIN EC PARAMETERS-----
+            BggqhkjOPQMBBw==
+            -----END EC PARAMETERS-----
+            KEY
+            CHAIN
+            """,
             "CHAIN\r\nKEY")) {
       TestCertificate own = leaf("layout").signedBy(intermediate);
       String file = layout.replace("KEY", "%1$s").replace("CHAIN", "%2$s");

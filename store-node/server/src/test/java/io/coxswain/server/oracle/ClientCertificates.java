@@ -7,7 +7,6 @@ import static org.bouncycastle.asn1.x509.KeyPurposeId.id_kp_clientAuth;
 import static org.bouncycastle.asn1.x509.KeyPurposeId.id_kp_serverAuth;
 
 import io.coxswain.server.tls.TestCertificate;
-import io.coxswain.server.tls.TestCertificate.Builder;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -48,7 +47,7 @@ final class ClientCertificates {
     return certificate;
   }
 
-  private void add(String name, Builder certificate) {
+  private void add(String name, TestCertificate.Builder certificate) {
     cases.put(name, certificate.signedBy(root));
   }
 
@@ -152,7 +151,7 @@ final class ClientCertificates {
     }
   }
 
-  private TestCertificate issue(String place, Builder authority) {
+  private TestCertificate issue(String place, TestCertificate.Builder authority) {
     return place.equals("root") ? trust(authority.selfSigned()) : authority.signedBy(root);
   }
 }

@@ -21,6 +21,7 @@ import io.grpc.Server;
 import io.grpc.Status;
 import io.grpc.netty.NettyServerBuilder;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -128,7 +129,7 @@ class HandshakeCausesTest {
     PortSecurity security = new PortSecurity(tls, tls.isEmpty());
     Server server =
         NettyServerBuilder.forAddress(
-                new InetSocketAddress("127.0.0.1", 0),
+                new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0),
                 GrpcConnection.negotiatedBy(grpc -> security.before(grpc.grpcHandler())))
             .build()
             .start();

@@ -169,8 +169,7 @@ public record TestCertificate(List<X509Certificate> chain, PrivateKey key) {
                 .getCertificate(
                     builder.build(new JcaContentSignerBuilder(algorithm(signing)).build(signing)));
         Stream<X509Certificate> intermediates =
-            Stream.ofNullable(issuer)
-                .flatMap(one -> one.chain.stream())
+            (issuer == null ? Stream.<X509Certificate>empty() : issuer.chain.stream())
                 .filter(one -> !one.getSubjectX500Principal().equals(one.getIssuerX500Principal()));
         return new TestCertificate(
             Stream.concat(Stream.of(signed), intermediates).toList(), keys.getPrivate());

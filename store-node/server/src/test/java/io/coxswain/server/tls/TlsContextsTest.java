@@ -8,6 +8,7 @@ import io.coxswain.server.config.TlsSettings;
 import io.coxswain.server.config.TlsSettings.KeyPair;
 import io.coxswain.server.platform.SystemFiles;
 import io.coxswain.server.world.Clock;
+import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.OpenSsl;
 import io.netty.handler.ssl.SslContext;
 import java.io.IOException;
@@ -18,6 +19,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -107,6 +109,18 @@ class TlsContextsTest {
         java.nio.file.StandardCopyOption.REPLACE_EXISTING);
     later();
     assertThat(contexts.accepting("127.0.0.1")).isNotSameAs(first);
+  }
+
+  /// Behind a proxy all clients share an address, and one without a certificate must not cost the others CPU permanently.
+  @Test
+  void aHostThatPresentedNoCertificateGetsTheJdksTlsForAWhile() {
+    TlsContexts contexts = contexts();
+    contexts.incomingFailed(
+        "10.0.0.1", "10.0.0.1:1", new SSLException("PEER_DID_NOT_RETURN_A_CERTIFICATE"));
+    assertThat(contexts.accepting("10.0.0.1")).isInstanceOf(JdkSslContext.class);
+    assertThat(contexts.accepting("10.0.0.2")).isNotInstanceOf(JdkSslContext.class);
+    now += Duration.ofMinutes(6).toNanos();
+    assertThat(contexts.accepting("10.0.0.1")).isNotInstanceOf(JdkSslContext.class);
   }
 
   /// Else the package lacks it, and every call costs more.
