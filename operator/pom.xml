@@ -106,12 +106,9 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- Also with the profile without-first-tier: the second tier runs these tests at their full size. -->
-          <skip>${maven.test.skip}</skip>
           <forkCount>2</forkCount>
           <argLine>${coxswain.test.args} ${coxswain.test.jit}</argLine>
           <systemPropertyVariables>
-            <coxswain.tier>${coxswain.tier}</coxswain.tier>
             <coxswain.version>${project.version}</coxswain.version>
           </systemPropertyVariables>
         </configuration>
@@ -121,9 +118,6 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <forkCount>2</forkCount>
-          <systemPropertyVariables>
-            <coxswain.tier>full</coxswain.tier>
-          </systemPropertyVariables>
         </configuration>
       </plugin>
       <plugin>

@@ -12,6 +12,7 @@ import io.coxswain.crd.v1alpha1.TlsSpec;
 import io.coxswain.operator.model.ModelCluster;
 import io.coxswain.operator.model.ModelViews;
 import io.coxswain.operator.model.ModelWorld;
+import io.coxswain.operator.model.Tier;
 import io.coxswain.operator.view.CertificateSources;
 import io.coxswain.operator.view.Plane;
 import io.coxswain.operator.view.SecretView;
@@ -141,7 +142,7 @@ class ProvidedCertificatesIT {
   }
 
   static LongStream seeds() {
-    return LongStream.rangeClosed(1, 4);
+    return LongStream.rangeClosed(1, Tier.choose(1, 4));
   }
 
   /// The owner changes sources and authorities, also half-way through a change. Copies of the Secrets that are up to six days apart accept each other.

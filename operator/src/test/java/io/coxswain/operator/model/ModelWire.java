@@ -36,7 +36,7 @@ public final class ModelWire {
     return new ModelWire(write, how);
   }
 
-  /// Runs a scenario once for each of its writes and breaks at that write. The first test tier takes every tenth write.
+  /// Runs a scenario once for each of its writes and breaks at that write. The sample is every tenth write.
   ///
   /// @return the number of writes in the undisturbed scenario, which runs last
   public static int breakingAtEach(Break how, Consumer<ModelWire> life) {

@@ -1,10 +1,10 @@
 package io.coxswain.operator.model;
 
-/// Scales the exhaustive tests: a sample in the first test tier, and everything with `-Dcoxswain.tier=full`, which `-Pfull` sets.
+/// Scales the model tests: a sample in the Maven tiers, and every case with `-Dcoxswain.exhaustive`.
 public final class Tier {
   private Tier() {}
 
-  public static int choose(int first, int full) {
-    return "full".equals(System.getProperty("coxswain.tier")) ? full : first;
+  public static int choose(int sample, int exhaustive) {
+    return Boolean.getBoolean("coxswain.exhaustive") ? exhaustive : sample;
   }
 }

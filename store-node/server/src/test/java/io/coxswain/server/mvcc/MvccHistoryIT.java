@@ -2,6 +2,7 @@ package io.coxswain.server.mvcc;
 
 import io.coxswain.server.rocks.MemoryBudget;
 import io.coxswain.server.rocks.RocksStateStores;
+import io.coxswain.server.sim.Seeds;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.stream.LongStream;
@@ -13,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// The long form of [MvccHistoryTest].
 class MvccHistoryIT {
   static LongStream seeds() {
-    return LongStream.rangeClosed(MvccHistoryTest.SEEDS + 1, 40);
+    return LongStream.rangeClosed(MvccHistoryTest.SEEDS + 1, Seeds.EXHAUSTIVE ? 40 : 10);
   }
 
   @ParameterizedTest

@@ -5,6 +5,9 @@ import java.util.stream.LongStream;
 /// Which worlds to run: `-Dcoxswain.seed=S` one, `-Dcoxswain.seeds=N` so many from `-Dcoxswain.from=F` (0)
 /// on.
 public final class Seeds {
+  /// Whether the long simulations run at their full size, as a shard of `.ci/checks` asks with `-Dcoxswain.exhaustive`.
+  public static final boolean EXHAUSTIVE = Boolean.getBoolean("coxswain.exhaustive");
+
   private Seeds() {}
 
   /// The seeds that were asked for.

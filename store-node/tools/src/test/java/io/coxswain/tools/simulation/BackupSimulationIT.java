@@ -22,7 +22,7 @@ class BackupSimulationIT {
     // Outside the simulation, so that excluding etcd skips this test instead of failing it.
     var _ = RealEtcd.program();
     Map<String, Integer> seen = new TreeMap<>();
-    long[] seeds = Seeds.asked(THOROUGH_SEEDS).toArray();
+    long[] seeds = Seeds.asked(Seeds.EXHAUSTIVE ? THOROUGH_SEEDS : 2).toArray();
     for (long seed : seeds) {
       try (Scratch scratch = Scratch.in(directory)) {
         RealEtcd.requireServed(new BackupWorld(seed, scratch, seen).run());

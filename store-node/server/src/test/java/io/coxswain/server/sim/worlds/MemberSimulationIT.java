@@ -6,14 +6,17 @@ import io.coxswain.server.sim.Seeds;
 import io.coxswain.server.sim.cluster.Mark;
 import java.time.Duration;
 import java.util.EnumSet;
-import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// The long form of [MemberSimulationTest]: enough runs to reach the rare paths.
+/// The long form of [MemberSimulationTest]: with `-Dcoxswain.exhaustive`, enough runs to reach the rare paths.
 class MemberSimulationIT {
-  private static final int RUNS = 200;
+  private static final int RUNS = Seeds.EXHAUSTIVE ? 200 : 24;
+  private static final Set<Mark> REQUIRED =
+      Seeds.EXHAUSTIVE ? EnumSet.allOf(Mark.class) : Set.copyOf(MemberSimulationTest.COMMON);
 
   @Test
   void clustersKeepTheirPromisesOnTheRarePaths() throws InterruptedException {
@@ -21,13 +24,13 @@ class MemberSimulationIT {
       worlds.run(Seeds.range(0, RUNS), Duration.ofHours(1));
       // Only a cluster that began with one member can reach these two.
       worlds.runUntilReached(
-          List.of(Mark.FOUNDER_CALLED, Mark.FOUNDED_AGAIN),
-          Seeds.range(RUNS, 10 * RUNS).filter(seed -> Simulation.size(seed) == 1));
-      worlds.runUntilReached(EnumSet.allOf(Mark.class), Seeds.range(RUNS, 3 * RUNS));
+          Stream.of(Mark.FOUNDER_CALLED, Mark.FOUNDED_AGAIN).filter(REQUIRED::contains).toList(),
+          Seeds.range(RUNS, 10L * RUNS).filter(seed -> Simulation.size(seed) == 1));
+      worlds.runUntilReached(REQUIRED, Seeds.range(RUNS, 3L * RUNS));
       System.out.println(worlds.report());
       worlds.requireNoneFailed();
       assertThat(worlds.count()).isGreaterThanOrEqualTo(RUNS);
-      assertThat(worlds.reached()).containsAll(EnumSet.allOf(Mark.class));
+      assertThat(worlds.reached()).containsAll(REQUIRED);
     }
   }
 

@@ -15,7 +15,7 @@ class MemberSimulationTest {
   private static final long HOURS_MAX = 1;
 
   /// Paths that a few runs reach. [MemberSimulationIT] requires the rare ones.
-  private static final List<Mark> COMMON =
+  static final List<Mark> COMMON =
       List.of(
           Mark.PRE_VOTE_REFUSED,
           Mark.LOGS_DIFFER,
