@@ -70,12 +70,12 @@
     <coxswain.seed/>
     <coxswain.seeds/>
     <coxswain.rewrite>false</coxswain.rewrite>
-    <!-- With "full", the operator's model tests try every case instead of a sample. -->
-    <coxswain.tier>first</coxswain.tier>
-    <!-- For modules whose short tests fill both cores: there the optimizing compiler costs more than it gains. Long runs clear it. -->
+    <!-- Where short tests fill both cores, the optimizing compiler costs more than it gains. Long runs clear this. -->
     <coxswain.test.jit>-XX:TieredStopAtLevel=1</coxswain.test.jit>
     <!-- The integration tests that run. -Dit.test=NameIT selects others. -->
     <coxswain.tests.integration>**/*SmokeIT.java</coxswain.tests.integration>
+    <!-- End-to-end tests need Kubernetes or a container engine; e2e-tests/run and testing/containers/run start them. -->
+    <coxswain.tests.excluded>e2e</coxswain.tests.excluded>
     <!-- Whether the output of tests goes to a file under target. -->
     <coxswain.tests.silent>true</coxswain.tests.silent>
     <coxswain.test.args>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Xmx1g -XX:+UseParallelGC</coxswain.test.args>
@@ -432,8 +432,7 @@
           <configuration>
             <argLine>${coxswain.test.args}</argLine>
             <trimStackTrace>false</trimStackTrace>
-            <!-- End-to-end tests need a Kubernetes cluster; e2e-tests/run starts them. -->
-            <excludedGroups>e2e</excludedGroups>
+            <excludedGroups>${coxswain.tests.excluded}</excludedGroups>
             <redirectTestOutputToFile>${coxswain.tests.silent}</redirectTestOutputToFile>
             <systemPropertyVariables>
               <coxswain.root>${maven.multiModuleProjectDirectory}</coxswain.root>
@@ -451,7 +450,7 @@
             <includes>
               <include>${coxswain.tests.integration}</include>
             </includes>
-            <argLine>${coxswain.test.args}</argLine>
+            <argLine>${coxswain.test.args} ${coxswain.test.jit}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <redirectTestOutputToFile>${coxswain.tests.silent}</redirectTestOutputToFile>
             <systemPropertyVariables>
@@ -563,8 +562,6 @@
       <id>full</id>
       <properties>
         <coxswain.aot>true</coxswain.aot>
-        <coxswain.tier>full</coxswain.tier>
-        <coxswain.test.jit/>
         <coxswain.tests.integration>**/*IT.java</coxswain.tests.integration>
       </properties>
       <build>

@@ -25,6 +25,10 @@ import org.jspecify.annotations.Nullable;
 /// `coxswain-store` as a process, started by the packaged launcher. It can be started again after it has exited, and all its runs
 /// append to one log file. Thread-safe.
 public class StoreProcess implements AutoCloseable {
+  /// A test's process is too short-lived to gain from C2, or from compiling what the AOT cache's training run did.
+  private static final String CHEAP_COMPILATION =
+      "-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining";
+
   private static final String JAVA_OPTIONS = "COXSWAIN_STORE_JAVA_OPTS";
   private static final int LOG_TAIL_LINES = 30;
 
@@ -135,7 +139,7 @@ public class StoreProcess implements AutoCloseable {
   }
 
   private String javaOptions(String inherited) {
-    String compiler = productionCompiler ? "" : "-XX:TieredStopAtLevel=1";
+    String compiler = productionCompiler ? "" : CHEAP_COMPILATION;
     return String.join(" ", compiler, inherited, String.join(" ", memoryOptions)).strip();
   }
 

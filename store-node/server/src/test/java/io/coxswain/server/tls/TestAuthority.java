@@ -46,7 +46,11 @@ public final class TestAuthority {
 
   private static KeyPair keys(String algorithm) {
     try {
-      return KeyPairGenerator.getInstance(algorithm).generateKeyPair();
+      KeyPairGenerator generator = KeyPairGenerator.getInstance(algorithm);
+      if (algorithm.equals("RSA")) {
+        generator.initialize(2048); // The default size takes seconds.
+      }
+      return generator.generateKeyPair();
     } catch (GeneralSecurityException impossible) {
       throw new AssertionError(impossible);
     }

@@ -16,6 +16,7 @@ import java.util.Date;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -41,6 +42,9 @@ import org.jspecify.annotations.Nullable;
 /// @param chain the certificate and its intermediate CAs, without the root
 public record TestCertificate(List<X509Certificate> chain, PrivateKey key) {
   private static final AtomicLong SERIALS = new AtomicLong();
+
+  /// One of each size, because generating one takes many seconds.
+  private static final Map<String, KeyPair> RSA_KEYS = new ConcurrentHashMap<>();
 
   /// A P-256 certificate for 127.0.0.1 that is valid now.
   public static Builder leaf(String commonName) {
@@ -147,7 +151,7 @@ public record TestCertificate(List<X509Certificate> chain, PrivateKey key) {
 
     private TestCertificate sign(@Nullable TestCertificate issuer) {
       try {
-        KeyPair keys = keys();
+        KeyPair keys = keyType.startsWith("RSA") ? sharedKeys() : keys();
         PrivateKey signing = issuer == null ? keys.getPrivate() : issuer.key;
         var builder =
             new JcaX509v3CertificateBuilder(
@@ -184,6 +188,13 @@ public record TestCertificate(List<X509Certificate> chain, PrivateKey key) {
         case "EC" -> digest + "withECDSA";
         default -> "Ed25519";
       };
+    }
+
+    private KeyPair sharedKeys() throws GeneralSecurityException {
+      KeyPair known = RSA_KEYS.get(keyType);
+      KeyPair pair = known == null ? keys() : known;
+      RSA_KEYS.put(keyType, pair);
+      return pair;
     }
 
     private KeyPair keys() throws GeneralSecurityException {
