@@ -1,5 +1,6 @@
 package io.coxswain.certificates;
 
+import java.net.InetAddress;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.util.List;
@@ -23,6 +24,23 @@ public final class HostNames {
     String wildcard = name.contains(".") ? "*" + name.substring(name.indexOf('.')) : name;
     return alternativeNames(certificate, Set.of(DNS_NAME)).stream()
         .anyMatch(own -> own.equalsIgnoreCase(name) || own.equalsIgnoreCase(wildcard));
+  }
+
+  /// Whether the certificate is valid for a host: an IP address must be among its addresses, and a name must be covered.
+  public static boolean coversHost(X509Certificate certificate, String host) {
+    Optional<InetAddress> address = literal(host);
+    return address.isEmpty()
+        ? covers(certificate, host)
+        : alternativeNames(certificate, Set.of(IP_ADDRESS)).stream()
+            .anyMatch(own -> literal(own).equals(address));
+  }
+
+  private static Optional<InetAddress> literal(String text) {
+    try {
+      return Optional.of(InetAddress.ofLiteral(text));
+    } catch (IllegalArgumentException aName) {
+      return Optional.empty();
+    }
   }
 
   private static List<String> alternativeNames(X509Certificate certificate, Set<Object> types) {

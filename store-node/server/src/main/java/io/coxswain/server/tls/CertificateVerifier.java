@@ -68,13 +68,13 @@ final class CertificateVerifier extends X509ExtendedTrustManager {
         jdk -> {
           try {
             jdk.checkServerTrusted(chain, authType, engine);
-          } catch (CertificateException rejected) {
-            // Without the engine, the JDK checks all but the host name and the negotiated
-            // algorithms.
+          } catch (CertificateException _) {
+            // With the engine, the JDK also checks the host name, and limits the signatures of CAs
+            // to those that BoringSSL offers.
             jdk.checkServerTrusted(chain, authType);
-            throw rejected.getCause() == null
-                ? new Rejection(causes.wrongName(engine.getPeerHost()))
-                : rejected;
+            if (!HostNames.coversHost(chain[0], engine.getPeerHost())) {
+              throw new Rejection(causes.wrongName(engine.getPeerHost()));
+            }
           }
         });
   }
@@ -121,7 +121,9 @@ final class CertificateVerifier extends X509ExtendedTrustManager {
   private void requireAllowedName(RejectionCauses causes) throws Rejection {
     X509Certificate leaf = causes.chain().getFirst();
     List<String> names = settings.allowedNames();
-    if (!names.isEmpty() && names.stream().noneMatch(name -> HostNames.covers(leaf, name))) {
+    if (!names.isEmpty()
+        && names.stream()
+            .noneMatch(name -> HostNames.covers(leaf, name) || HostNames.coversHost(leaf, name))) {
       throw new Rejection(
           causes.failure(
               Kind.NOT_ALLOWED,

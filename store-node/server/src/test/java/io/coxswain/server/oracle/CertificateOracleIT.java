@@ -4,6 +4,7 @@ import static io.coxswain.server.tls.TestCertificate.authority;
 import static io.coxswain.server.tls.TestCertificate.leaf;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.ImmutableMap;
 import io.coxswain.harness.FreePorts;
 import io.coxswain.harness.Poller;
 import io.coxswain.harness.RealEtcd;
@@ -32,21 +33,31 @@ class CertificateOracleIT {
   private static final Map<String, Boolean> DIFFERENCES =
       Map.of("a key usage without digitalSignature", false, "nsCertType server", false);
 
+  /// etcd also compares a peer's names with its source address.
+  private static final Map<String, Boolean> PEER_DIFFERENCES =
+      ImmutableMap.<String, Boolean>builder()
+          .putAll(DIFFERENCES)
+          .put("a name that the root permits", true)
+          .put("a name that the intermediate permits", true)
+          .buildOrThrow();
+
   @TempDir Path directory;
   private final ClientCertificates clients = new ClientCertificates();
   private final TestCertificate good = leaf("good").signedBy(clients.root);
   private Server etcd;
   private Server ours;
 
-  private record Server(StoreProcess process, int clientPort) {}
+  private record Port(int number, String protocol) {}
+
+  private record Server(StoreProcess process, Port clients, Port peers) {}
 
   @BeforeEach
   void start() throws Exception {
     Files.writeString(directory.resolve("ca.pem"), clients.bundle());
     install(good.chainPem(), good.keyPem());
-    etcd = prepare("etcd");
+    etcd = prepare("etcd", "http/1.1");
     etcd.process.useProgram(List.of(RealEtcd.program().toString()));
-    ours = prepare("ours");
+    ours = prepare("ours", "h2");
     for (Server server : List.of(etcd, ours)) {
       server.process.start();
     }
@@ -59,10 +70,11 @@ class CertificateOracleIT {
     ours.process.close();
   }
 
-  private Server prepare(String name) {
+  private Server prepare(String name, String peerProtocol) {
+    int peerPort = FreePorts.one();
     int clientPort = FreePorts.one();
     String client = "https://127.0.0.1:" + clientPort;
-    String peer = "https://127.0.0.1:" + FreePorts.one();
+    String peer = "https://127.0.0.1:" + peerPort;
     StoreProcess process =
         new StoreProcess(
             name,
@@ -82,7 +94,7 @@ class CertificateOracleIT {
       process.addFlag(prefix + "key-file=" + directory.resolve("key.pem"));
       process.addFlag(prefix + "trusted-ca-file=" + directory.resolve("ca.pem"));
     }
-    return new Server(process, clientPort);
+    return new Server(process, new Port(clientPort, "http/1.1"), new Port(peerPort, peerProtocol));
   }
 
   private void install(String certificate, String key) throws IOException {
@@ -104,24 +116,27 @@ class CertificateOracleIT {
   private boolean serves(Server server, String version, TestCertificate expected) {
     try {
       return new TlsProbe(clients.root, good, version)
-          .get(server.clientPort)
+          .get(server.clients.number, server.clients.protocol)
           .equals(Optional.of(expected.certificate()));
     } catch (IOException | GeneralSecurityException notListeningYet) {
       return false;
     }
   }
 
-  private boolean accepts(Server server, String version, TestCertificate client) {
+  private boolean accepts(Port port, String version, TestCertificate client) {
     try {
-      return new TlsProbe(clients.root, client, version).get(server.clientPort).isPresent();
+      return new TlsProbe(clients.root, client, version)
+          .get(port.number, port.protocol)
+          .isPresent();
     } catch (IOException | GeneralSecurityException notConnected) {
       throw new AssertionError(notConnected);
     }
   }
 
   @Test
-  void clientsAreAcceptedAsByEtcdAndRejectionsAreExplained() throws Exception {
-    requireSameVerdicts();
+  void clientsAndPeersAreAcceptedAsByEtcdAndRejectionsAreExplained() throws Exception {
+    requireSameVerdicts(ours.clients, etcd.clients, DIFFERENCES);
+    requireSameVerdicts(ours.peers, etcd.peers, PEER_DIFFERENCES);
     assertThat(ours.process.log())
         .contains(
             "the certificate expired at",
@@ -134,31 +149,33 @@ class CertificateOracleIT {
     for (String type : List.of("secp521r1", "Ed25519")) {
       TestCertificate client = leaf(type).key(type).signedBy(clients.root);
       for (String version : VERSIONS) {
-        assertThat(accepts(etcd, version, client)).as("etcd, %s, %s", type, version).isTrue();
+        assertThat(accepts(etcd.clients, version, client))
+            .as("etcd, %s, %s", type, version)
+            .isTrue();
         // The first attempt may fail, and the member learns of that later than the client.
         new Poller(List.of(ours.process))
             .until(
                 "%s to be accepted over %s".formatted(type, version),
-                () -> accepts(ours, version, client));
+                () -> accepts(ours.clients, version, client));
       }
     }
     // Those keys have made the member use the JDK's TLS instead of BoringSSL.
-    requireSameVerdicts();
+    requireSameVerdicts(ours.clients, etcd.clients, DIFFERENCES);
   }
 
-  private void requireSameVerdicts() {
+  private void requireSameVerdicts(Port own, Port theirs, Map<String, Boolean> known) {
     for (String version : VERSIONS) {
       Map<String, Boolean> differences = new TreeMap<>();
       Map<String, Boolean> verdicts = new TreeMap<>();
       for (var client : clients.cases.entrySet()) {
-        boolean accepted = accepts(ours, version, client.getValue());
+        boolean accepted = accepts(own, version, client.getValue());
         verdicts.put(client.getKey(), accepted);
-        if (accepted != accepts(etcd, version, client.getValue())) {
+        if (accepted != accepts(theirs, version, client.getValue())) {
           differences.put(client.getKey(), accepted);
         }
       }
       assertThat(verdicts).containsEntry("secp256r1", true).containsEntry("an expired root", false);
-      assertThat(differences).as(version).containsExactlyInAnyOrderEntriesOf(DIFFERENCES);
+      assertThat(differences).as(version).containsExactlyInAnyOrderEntriesOf(known);
     }
   }
 
