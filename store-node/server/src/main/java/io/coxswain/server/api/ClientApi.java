@@ -86,13 +86,16 @@ public final class ClientApi {
     TxnAnswers txns =
         new TxnAnswers(backend.kv(), new Headers(backend.facts(), backend.kv()), answers, loops);
     WritePipeline pipeline = new WritePipeline(access, quota, txns, writes);
+    RememberedHashes hashes = new RememberedHashes(backend.hashes(), backend.facts());
     List<ServerServiceDefinition> plain =
         Stream.<BindableService>of(
                 new KvService(backend, access, writes, pipeline, txns, replies, limits, answers),
                 new WatchService(backend, access, limits, measuring.clock()),
                 new LeaseService(backend, access, writes, pipeline, replies, randomness, answers),
                 new ClusterService(backend, replies),
-                new MaintenanceService(backend, writes, replies),
+                () ->
+                    ServerInterceptors.intercept(
+                        new MaintenanceService(backend, hashes, writes, replies), hashes),
                 new AuthService(
                     backend, access, writes, replies, new WholeAnswers(answers, loops), metrics),
                 new HealthStatusManager().getHealthService())

@@ -50,10 +50,10 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
   private final Headers headers;
   private final Replies replies;
 
-  MaintenanceService(ApiBackend backend, Writes writes, Replies replies) {
+  MaintenanceService(ApiBackend backend, Hashes hashes, Writes writes, Replies replies) {
     this.facts = backend.facts();
     this.leadership = backend.leadership();
-    this.hashes = backend.hashes();
+    this.hashes = hashes;
     this.exports = backend.exports();
     this.writes = writes;
     this.headers = new Headers(backend.facts(), backend.kv());

@@ -1,6 +1,7 @@
 package io.coxswain.server.contract;
 
 import io.coxswain.api.etcd.AlarmMember;
+import io.coxswain.server.version.FeatureLevel;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -17,6 +18,8 @@ public interface MemberFacts {
   long leaderId();
 
   boolean isLearner();
+
+  FeatureLevel featureLevel();
 
   long committedIndex();
 

@@ -5,6 +5,7 @@ import io.coxswain.server.consensus.ConsensusLoop;
 import io.coxswain.server.contract.MemberFacts;
 import io.coxswain.server.monitor.DiskSpaceMonitor;
 import io.coxswain.server.state.AppliedState;
+import io.coxswain.server.version.FeatureLevel;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -33,6 +34,11 @@ record NodeFacts(
   @Override
   public boolean isLearner() {
     return consensus.view().learner();
+  }
+
+  @Override
+  public FeatureLevel featureLevel() {
+    return state.standing().features().level();
   }
 
   @Override

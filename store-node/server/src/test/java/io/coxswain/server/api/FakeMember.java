@@ -17,6 +17,7 @@ import io.coxswain.api.etcd.PutResponse;
 import io.coxswain.api.etcd.RangeResponse;
 import io.coxswain.api.etcd.TxnResponse;
 import io.coxswain.api.mvcc.KeyValue;
+import io.coxswain.api.walpb.Snapshot;
 import io.coxswain.server.api.backend.ApiBackend;
 import io.coxswain.server.auth.AuthReads;
 import io.coxswain.server.auth.AuthStore;
@@ -28,23 +29,33 @@ import io.coxswain.server.contract.Hashes;
 import io.coxswain.server.contract.Leadership;
 import io.coxswain.server.contract.MemberFacts;
 import io.coxswain.server.contract.Membership;
+import io.coxswain.server.contract.Membership.Change;
+import io.coxswain.server.contract.Membership.Member;
+import io.coxswain.server.contract.Membership.Result;
 import io.coxswain.server.contract.Proposals;
+import io.coxswain.server.contract.Proposals.Applied;
 import io.coxswain.server.contract.Reads;
 import io.coxswain.server.contract.RequestFailed;
 import io.coxswain.server.contract.RequestKind;
 import io.coxswain.server.lease.LeaseReads;
+import io.coxswain.server.lease.LeaseReads.TimeToLive;
 import io.coxswain.server.memory.Ledger;
 import io.coxswain.server.memory.MemoryPlan;
 import io.coxswain.server.mvcc.HashAnswer;
 import io.coxswain.server.mvcc.KvReads;
+import io.coxswain.server.mvcc.KvReads.AnswerTooLarge;
+import io.coxswain.server.mvcc.KvReads.RevisionCompacted;
+import io.coxswain.server.mvcc.KvReads.RevisionInFuture;
 import io.coxswain.server.mvcc.RangeAnswer;
 import io.coxswain.server.mvcc.RangeQuery;
 import io.coxswain.server.mvcc.RangeScan;
 import io.coxswain.server.mvcc.ReadCost;
 import io.coxswain.server.platform.SystemClock;
+import io.coxswain.server.version.FeatureLevel;
 import io.coxswain.server.watch.WatchHub;
 import io.coxswain.server.watch.WatchOutlet;
 import io.coxswain.server.watch.WatchStream;
+import io.coxswain.server.watch.WatchStream.WatchSpec;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -82,6 +93,11 @@ public final class FakeMember
 
   public volatile long leaderId = MEMBER_ID;
   public volatile boolean learner;
+  volatile FeatureLevel level = FeatureLevel.HIGHEST;
+
+  /// The compacted revision that hashes report and depend on.
+  volatile long hashedUnder = -1;
+
   public volatile long sizeBytes;
   public volatile long quotaBytes;
   public volatile boolean diskLow;
@@ -349,7 +365,8 @@ public final class FakeMember
 
   @Override
   public CompletableFuture<HashAnswer> hashKv(long upTo) {
-    return CompletableFuture.completedFuture(new HashAnswer(0x8000_0001, -1, upTo, revision));
+    return CompletableFuture.completedFuture(
+        new HashAnswer(0x8000_0002 + (int) hashedUnder, hashedUnder, upTo, revision));
   }
 
   @Override
@@ -385,6 +402,11 @@ public final class FakeMember
   @Override
   public boolean isLearner() {
     return learner;
+  }
+
+  @Override
+  public FeatureLevel featureLevel() {
+    return level;
   }
 
   @Override

@@ -35,9 +35,11 @@ import io.coxswain.api.etcd.SnapshotRequest;
 import io.coxswain.api.etcd.SnapshotResponse;
 import io.coxswain.api.etcd.StatusRequest;
 import io.coxswain.api.etcd.StatusResponse;
+import io.coxswain.api.header.FreshHash;
 import io.coxswain.server.contract.Membership.Change;
 import io.coxswain.server.contract.RequestFailed;
 import io.coxswain.server.lease.LeaseReads.TimeToLive;
+import io.coxswain.server.version.FeatureLevel;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import java.util.Base64;
@@ -271,6 +273,25 @@ class OtherServicesTest {
     assertThat(answer.only().getHashRevision()).isEqualTo(5);
     assertThat(answer.only().getCompactRevision()).isEqualTo(-1);
     assertThat(answer.only().getHeader().getRevision()).isEqualTo(8);
+  }
+
+  @Test
+  void aHashOutlivesItsCompactionExceptForBackupAgents() {
+    server.member.revision = 8;
+    HashKVResponse before = hashOfRevision5(maintenance);
+    server.member.hashedUnder = 5;
+    assertThat(hashOfRevision5(maintenance)).isEqualTo(before);
+
+    var agent = maintenance.withInterceptors(FreshHash.interceptor());
+    assertThat(hashOfRevision5(agent).getCompactRevision()).isEqualTo(5);
+    server.member.level = FeatureLevel.ONE;
+    assertThat(hashOfRevision5(maintenance)).isEqualTo(hashOfRevision5(agent));
+  }
+
+  private static HashKVResponse hashOfRevision5(MaintenanceGrpc.MaintenanceStub client) {
+    Caught<HashKVRequest, HashKVResponse> response = Caught.all();
+    client.hashKV(HashKVRequest.newBuilder().setRevision(5).build(), response);
+    return response.only();
   }
 
   @Test

@@ -21,6 +21,8 @@ import io.coxswain.api.etcd.TxnRequest;
 import io.coxswain.api.etcd.TxnResponse;
 import io.coxswain.api.etcd.WatchCreateRequest;
 import io.coxswain.api.etcd.WatchRequest;
+import io.coxswain.harness.Poller;
+import io.coxswain.harness.StoreContent;
 import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
 import io.grpc.StatusRuntimeException;
@@ -161,6 +163,30 @@ class EtcdOracleIT {
                 .setMemberID(self(side))
                 .build());
         Sides.call(side, KVGrpc.getPutMethod(), put(0));
+      }
+      assertThat(sides.differences()).isEmpty();
+    }
+  }
+
+  @Test
+  void theHashOfADeletionOutlivesItsCompaction() throws Exception {
+    try (Sides sides = new Sides(directory)) {
+      new Poller(List.of())
+          .until(
+              "the highest feature level", () -> new StoreContent(sides.ours).featureLevel() > 1);
+      for (String line :
+          List.of(
+              "Put key: 'k' value: 'v'",
+              "Put key: 'k' value: 'w'",
+              "DeleteRange key: 'k'",
+              "HashKV revision: 4",
+              "Compact revision: 4 physical: true",
+              "HashKV revision: 4",
+              "HashKV",
+              "Put key: 'k' value: 'x'",
+              "HashKV revision: 4",
+              "HashKV revision: 3")) {
+        ask(sides, line);
       }
       assertThat(sides.differences()).isEmpty();
     }

@@ -6,6 +6,7 @@ import io.coxswain.api.backup.ReadLogResponse;
 import io.coxswain.api.etcd.HashKVRequest;
 import io.coxswain.api.etcd.HashKVResponse;
 import io.coxswain.api.etcd.MaintenanceGrpc;
+import io.coxswain.api.header.FreshHash;
 import io.coxswain.client.Connection;
 import io.coxswain.client.Endpoints;
 import io.grpc.ManagedChannel;
@@ -149,6 +150,7 @@ public final class GrpcSource implements Source, AutoCloseable {
       return new Hash(
           choice.answer().getAppliedIndex(),
           MaintenanceGrpc.newBlockingStub(choice.member())
+              .withInterceptors(FreshHash.interceptor())
               .withDeadlineAfter(HASH_MAX)
               .hashKV(
                   HashKVRequest.newBuilder().setRevision(choice.answer().getRevision()).build()));
@@ -164,6 +166,7 @@ public final class GrpcSource implements Source, AutoCloseable {
       // Both at once: a compaction between them would make the hashes incomparable.
       Future<HashKVResponse> hash =
           MaintenanceGrpc.newFutureStub(choice.member())
+              .withInterceptors(FreshHash.interceptor())
               .hashKV(
                   HashKVRequest.newBuilder().setRevision(choice.answer().getRevision()).build());
       Connection.saveSnapshot(choice.member(), file);

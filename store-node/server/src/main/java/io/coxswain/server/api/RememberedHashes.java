@@ -1,0 +1,64 @@
+package io.coxswain.server.api;
+
+import io.coxswain.api.header.FreshHash;
+import io.coxswain.server.contract.Hashes;
+import io.coxswain.server.contract.MemberFacts;
+import io.coxswain.server.mvcc.HashAnswer;
+import io.coxswain.server.version.FeatureLevel;
+import io.grpc.Context;
+import io.grpc.Contexts;
+import io.grpc.Metadata;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerInterceptor;
+import java.util.LinkedHashMap;
+import java.util.SequencedMap;
+import java.util.concurrent.CompletableFuture;
+
+/// Keeps a client's hash of a revision valid once that revision is compacted, as etcd does. etcd hashes all data in every compaction.
+/// A sweep here reads only what has changed, so this class remembers the hashes that clients have requested instead.
+///
+/// Backup agents compare the hash with a snapshot's, and send [FreshHash]. Those of feature level 1 do not, so nothing is remembered
+/// at that level.
+final class RememberedHashes implements Hashes, ServerInterceptor {
+  private static final int REMEMBERED_MAX = 10;
+  private static final Context.Key<Boolean> FRESH = Context.keyWithDefault("fresh hash", false);
+
+  private final Hashes computed;
+  private final MemberFacts facts;
+  private final SequencedMap<Long, HashAnswer> byRevision = new LinkedHashMap<>();
+
+  RememberedHashes(Hashes computed, MemberFacts facts) {
+    this.computed = computed;
+    this.facts = facts;
+  }
+
+  @Override
+  public <Q, R> ServerCall.Listener<Q> interceptCall(
+      ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
+    return headers.containsKey(FreshHash.HEADER)
+        ? Contexts.interceptCall(Context.current().withValue(FRESH, true), call, headers, next)
+        : next.startCall(call, headers);
+  }
+
+  @Override
+  public CompletableFuture<HashAnswer> hashKv(long revision) {
+    CompletableFuture<HashAnswer> fresh = computed.hashKv(revision);
+    return FRESH.get() || facts.featureLevel().isBelow(FeatureLevel.TWO)
+        ? fresh
+        : fresh.thenApply(hash -> rememberOrRecall(revision, hash));
+  }
+
+  private synchronized HashAnswer rememberOrRecall(long requested, HashAnswer fresh) {
+    if (fresh.compactRevision() < fresh.hashRevision()) {
+      byRevision.putLast(fresh.hashRevision(), fresh);
+      if (byRevision.size() > REMEMBERED_MAX) {
+        byRevision.pollFirstEntry();
+      }
+      return fresh;
+    }
+    HashAnswer known = byRevision.getOrDefault(requested, fresh);
+    return new HashAnswer(
+        known.hash(), known.compactRevision(), known.hashRevision(), fresh.currentRevision());
+  }
+}
