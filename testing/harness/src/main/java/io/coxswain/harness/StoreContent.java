@@ -117,14 +117,20 @@ public record StoreContent(Channel channel) {
 
   /// The IDs, the member list and the feature level, which a data directory keeps and a backup does not.
   public List<String> cluster() {
+    List<String> lines = members();
+    lines.set(0, lines.getFirst() + " feature-level=" + featureLevel());
+    return lines;
+  }
+
+  /// The IDs and the member list, which etcd also reports.
+  public List<String> members() {
     MemberListResponse list =
         timed(ClusterGrpc.newBlockingStub(channel))
             .memberList(MemberListRequest.newBuilder().setLinearizable(true).build());
     List<String> lines = new ArrayList<>();
     lines.add(
-        "cluster %x member=%x feature-level=%d"
-            .formatted(
-                list.getHeader().getClusterId(), list.getHeader().getMemberId(), featureLevel()));
+        "cluster %x member=%x"
+            .formatted(list.getHeader().getClusterId(), list.getHeader().getMemberId()));
     for (Member member : list.getMembersList()) {
       lines.add(
           "member %x name=%s learner=%b peer-urls=%s"

@@ -16,7 +16,7 @@ import java.util.TreeSet;
 
 /// The alarms that are raised, in the `ALARM` family under member id (8 bytes) and alarm number (4 bytes).
 /// Changed by the applier; [#raised()] may be asked by any thread.
-final class AlarmStore {
+public final class AlarmStore {
   private static final Comparator<AlarmMember> ORDER =
       Comparator.comparingInt(AlarmMember::getAlarmValue)
           .thenComparing(AlarmMember::getMemberID, Long::compareUnsigned);
@@ -86,7 +86,8 @@ final class AlarmStore {
     return AlarmResponse.newBuilder().addAllAlarms(answer).build();
   }
 
-  static void put(StateStore.Batch batch, AlarmMember alarm) {
+  /// Raises an alarm in a store that is not open yet.
+  public static void put(StateStore.Batch batch, AlarmMember alarm) {
     batch.put(Family.ALARM, keyOf(alarm), NOTHING);
   }
 

@@ -65,8 +65,16 @@ final class LeaseCommands {
   /// Half as much again as an election takes: a shorter lease could end while there is no leader to
   /// renew it at.
   static long ttlSecondsMin(Timing timing) {
-    long electionNanos =
-        timing.epoch() == 0 ? ELECTION_NANOS_BEFORE_TIMING : timing.electionNanos();
+    return timing.epoch() == 0
+        ? ttlSecondsMinBeforeTiming()
+        : ttlSecondsMin(timing.electionNanos());
+  }
+
+  static long ttlSecondsMinBeforeTiming() {
+    return ttlSecondsMin(ELECTION_NANOS_BEFORE_TIMING);
+  }
+
+  static long ttlSecondsMin(long electionNanos) {
     return Math.ceilDiv(electionNanos * 3, 2 * NANOS);
   }
 }

@@ -65,7 +65,7 @@ record Request(long proposer, long requestId, Caller caller, Command command) {
   /// Who waits for a result.
   record Origin(long proposer, long requestId) {}
 
-  private static InternalRaftRequest parse(Bytes bytes, long index) {
+  static InternalRaftRequest parse(Bytes bytes, long index) {
     CodedInputStream input = UnsafeByteOperations.unsafeWrap(bytes.unwrap()).newCodedInput();
     input.enableAliasing(true);
     input.setRecursionLimit(DEPTH_MAX);

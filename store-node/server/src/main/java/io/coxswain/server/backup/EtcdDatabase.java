@@ -1,55 +1,122 @@
 package io.coxswain.server.backup;
 
+import com.google.common.primitives.Longs;
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.coxswain.api.etcd.AlarmMember;
 import io.coxswain.raft.Bytes;
 import io.coxswain.server.bbolt.BoltReader;
+import io.coxswain.server.bbolt.BucketEntry;
 import io.coxswain.server.bbolt.MalformedFile;
-import io.coxswain.server.membership.ConfigChangeContext;
+import io.coxswain.server.contract.Membership.Member;
+import io.coxswain.server.membership.EtcdMembership;
+import io.coxswain.server.membership.MemberList;
 import io.coxswain.server.world.Disk;
 import java.io.IOException;
 import java.security.MessageDigest;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
-/// The file `member/snap/db` of a data directory of etcd.
-///
-/// @param content its checksum covers the keys, leases and users, so it is the same on all members that hold the same data
-public record EtcdDatabase(SnapshotFile content, List<ConfigChangeContext> members) {
-  private static final List<String> DATA =
-      List.of(
-          EtcdSchema.AUTH, EtcdSchema.ROLES, EtcdSchema.USERS, EtcdSchema.LEASE, EtcdSchema.KEY);
+/// The file `member/snap/db` of a data directory of etcd. Every method throws [MalformedFile] if the file is damaged.
+public final class EtcdDatabase {
+  private final Disk.File file;
+  private final BoltReader buckets;
+  private final Map<String, ByteString> meta = new HashMap<>();
 
-  /// Reads all data once.
-  ///
-  /// @throws MalformedFile if the file is damaged
-  public static EtcdDatabase open(Disk.File file) throws IOException {
-    Set<String> wanted = new HashSet<>(DATA);
-    wanted.add(EtcdSchema.MEMBERS);
-    BoltReader buckets = new BoltReader(file, wanted);
+  public EtcdDatabase(Disk.File file) throws IOException {
+    this.file = file;
+    this.buckets =
+        new BoltReader(
+            file,
+            Set.of(
+                EtcdSchema.META, EtcdSchema.MEMBERS, EtcdSchema.REMOVED_MEMBERS, EtcdSchema.ALARM));
+    buckets.visit(
+        EtcdSchema.META, (entry, _) -> meta.put(entry.key().toStringUtf8(), entry.value()));
+  }
+
+  /// The last Raft log entry that the database holds, or 0.
+  public long appliedIndex() throws MalformedFile {
+    return number(EtcdSchema.APPLIED_INDEX);
+  }
+
+  /// The term of that entry. etcd 3.4 does not record it, which gives 0.
+  public long appliedTerm() throws MalformedFile {
+    return number(EtcdSchema.TERM);
+  }
+
+  /// From 3.6 on, etcd runs by the member list in its database. Those releases also record a storage version.
+  public boolean isMemberListAuthoritative() {
+    return meta.containsKey(EtcdSchema.STORAGE_VERSION);
+  }
+
+  /// Its index is the applied index, because etcd does not record that of the last change.
+  public MemberList members() throws IOException {
+    List<Member> members =
+        decode(
+            EtcdSchema.MEMBERS,
+            entry -> EtcdMembership.decode(idOf(entry), Bytes.wrap(entry.value().toByteArray())));
+    List<Long> removed = decode(EtcdSchema.REMOVED_MEMBERS, EtcdDatabase::idOf);
+    return new MemberList(appliedIndex(), members, Set.copyOf(removed));
+  }
+
+  public List<AlarmMember> alarms() throws IOException {
+    return decode(EtcdSchema.ALARM, entry -> AlarmMember.parseFrom(entry.key()));
+  }
+
+  /// The keys, leases and users.
+  public BoltReader data() throws IOException {
+    return SnapshotFile.bucketsOf(file);
+  }
+
+  /// Reads all data for a checksum that leaves out what differs between members with the same data.
+  public SnapshotFile asSnapshot() throws IOException {
+    BoltReader data = data();
     MessageDigest digest = EtcdSchema.sha256();
-    for (String bucket : DATA) {
-      buckets.visit(
+    for (String bucket : EtcdSchema.DATA_BUCKETS) {
+      data.visit(
           bucket,
           (entry, _) -> {
             digest.update(entry.key().asReadOnlyByteBuffer());
             digest.update(entry.value().asReadOnlyByteBuffer());
           });
     }
-    List<ConfigChangeContext> members = new ArrayList<>();
+    digest.update(
+        meta.getOrDefault(EtcdSchema.SCHEDULED_COMPACTION, ByteString.EMPTY).toByteArray());
+    return new SnapshotFile(data, HexFormat.of().formatHex(digest.digest()));
+  }
+
+  private long number(String key) throws MalformedFile {
+    ByteString value = meta.getOrDefault(key, EtcdSchema.number(0));
+    if (value.size() != Long.BYTES) {
+      throw new MalformedFile(0, key + " in its bucket meta is not a number");
+    }
+    return Longs.fromByteArray(value.toByteArray());
+  }
+
+  private static long idOf(BucketEntry entry) {
+    return Long.parseUnsignedLong(entry.key().toStringUtf8(), 16);
+  }
+
+  private interface Decoder<T> {
+    T decode(BucketEntry entry) throws InvalidProtocolBufferException;
+  }
+
+  private <T> List<T> decode(String bucket, Decoder<T> decoder) throws IOException {
+    List<T> all = new ArrayList<>();
     buckets.visit(
-        EtcdSchema.MEMBERS,
+        bucket,
         (entry, offset) -> {
           try {
-            long id = Long.parseUnsignedLong(entry.key().toStringUtf8(), 16);
-            members.add(ConfigChangeContext.decode(id, Bytes.wrap(entry.value().toByteArray())));
-          } catch (IllegalArgumentException wrong) {
-            throw new MalformedFile(offset, "an entry in its bucket members is invalid");
+            all.add(decoder.decode(entry));
+          } catch (IllegalArgumentException | InvalidProtocolBufferException _) {
+            throw new MalformedFile(
+                offset, "an entry in its bucket %s is invalid".formatted(bucket));
           }
         });
-    return new EtcdDatabase(
-        new SnapshotFile(SnapshotFile.bucketsOf(file), HexFormat.of().formatHex(digest.digest())),
-        List.copyOf(members));
+    return all;
   }
 }

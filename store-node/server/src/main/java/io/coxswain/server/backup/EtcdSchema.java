@@ -4,27 +4,36 @@ import com.google.protobuf.ByteString;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.List;
 
 /// Buckets and keys of etcd's database (`server/storage/schema`). Numbers are 8 bytes, big-endian.
 ///
 /// | bucket | key | value |
 /// |---|---|---|
+/// | `alarm` | `etcdserverpb.AlarmMember` | |
 /// | `auth` | `authEnabled`, `authRevision` | one byte; a number |
 /// | `authRoles`, `authUsers` | name | `authpb.Role`, `authpb.User` |
 /// | `key` | revision | `mvccpb.KeyValue` |
 /// | `lease` | id | `leasepb.Lease` |
-/// | `members` | id in hex | JSON; read only from a directory of `etcdutl` |
+/// | `members` | id in hex | JSON |
+/// | `members_removed` | id in hex | |
 /// | `meta` | see below | |
 ///
-/// `alarm` and `cluster` are left out both ways: an alarm names a member that is gone, and etcd 3.6 would refuse the cluster version 3.7.
+/// Only [EtcdDatabase] reads the members and alarms: in a snapshot they name members that are gone. `cluster` is left out both ways,
+/// because etcd 3.6 would refuse the cluster version 3.7.
 final class EtcdSchema {
+  static final String ALARM = "alarm";
   static final String AUTH = "auth";
   static final String ROLES = "authRoles";
   static final String USERS = "authUsers";
   static final String KEY = "key";
   static final String LEASE = "lease";
   static final String MEMBERS = "members";
+  static final String REMOVED_MEMBERS = "members_removed";
   static final String META = "meta";
+
+  /// The buckets that a snapshot carries over to a new cluster.
+  static final List<String> DATA_BUCKETS = List.of(AUTH, ROLES, USERS, LEASE, KEY);
 
   static final String AUTH_ENABLED = "authEnabled";
   static final String AUTH_REVISION = "authRevision";

@@ -6,6 +6,7 @@ import io.coxswain.server.world.Disk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.Set;
 
@@ -49,16 +50,9 @@ public record SnapshotFile(BoltReader buckets, String sha256) {
   }
 
   static BoltReader bucketsOf(Disk.File file) throws IOException {
-    BoltReader buckets =
-        new BoltReader(
-            file,
-            Set.of(
-                EtcdSchema.AUTH,
-                EtcdSchema.ROLES,
-                EtcdSchema.USERS,
-                EtcdSchema.KEY,
-                EtcdSchema.LEASE,
-                EtcdSchema.META));
+    Set<String> wanted = new HashSet<>(EtcdSchema.DATA_BUCKETS);
+    wanted.add(EtcdSchema.META);
+    BoltReader buckets = new BoltReader(file, wanted);
     if (!buckets.has(EtcdSchema.KEY) || !buckets.has(EtcdSchema.META)) {
       throw new MalformedFile(
           0, "it is not an etcd database: the bbolt buckets key and meta are missing");

@@ -22,6 +22,7 @@ import io.coxswain.server.world.StateStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteOrder;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /// Fills an empty state store with the keys, history, leases, users and roles of a snapshot file.
@@ -34,6 +35,7 @@ public final class SnapshotImport {
   private final BoltReader buckets;
   private final StateStore store;
   private final MemoryPlan memory;
+  private final UnaryOperator<Lease> adjustLease;
   private final LeaseStore leases;
   private final StoredAuth auth = new StoredAuth();
   private StateStore.Batch batch;
@@ -56,8 +58,10 @@ public final class SnapshotImport {
       long appliedIndex,
       ReplayStart start) {}
 
-  private SnapshotImport(SnapshotFile file, StateStore store, MemoryPlan memory) {
-    this.buckets = file.buckets();
+  private SnapshotImport(
+      BoltReader buckets, StateStore store, MemoryPlan memory, UnaryOperator<Lease> adjustLease) {
+    this.buckets = buckets;
+    this.adjustLease = adjustLease;
     this.store = store;
     this.memory = memory;
     this.leases = new LeaseStore(() -> {}, memory);
@@ -71,13 +75,23 @@ public final class SnapshotImport {
   /// @throws StoreFault `RESTORE_REFUSED` if a member with this memory could not hold it, `FORMAT_TOO_NEW` if a newer version wrote it
   public static Summary run(SnapshotFile file, StateStore store, MemoryPlan memory, long bump)
       throws IOException {
-    SnapshotImport work = new SnapshotImport(file, store, memory);
+    return new SnapshotImport(file.buckets(), store, memory, UnaryOperator.identity()).run(bump);
+  }
+
+  /// The same for the database of an etcd member, with a change to each lease.
+  public static Summary run(
+      BoltReader buckets, StateStore store, MemoryPlan memory, UnaryOperator<Lease> adjustLease)
+      throws IOException {
+    return new SnapshotImport(buckets, store, memory, adjustLease).run(0);
+  }
+
+  private Summary run(long bump) throws IOException {
     try {
-      return work.readAll(bump);
+      return readAll(bump);
     } catch (UncheckedIOException failed) {
       throw failed.getCause();
     } finally {
-      work.batch.close();
+      batch.close();
     }
   }
 
@@ -194,7 +208,7 @@ public final class SnapshotImport {
   }
 
   private void takeLease(BucketEntry entry) throws InvalidProtocolBufferException {
-    Lease lease = Lease.parseFrom(entry.value());
+    Lease lease = adjustLease.apply(Lease.parseFrom(entry.value()));
     long seconds = Math.clamp(lease.getTTL(), 1, LeaseStore.TTL_SECONDS_MAX);
     leases.grant(batch, lease.getID(), seconds);
     leases.checkpoint(batch, lease.getID(), Math.clamp(lease.getRemainingTTL(), 0, seconds));

@@ -82,8 +82,8 @@ final class RepeatedRecall {
             .anyMatch(cause -> String.valueOf(cause.getMessage()).contains("485454502f"));
     return http1
         ? "it responds with HTTP/1.1, as a member of etcd does. Coxswain and etcd cannot be mixed"
-            + " in one cluster: remove this member there, then import the data live or restore a"
-            + " snapshot (docs/migrate-from-etcd.md)"
+            + " in one cluster: remove this member there, then swap all members at once, import"
+            + " the data live or restore a snapshot (docs/migrate-from-etcd.md)"
         : String.valueOf(status.getDescription());
   }
 

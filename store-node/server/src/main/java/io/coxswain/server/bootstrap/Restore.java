@@ -91,7 +91,7 @@ public final class Restore {
   /// @throws StoreFault `RESTORE_REFUSED` if the directory holds a member
   /// @throws IOException also if the file is malformed
   public Restored run(Request request) throws IOException {
-    begin();
+    begin(disk);
     SnapshotFile file = request.source().open();
     NewCluster cluster =
         NewCluster.of(
@@ -118,10 +118,8 @@ public final class Restore {
       }
       writeLog(identity, cluster, found(store, cluster));
     }
-    new FormatFile(disk).raiseTo(initialLevel(content.start()));
     DirectoryIds.registerFounders(disk, cluster);
-    disk.delete(DataLayout.RESTORING);
-    disk.syncDirectory("");
+    finish(disk, initialLevel(content.start()));
     return new Restored(identity, content, locked);
   }
 
@@ -149,7 +147,15 @@ public final class Restore {
     };
   }
 
-  private void begin() throws IOException {
+  /// Records the format, and marks the directory as complete.
+  static void finish(Disk disk, FeatureLevel level) throws IOException {
+    new FormatFile(disk).raiseTo(level);
+    disk.delete(DataLayout.RESTORING);
+    disk.syncDirectory("");
+  }
+
+  /// Marks the directory as incomplete, and removes what an interrupted attempt has left.
+  static void begin(Disk disk) throws IOException {
     if (disk.exists(DataLayout.MEMBER) && !disk.exists(DataLayout.RESTORING)) {
       throw new StoreFault(
           FaultCode.RESTORE_REFUSED,

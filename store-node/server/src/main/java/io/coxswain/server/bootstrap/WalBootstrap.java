@@ -22,16 +22,18 @@ public final class WalBootstrap {
 
   /// Whether this data directory ever held a log of ours.
   ///
-  /// @throws StoreFault `DATA_DIR_FOREIGN` if it is an etcd member's, whose log has the same name and format; `RESTORE_UNFINISHED` if it holds a part of a snapshot
+  /// @throws StoreFault `DATA_DIR_FOREIGN` if it has files of etcd that were not converted; `RESTORE_UNFINISHED` if it holds a part of a snapshot
   boolean exists() throws IOException {
     if (disk.exists(
         disk.exists(DataLayout.CONVERTED) ? DataLayout.ETCD_DATABASE : DataLayout.ETCD_SNAP)) {
       throw new StoreFault(
           FaultCode.DATA_DIR_FOREIGN,
           "The data directory cannot be used",
-          "it belongs to an etcd member that has run: it contains " + DataLayout.ETCD_SNAP,
-          "etcd's files are unchanged. To migrate the data, restore a snapshot of etcd into another"
-              + " directory, or member/snap/db with coxswain-store restore --skip-hash-check.");
+          "it has etcd's directory %s, but not both its database and its WAL"
+              .formatted(DataLayout.ETCD_SNAP),
+          "etcd's files are unchanged. If etcd ran with --wal-dir, pass the same flag. If the WAL"
+              + " is lost, restore member/snap/db into another directory with coxswain-store"
+              + " restore --skip-hash-check.");
     }
     if (disk.exists(DataLayout.RESTORING)) {
       throw new StoreFault(

@@ -46,7 +46,8 @@ public final class WalDirectory {
     if (log.list("").stream().anyMatch(name -> name.endsWith(".wal"))) {
       throw mismatch(
           path + " contains WAL segments in etcd's layout",
-          "Set --wal-dir to an empty directory. Coxswain keeps its WAL in the subdirectory wal.");
+          "To take over from etcd, set --data-dir to etcd's data directory. Otherwise, set"
+              + " --wal-dir to an empty directory.");
     }
     Disk both = new SplitDisk(data, log);
     if (both.exists(DataLayout.WAL) || both.exists(DataLayout.WAL_RECOVERED)) {
@@ -62,6 +63,11 @@ public final class WalDirectory {
       }
     }
     return both;
+  }
+
+  /// Forgets the data directory that a `--wal-dir` belonged to.
+  static void unpair(Disk log) throws IOException {
+    file(log).delete();
   }
 
   private static void refuseForeignLog(Disk data, Disk log, String path) throws IOException {

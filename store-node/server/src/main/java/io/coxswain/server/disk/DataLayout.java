@@ -7,6 +7,7 @@ package io.coxswain.server.disk;
 /// staged/NAME/              a restored data directory that waits for --take-staged
 /// staging/LOCK              held while a restore is staged or taken
 /// replaced/NAME/            the data directory that it has replaced; never removed
+/// proxy                     keeps etcd out while its files are replaced
 /// pairing                   names the --wal-dir, which then holds wal* and reserve in the place of `member`
 /// member/
 ///   format                  the data format; absent in formats 1 and 2
@@ -40,8 +41,8 @@ public final class DataLayout {
   public static final String OUTGOING = MEMBER + "/outgoing";
   static final String RESERVE = MEMBER + "/reserve";
 
-  /// The only segment of a WAL that `etcdutl` has written.
-  public static final String FIRST_WAL_SEGMENT = WAL + "/0000000000000000-0000000000000000.wal";
+  /// etcd does not start in a data directory that has this name.
+  public static final String ETCD_FENCE = "proxy";
 
   /// A directory of etcd's, or a file beside [#CONVERTED].
   public static final String ETCD_SNAP = MEMBER + "/snap";

@@ -8,7 +8,7 @@ public enum FaultCode {
   APPLY_FAILED,
   /// The data are of a cluster that lost its quorum, and another member goes on alone from it.
   CLUSTER_GIVEN_UP,
-  /// The data directory belongs to a member of etcd.
+  /// The data directory belongs to etcd, and cannot be converted.
   DATA_DIR_FOREIGN,
   /// Another process owns the data directory.
   DATA_DIR_IN_USE,

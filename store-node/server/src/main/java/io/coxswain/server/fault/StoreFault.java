@@ -10,6 +10,7 @@ public final class StoreFault extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   private final FaultCode code;
+  private final String because;
 
   /// @param happened a clause without a full stop
   /// @param because a clause that fits after "because", without a full stop
@@ -24,9 +25,15 @@ public final class StoreFault extends RuntimeException {
     requireNonNull(code, "code is null");
     super("%s, because %s. %s [%s]".formatted(happened, because, remedy, code), cause);
     this.code = code;
+    this.because = because;
   }
 
   public FaultCode code() {
     return code;
+  }
+
+  /// The cause alone, for a caller that has another remedy.
+  public String because() {
+    return because;
   }
 }

@@ -75,22 +75,29 @@ public record ConfigChangeContext(
     if (bytes.size() == 0) {
       return new ConfigChangeContext(memberId, List.of(), false, "", false, 0, 0);
     }
-    JsonNode root;
-    try {
-      root = JSON.readTree(bytes.unwrap());
-    } catch (IOException malformed) {
-      throw new IllegalArgumentException("a membership change has an invalid context", malformed);
-    }
-    List<String> urls = new ArrayList<>();
-    root.path("peerURLs").forEach(url -> urls.add(url.asText()));
+    JsonNode root = parse(bytes);
     return new ConfigChangeContext(
         memberId,
-        urls,
+        texts(root, "peerURLs"),
         root.path("isLearner").asBoolean(false),
         root.path("name").asText(""),
         root.path("isPromote").asBoolean(false),
         unsigned(root, PROPOSER),
         unsigned(root, REQUEST_ID));
+  }
+
+  static JsonNode parse(Bytes bytes) {
+    try {
+      return JSON.readTree(bytes.unwrap());
+    } catch (IOException malformed) {
+      throw new IllegalArgumentException("a membership change has an invalid context", malformed);
+    }
+  }
+
+  static List<String> texts(JsonNode root, String field) {
+    List<String> texts = new ArrayList<>();
+    root.path(field).forEach(text -> texts.add(text.asText()));
+    return texts;
   }
 
   private static void writeUnsigned(JsonGenerator json, String field, long value)

@@ -8,8 +8,10 @@ import io.coxswain.server.contract.Membership;
 import io.coxswain.server.contract.Membership.Member;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /// The replicated member list. Immutable: each change answers a new one. Every cluster's list starts
 /// empty and its first entries add the founders.
@@ -58,6 +60,17 @@ public record MemberList(long index, List<Member> members, Set<Long> removedIds)
   /// As clients see it.
   public Membership.Snapshot toSnapshot() {
     return new Membership.Snapshot(members, index);
+  }
+
+  /// The voters and learners of this list.
+  public ConfState toConfState() {
+    Map<Boolean, List<Long>> ids =
+        members.stream()
+            .collect(
+                Collectors.partitioningBy(
+                    Member::learner, Collectors.mapping(Member::id, Collectors.toList())));
+    return new ConfState(
+        index, ids.getOrDefault(false, List.of()), ids.getOrDefault(true, List.of()));
   }
 
   public boolean contains(long memberId) {

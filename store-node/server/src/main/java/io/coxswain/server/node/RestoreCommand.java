@@ -77,7 +77,9 @@ public final class RestoreCommand {
       StagedRestore.prepare(disk, config.stage());
       try {
         Disk.File guarded =
-            disk.exists(DataLayout.MEMBER) ? new StagingSpace(source, disk) : source;
+            disk.exists(DataLayout.MEMBER)
+                ? StagingSpace.guard(source, disk, "The snapshot")
+                : source;
         return restore(guarded, new FileDisk(dataDir), dataDir, config);
       } catch (IOException | RuntimeException failed) {
         StagedRestore.prepare(disk, config.stage()); // frees the space, and leaves it unfinished
@@ -88,16 +90,12 @@ public final class RestoreCommand {
 
   private static Restore.Restored restore(
       Disk.File source, Disk disk, Path dataDir, RestoreConfig config) throws IOException {
-    return restore(disk, dataDir, config.member(), Restore.Request.of(source, config));
-  }
-
-  static Restore.Restored restore(
-      Disk disk, Path dataDir, NodeConfig member, Restore.Request request) throws IOException {
+    NodeConfig member = config.member();
     MemoryPlan memory = ProcessWorld.planOfThisProcess();
     try (RocksStateStores stores =
         new RocksStateStores(dataDir, MemoryBudget.of(memory.rocksBytes()))) {
       return new Restore(disk, stores, memory, MemberCore.configuredTiming(member.timing()))
-          .run(request);
+          .run(Restore.Request.of(source, config));
     }
   }
 

@@ -5,26 +5,32 @@ import io.coxswain.server.fault.StoreFault;
 import io.coxswain.server.monitor.DiskSpaceMonitor;
 import io.coxswain.server.world.Disk;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 
-/// A snapshot file that is restored onto a disk which a member is using. Reading it fails before the restore takes the space that the member needs.
-final class StagingSpace implements Disk.File {
+/// Fails the reads of a file that is being restored, before the restore takes the disk space that a member needs.
+final class StagingSpace implements ObservedFile.Observer {
   private static final long CHECKED_EVERY_BYTES = 1 << 20;
   private static final int MIB = 1 << 20;
 
-  private final Disk.File source;
+  private final String subject;
   private final Disk disk;
   private final long keptBytes;
   private long uncheckedBytes;
 
-  /// @throws StoreFault `RESTORE_REFUSED` if the disk has no room for data of the file's size
-  StagingSpace(Disk.File source, Disk disk) throws IOException {
-    this.source = source;
+  private StagingSpace(Disk disk, String subject) throws IOException {
+    this.subject = subject;
     this.disk = disk;
     // The member raises NOSPACE below one margin. The second is for data that neither process has
     // flushed yet.
     this.keptBytes = 2 * DiskSpaceMonitor.Margin.of(disk.capacityBytes()).bytes();
-    require(source.size());
+  }
+
+  /// @param name of the source, as the subject of the error message
+  /// @throws StoreFault `RESTORE_REFUSED` if the disk has no room for data of the file's size
+  static Disk.File guard(Disk.File source, Disk disk, String name) throws IOException {
+    StagingSpace space =
+        new StagingSpace(disk, "%s of %d MiB".formatted(name, Math.ceilDiv(source.size(), MIB)));
+    space.require(source.size());
+    return new ObservedFile(source, space);
   }
 
   private void require(long bytes) throws IOException {
@@ -32,7 +38,7 @@ final class StagingSpace implements Disk.File {
     if (free - bytes < keptBytes) {
       throw new StoreFault(
           FaultCode.RESTORE_REFUSED,
-          "The snapshot of %d MiB cannot be staged".formatted(Math.ceilDiv(source.size(), MIB)),
+          subject + " cannot be staged",
           "the volume has %d MiB free, of which the member needs %d MiB"
               .formatted(free / MIB, keptBytes / MIB),
           "Enlarge the volume, or delete the data that earlier restores left in replaced/.");
@@ -40,32 +46,11 @@ final class StagingSpace implements Disk.File {
   }
 
   @Override
-  public int read(long position, ByteBuffer into) throws IOException {
-    uncheckedBytes += into.remaining();
+  public void beforeRead(int bytes) throws IOException {
+    uncheckedBytes += bytes;
     if (uncheckedBytes >= CHECKED_EVERY_BYTES) {
       uncheckedBytes = 0;
       require(0);
     }
-    return source.read(position, into);
-  }
-
-  @Override
-  public long size() throws IOException {
-    return source.size();
-  }
-
-  @Override
-  public void write(long position, ByteBuffer bytes) throws IOException {
-    source.write(position, bytes);
-  }
-
-  @Override
-  public void sync() throws IOException {
-    source.sync();
-  }
-
-  @Override
-  public void close() throws IOException {
-    source.close();
   }
 }

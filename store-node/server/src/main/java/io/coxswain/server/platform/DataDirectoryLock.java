@@ -35,7 +35,7 @@ public final class DataDirectoryLock implements Closeable {
     return lock(directory, open(directory), false);
   }
 
-  /// Takes the lock of a file that another program locks while it uses the directory. Closing any other channel to the file releases it.
+  /// Takes the lock of a file that another program locks while it uses the directory.
   ///
   /// @throws StoreFault `DATA_DIR_IN_USE` if another process has it
   public static DataDirectoryLock acquireFile(Path directory, String file) throws IOException {
@@ -57,7 +57,7 @@ public final class DataDirectoryLock implements Closeable {
       throw new StoreFault(
           FaultCode.DATA_DIR_IN_USE,
           "The directory " + directory + " cannot be used",
-          "another running member holds its lock",
+          "another running member or etcd holds its lock",
           shared
               ? "Stop that member, or use etcdctl snapshot save while it runs."
               : "Stop that member, or give this member separate directories.");

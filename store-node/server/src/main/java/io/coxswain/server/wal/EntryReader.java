@@ -42,7 +42,7 @@ final class EntryReader implements Closeable {
 
   private Entry read(EntryPlaces.Place place, long index) throws IOException {
     Segment segment = segment(place.sequence());
-    String path = directory + "/" + segment.name().fileName();
+    String path = segment.name().pathIn(directory);
     if (!(segment.input().at(place.offset()) instanceof FrameStep.Framed(LogRecord record))) {
       throw LogDamage.at(path, place.offset(), "entry %d is missing".formatted(index));
     }
@@ -68,7 +68,7 @@ final class EntryReader implements Closeable {
     close();
     SegmentName name =
         segments.stream().filter(one -> one.sequence() == sequence).findFirst().orElseThrow();
-    Disk.File file = disk.open(directory + "/" + name.fileName());
+    Disk.File file = disk.open(name.pathIn(directory));
     Segment next = new Segment(name, file, new SegmentInput(file));
     open = next;
     return next;

@@ -53,7 +53,7 @@ final class LogReader {
     long offset = 0;
     Optional<TornTail> tornTail = Optional.empty();
     for (SegmentName segment : segments) {
-      String path = directory + "/" + segment.fileName();
+      String path = segment.pathIn(directory);
       try (Disk.File file = disk.open(path)) {
         SegmentInput input = new SegmentInput(file);
         contents.startSegment(segment);

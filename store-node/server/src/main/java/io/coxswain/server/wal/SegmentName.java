@@ -49,6 +49,11 @@ record SegmentName(long sequence, long firstIndex) implements Comparable<Segment
     return "%016x-%016x.wal".formatted(sequence, firstIndex);
   }
 
+  /// @param directory empty for the root of the disk
+  String pathIn(String directory) {
+    return directory.isEmpty() ? fileName() : directory + "/" + fileName();
+  }
+
   @Override
   public int compareTo(SegmentName other) {
     return Long.compareUnsigned(sequence, other.sequence);

@@ -87,13 +87,6 @@ public final class WriteAheadLog implements Closeable {
         disk, directory + "/" + SegmentName.allIn(disk, directory).getFirst().fileName());
   }
 
-  /// Reads the log without changing it.
-  ///
-  /// @throws StoreFault `LOG_DAMAGED`
-  public static RecoveredLog inspect(Disk disk, String directory) throws IOException {
-    return new LogReader(disk, directory, SegmentName.allIn(disk, directory), 0).read().recovered();
-  }
-
   /// Creates a log whose directory must not exist; it appears as a whole or not at all.
   public static WriteAheadLog create(Disk disk, String directory, LogIdentity identity)
       throws IOException {

@@ -49,9 +49,14 @@ public final class PayloadCodec {
 
   /// Whether the bytes of a command are a login, which holds a token.
   public static boolean isLogin(byte[] data) {
+    return hasField(data, InternalRaftRequest.AUTHENTICATE_FIELD_NUMBER);
+  }
+
+  /// Whether the bytes of a command have a top-level field of this number.
+  public static boolean hasField(byte[] data, int number) {
     TopLevelFields fields = new TopLevelFields(data);
     while (fields.next()) {
-      if (fields.number() == InternalRaftRequest.AUTHENTICATE_FIELD_NUMBER) {
+      if (fields.number() == number) {
         return true;
       }
     }

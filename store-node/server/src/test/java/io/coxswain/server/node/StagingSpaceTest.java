@@ -36,7 +36,7 @@ class StagingSpaceTest {
   void refusesASnapshotThatWouldNotFit() throws IOException {
     freeMib = 22;
     try (Disk.File snapshot = snapshot()) {
-      assertThatThrownBy(() -> new StagingSpace(snapshot, disk))
+      assertThatThrownBy(() -> StagingSpace.guard(snapshot, disk, "It"))
           .isInstanceOf(StoreFault.class)
           .hasMessageContainingAll("3 MiB cannot be staged", "22 MiB free", "needs 20 MiB");
     }
@@ -45,7 +45,7 @@ class StagingSpaceTest {
   @Test
   void stopsWhenTheDiskFillsUpDuringTheRestore() throws IOException {
     freeMib = 23;
-    try (Disk.File guarded = new StagingSpace(snapshot(), disk)) {
+    try (Disk.File guarded = StagingSpace.guard(snapshot(), disk, "It")) {
       freeMib = 20;
       assertThat(guarded.read(0, ByteBuffer.allocate(MIB))).isEqualTo(MIB);
       freeMib = 19;

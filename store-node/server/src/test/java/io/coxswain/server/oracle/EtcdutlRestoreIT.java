@@ -90,7 +90,7 @@ class EtcdutlRestoreIT {
       other.reconnect();
       other.awaitLeader();
       assertThat(other.pairs("a", "z")).isEqualTo(Map.of("key", "newer", "after", "restore"));
-      assertThat(other.data().resolve("replaced/etcdutl-2/member/snap/db")).exists();
+      assertThat(other.data().resolve("replaced/etcd-2/member/snap/db")).exists();
     }
   }
 
@@ -105,23 +105,28 @@ class EtcdutlRestoreIT {
       assertThat(member.put("after", "restore")).isEqualTo(1004);
       member.kill();
 
-      Files.delete(data.resolve("replaced/etcdutl-1/taken"));
-      Files.move(data.resolve("member"), data.resolve("staged/etcdutl-1/member"));
+      Files.delete(data.resolve("replaced/etcd-1/taken"));
+      Files.createFile(data.resolve("proxy"));
+      Files.move(data.resolve("member"), data.resolve("staged/etcd-1/member"));
+      requireEtcdExits(data, "proxy");
       member.start();
       member.reconnect();
       member.awaitLeader();
       assertThat(member.pairs("a", "z")).isEqualTo(Map.of("key", "newer", "after", "restore"));
       member.stop();
 
-      Files.move(data, directory.resolve("etcd"));
-      assertThatThrownBy(() -> RealEtcd.start(directory).close())
-          .isInstanceOf(HarnessFailure.class)
-          .hasMessageContaining("member/snap");
+      requireEtcdExits(data, "member/snap");
     }
   }
 
+  private void requireEtcdExits(Path data, String cause) {
+    assertThatThrownBy(() -> RealEtcd.start(directory, "--data-dir=" + data).close())
+        .isInstanceOf(HarnessFailure.class)
+        .hasMessageContainingAll("exited", cause);
+  }
+
   @Test
-  void aDirectoryThatEtcdUsesOrHasUsedIsLeftAlone() throws Exception {
+  void aDirectoryThatEtcdUsesIsLeftAlone() throws Exception {
     try (ProcessCluster cluster = new ProcessCluster(directory, NAMES, List.of());
         StoreProcess etcd =
             new StoreProcess(
@@ -141,11 +146,7 @@ class EtcdutlRestoreIT {
       member.start();
       assertThat(member.awaitExit()).isNotZero();
       assertThat(member.logTail()).contains("DATA_DIR_IN_USE");
-
-      member.start("--data-dir=" + source.resolve("etcd"));
-      assertThat(member.awaitExit()).isNotZero();
-      assertThat(member.logTail()).contains("DATA_DIR_FOREIGN");
-      assertThat(source.resolve("etcd/member/snap/db")).exists();
+      assertThat(member.data().resolve("member/snap/db")).exists();
     }
   }
 }

@@ -56,7 +56,7 @@ public final class Upgrade {
   private static void bootstrapMixed(Build old, Path home)
       throws IOException, InterruptedException {
     Build main = Build.ofCheckout();
-    try (MixedCluster cluster = new MixedCluster(home, List.of())) {
+    try (MixedCluster cluster = MixedCluster.ofReleases(home, List.of())) {
       cluster.bootstrap(old, main, main);
       // Only a leader of this checkout would raise the level of a new cluster.
       MemberProcess leader = cluster.members().getLast();

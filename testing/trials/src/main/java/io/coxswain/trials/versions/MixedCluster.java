@@ -43,8 +43,7 @@ public final class MixedCluster implements AutoCloseable {
       List.of(
           "--heartbeat-interval=100",
           "--election-timeout=2000",
-          "--snapshot-count=" + FLUSH_ENTRIES,
-          "--snapshot-catchup-entries=" + CATCH_UP_ENTRIES);
+          "--snapshot-count=" + FLUSH_ENTRIES);
 
   private final ProcessCluster cluster;
   private final Map<MemberProcess, Build> builds = new HashMap<>();
@@ -60,7 +59,20 @@ public final class MixedCluster implements AutoCloseable {
   }
 
   /// Prepares the members without starting them.
-  public MixedCluster(Path home, List<String> moreFlags) {
+  public static MixedCluster ofReleases(Path home, List<String> moreFlags) {
+    return new MixedCluster(
+        home,
+        Stream.concat(
+                Stream.of("--snapshot-catchup-entries=" + CATCH_UP_ENTRIES), moreFlags.stream())
+            .toList());
+  }
+
+  /// The same with the flags that etcd 3.5 knows, which rules out [#leaveBehind(MemberProcess)].
+  public static MixedCluster ofEtcd(Path home, List<String> moreFlags) {
+    return new MixedCluster(home, moreFlags);
+  }
+
+  private MixedCluster(Path home, List<String> moreFlags) {
     cluster =
         new ProcessCluster(
             home,

@@ -38,7 +38,7 @@ public final class UpgradeRun implements AutoCloseable {
     // Unlike a simple token, a JWT stays valid when a member restarts.
     List<String> authFlags =
         List.of("--bcrypt-cost=4", "--auth-token=jwt,sign-method=HS256,ttl=1h,priv-key=" + key);
-    cluster = new MixedCluster(home, release.hasUsersAndBackups() ? authFlags : List.of());
+    cluster = MixedCluster.ofReleases(home, release.hasUsersAndBackups() ? authFlags : List.of());
     level = new ClusterFeatureLevel(cluster);
     agent = new BackupAgent(home.resolve("agent"), cluster.members(), Optional.of(key));
   }

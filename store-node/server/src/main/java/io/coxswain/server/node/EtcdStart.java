@@ -1,0 +1,152 @@
+package io.coxswain.server.node;
+
+import io.coxswain.server.backup.EtcdDatabase;
+import io.coxswain.server.bbolt.MalformedFile;
+import io.coxswain.server.bootstrap.EtcdConversion;
+import io.coxswain.server.bootstrap.EtcdDirectory;
+import io.coxswain.server.config.NodeConfig;
+import io.coxswain.server.disk.DataLayout;
+import io.coxswain.server.disk.SplitDisk;
+import io.coxswain.server.fault.FaultCode;
+import io.coxswain.server.fault.StoreFault;
+import io.coxswain.server.memory.MemoryPlan;
+import io.coxswain.server.platform.DataDirectoryLock;
+import io.coxswain.server.platform.FileDisk;
+import io.coxswain.server.platform.SystemClock;
+import io.coxswain.server.rocks.MemoryBudget;
+import io.coxswain.server.rocks.RocksStateStores;
+import io.coxswain.server.wal.ReadOnlyLog;
+import io.coxswain.server.wal.RecoveredLog;
+import io.coxswain.server.world.Clock;
+import io.coxswain.server.world.Disk;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Lets a member start in a data directory of etcd, by converting it first.
+final class EtcdStart implements EtcdDirectory.Converter {
+  private static final Logger LOG = LoggerFactory.getLogger(EtcdStart.class);
+  private static final Duration PROGRESS_EVERY = Duration.ofSeconds(5);
+
+  private final Path dataDir;
+  private final NodeConfig config;
+  private final Disk data;
+  private final Optional<Disk> walDir;
+  private final EtcdDirectory directory;
+  private final Clock clock = new SystemClock();
+  private List<Object> convertedPosition = List.of();
+  private long readBytes;
+  private long reportedNanos = clock.nanoTime();
+
+  private EtcdStart(Path dataDir, NodeConfig config) {
+    this.dataDir = dataDir;
+    this.config = config;
+    this.data = new FileDisk(dataDir);
+    this.walDir =
+        config.walDir().isEmpty()
+            ? Optional.empty()
+            : Optional.of(new FileDisk(Path.of(config.walDir())));
+    this.directory = new EtcdDirectory(data, walDir);
+  }
+
+  /// Does nothing in any other directory.
+  static void convertIfNeeded(Path dataDir, NodeConfig config) throws IOException {
+    Disk data = new FileDisk(dataDir);
+    if (data.exists(DataLayout.ETCD_DATABASE) || data.exists(DataLayout.ETCD_FENCE)) {
+      try (DataDirectoryLock _ = DataDirectoryLock.acquire(dataDir)) {
+        new EtcdStart(dataDir, config).run();
+      }
+    }
+  }
+
+  private void run() throws IOException {
+    directory.resume();
+    if (directory.lastSegment().isPresent()) {
+      requireEtcdStopped();
+      LOG.atInfo()
+          .addKeyValue("path", dataDir.resolve(directory.replace(this)).toString())
+          .log("converted etcd's data directory; etcd's files are kept until you delete them");
+    }
+  }
+
+  /// etcd locks the last segment of its WAL.
+  private void requireEtcdStopped() throws IOException {
+    Path wal = walDir.isPresent() ? Path.of(config.walDir()) : dataDir.resolve(DataLayout.WAL);
+    DataDirectoryLock.acquireFile(wal, directory.lastSegment().orElseThrow()).close();
+  }
+
+  @Override
+  public void convert(String staged) throws IOException {
+    ReadOnlyLog log = readLog();
+    convertedPosition = positionOf(log.recovered());
+    Path path = dataDir.resolve(staged);
+    Disk own = new FileDisk(path);
+    Disk target = walDir.<Disk>map(wal -> new SplitDisk(own, wal)).orElse(own);
+    MemoryPlan memory = ProcessWorld.planOfThisProcess();
+    try (Disk.File file = data.open(EtcdConversion.databaseOf(data, log.recovered()));
+        RocksStateStores stores =
+            new RocksStateStores(path, MemoryBudget.of(memory.rocksBytes()))) {
+      LOG.atInfo().addKeyValue("bytes", file.size()).log("converting etcd's data directory");
+      Disk.File guarded = StagingSpace.guard(file, data, "etcd's database");
+      new EtcdConversion(log, new EtcdDatabase(new ObservedFile(guarded, this::report)))
+          .run(
+              target,
+              stores,
+              new EtcdConversion.Settings(
+                  memory,
+                  MemberCore.configuredTiming(config.timing()),
+                  config.limits().maxLearners()));
+    } catch (MalformedFile malformed) {
+      throw refused("its database is damaged: " + malformed.getMessage(), malformed);
+    } catch (IllegalArgumentException unsupported) {
+      throw refused(String.valueOf(unsupported.getMessage()), unsupported);
+    }
+  }
+
+  private void report(int bytes) {
+    readBytes += bytes;
+    long now = clock.nanoTime();
+    if (now - reportedNanos >= PROGRESS_EVERY.toNanos()) {
+      reportedNanos = now;
+      LOG.atInfo().addKeyValue("bytes", readBytes).log("still reading etcd's database");
+    }
+  }
+
+  @Override
+  public void requireUnchanged() throws IOException {
+    requireEtcdStopped();
+    if (!positionOf(readLog().recovered()).equals(convertedPosition)) {
+      throw new StoreFault(
+          FaultCode.DATA_DIR_IN_USE,
+          "etcd's data directory %s cannot be converted".formatted(dataDir),
+          "etcd has run in it during the conversion",
+          "Nothing was changed. Stop etcd, keep it from restarting, and start the member again.");
+    }
+  }
+
+  private static List<Object> positionOf(RecoveredLog log) {
+    return List.of(log.hardState(), log.lastIndex(), log.entries().termAt(log.lastIndex()));
+  }
+
+  private ReadOnlyLog readLog() throws IOException {
+    try {
+      return directory.readLog();
+    } catch (StoreFault damaged) {
+      throw refused("its WAL cannot be read: " + damaged.because(), damaged);
+    }
+  }
+
+  private StoreFault refused(String because, Exception cause) {
+    return new StoreFault(
+        FaultCode.DATA_DIR_FOREIGN,
+        "etcd's data directory %s cannot be converted".formatted(dataDir),
+        because,
+        "Nothing was changed. Start etcd 3.5, 3.6 or 3.7 in it, stop it with SIGTERM, and try"
+            + " again. If the other members are converted, remove this one and add a new one.",
+        cause);
+  }
+}
