@@ -135,7 +135,6 @@
     <dependency>
       <groupId>io.coxswain</groupId>
       <artifactId>coxswain-client</artifactId>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.coxswain</groupId>

@@ -3,8 +3,9 @@
 ///
 /// | package | job | uses |
 /// |---|---|---|
-/// | `node` | `main`, wiring, ports, life cycle | tuning monitor forward consensus bootstrap backup state gateway api api.backend admin apply validation lease auth membership peer contract watch timing wal mvcc bbolt rocks version disk tls lane platform config memory metrics fault world |
+/// | `node` | `main`, wiring, ports, life cycle | discovery tuning monitor forward consensus bootstrap backup state gateway api api.backend admin apply validation lease auth membership peer contract watch timing wal mvcc bbolt rocks version disk tls lane platform config memory metrics fault world |
 /// | `launch` | the launcher for images without a shell | memory |
+/// | `discovery` | etcd's v3 discovery | membership config world |
 /// | `tuning` | timeout tuning, diagnosis and leader placement | forward consensus peer contract timing lane metrics world |
 /// | `monitor` | periodic checks: disk space, corruption, cluster version, feature level, compaction | forward consensus state apply lease membership contract mvcc version disk lane config fault world |
 /// | `forward` | requests that are forwarded to another member | consensus lease membership peer contract timing mvcc |
@@ -18,14 +19,14 @@
 /// | `gateway.http` | HTTP/1.1, HTTP/2 and WebSocket | gateway.limits contract config world |
 /// | `gateway.limits` | memory limits for connections and incoming requests | memory world |
 /// | `concurrency` | etcd's Lock and Election services | api.access |
-/// | `api` | etcd's gRPC services | api.watch api.access api.metrics api.response api.backend txn validation lease auth contract usage watch mvcc memory metrics world |
+/// | `api` | etcd's gRPC services | api.watch api.access api.metrics api.response api.backend txn validation lease auth contract usage watch mvcc version memory metrics world |
 /// | `api.watch` | gRPC watch streams | api.access api.metrics api.response api.backend contract watch mvcc memory world |
 /// | `api.access` | authentication, authorization and other checks before a call | api.metrics api.backend lease auth contract tls grpc metrics |
 /// | `api.metrics` | counts and durations of calls | api.response api.backend txn usage watch mvcc metrics world |
 /// | `api.response` | responses within a memory budget | api.backend txn lease contract mvcc memory world |
 /// | `api.backend` | what a member supplies to its services | lease auth contract watch mvcc memory |
 /// | `admin` | Coxswain's own gRPC services | apply auth contract timing version config world |
-/// | `apply` | the state machine | txn validation lease auth membership contract watch mvcc version metrics fault world |
+/// | `apply` | the state machine | txn validation lease auth membership contract watch mvcc version metrics fault wire world |
 /// | `txn` | all operations on keys, inside and outside of a transaction | lease contract mvcc |
 /// | `validation` | checks of a request that need no state | contract keys world |
 /// | `lease` | leases and their expiry | contract lane memory world |

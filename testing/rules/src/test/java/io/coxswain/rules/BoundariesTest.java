@@ -18,6 +18,7 @@ import java.net.Socket;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Random;
 import java.util.Set;
@@ -185,6 +186,8 @@ class BoundariesTest {
             .orShould()
             .callMethod(Thread.class, "sleep", long.class)
             .orShould()
+            .callMethod(Thread.class, "sleep", Duration.class)
+            .orShould()
             .callMethod(Math.class, "random")
             .orShould()
             .callMethod(UUID.class, "randomUUID")
@@ -215,6 +218,7 @@ class BoundariesTest {
             "io.coxswain.server.tls.CertificateVerifier", // a signature of the JDK names sockets
             "io.coxswain.server.metrics.ProcessFigures", // what the kernel says of this process
             "io.coxswain.server.node.CoxswainStore", // main()
+            "io.coxswain.server.discovery.Discovery", // waits before the member bootstraps
             "io.coxswain.server.bootstrap.RemotePeers"); // waits before the member takes part
     return DescribedPredicate.describe(
         "are no doors to the world",

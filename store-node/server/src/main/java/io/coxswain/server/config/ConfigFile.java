@@ -36,6 +36,8 @@ final class ConfigFile {
                         one,
                         "'%s' of '%s' in %s".formatted(inner, written, path),
                         into));
+          } else if (key.equals("discovery-config") && value instanceof Section discovery) {
+            takeDiscovery(discovery, "'%s' in %s".formatted(written, path), into);
           } else {
             take(key, value, "'%s' in %s".formatted(written, path), into);
           }
@@ -51,6 +53,20 @@ final class ConfigFile {
     } else if (asksForSomething(value)) {
       into.put(key, text(key, value, spelled), spelled);
     }
+  }
+
+  /// The innermost names are those of the flags, apart from `username`.
+  private static void takeDiscovery(Section section, String spelled, Settings.Collector into) {
+    section
+        .values()
+        .forEach((written, value) -> {
+          if (value instanceof Section inner) {
+            takeDiscovery(inner, spelled, into);
+          } else {
+            String key = written.toLowerCase(Locale.ROOT).replace("username", "user");
+            take("discovery-" + key, value, "'%s' of %s".formatted(written, spelled), into);
+          }
+        });
   }
 
   /// The flag for a line of a section.

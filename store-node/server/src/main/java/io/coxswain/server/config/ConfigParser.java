@@ -10,6 +10,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -122,13 +123,16 @@ final class ConfigParser {
 
   private NodeConfig.Bootstrap bootstrap(InitialCluster cluster) {
     String state = oneOf(INITIAL_CLUSTER_STATE, List.of("new", "existing"));
+    Optional<DiscoverySettings> discovery =
+        DiscoverySettings.read(settings, duration(Flag.DISCOVERY_REQUEST_TIMEOUT));
     return new NodeConfig.Bootstrap(
         cluster,
         NodeConfig.Bootstrap.State.valueOf(state.toUpperCase(Locale.ROOT)),
-        settings.get(INITIAL_CLUSTER_TOKEN),
+        settings.get(discovery.isPresent() ? Flag.DISCOVERY_TOKEN : INITIAL_CLUSTER_TOKEN),
         recovery(),
         QuorumSurvivors.read(settings.get(QUORUM_SURVIVORS)),
-        RestoreConfig.stageName(settings.get(Flag.TAKE_STAGED)));
+        RestoreConfig.stageName(settings.get(Flag.TAKE_STAGED)),
+        discovery);
   }
 
   private NodeConfig.Bootstrap.Recovery recovery() {

@@ -92,6 +92,30 @@ enum Flag {
       "Quorum recovery as in etcd: make this member a single-member cluster with the"
           + " same cluster ID. Use it once, on one surviving member."),
 
+  DISCOVERY_ENDPOINTS(
+      Group.DISCOVERY,
+      Kind.TEXT,
+      "",
+      "Endpoints of another cluster in which the initial members find each other. Replaces"
+          + " --initial-cluster."),
+  DISCOVERY_TOKEN(
+      Group.DISCOVERY,
+      Kind.TEXT,
+      "",
+      "Name of the new cluster there. Its size must be in /_etcd/registry/TOKEN/_config/size."),
+  DISCOVERY_REQUEST_TIMEOUT(
+      Group.DISCOVERY, Kind.DURATION, "5s", "Time after which a discovery request is retried."),
+  DISCOVERY_INSECURE_TRANSPORT(
+      Group.DISCOVERY,
+      Kind.BOOLEAN,
+      "true",
+      "Use plaintext for endpoints without a scheme, unless a certificate file is set."),
+  DISCOVERY_CACERT(Group.DISCOVERY, Kind.TEXT, "", "CA bundle that verifies the endpoints."),
+  DISCOVERY_CERT(Group.DISCOVERY, Kind.TEXT, "", "Client certificate for the endpoints."),
+  DISCOVERY_KEY(Group.DISCOVERY, Kind.TEXT, "", "Private key for --discovery-cert."),
+  DISCOVERY_USER(Group.DISCOVERY, Kind.TEXT, "", "User for the endpoints: name[:password]."),
+  DISCOVERY_PASSWORD(Group.DISCOVERY, Kind.TEXT, "", "Password of --discovery-user."),
+
   WATCH_PROGRESS_NOTIFY_INTERVAL(
       Group.FEATURES,
       Kind.DURATION,
@@ -148,13 +172,13 @@ enum Flag {
       "*",
       "Comma-separated host names accepted in HTTP requests without TLS."),
   CERT_FILE(Group.SECURITY, Kind.TEXT, "", "Server certificate (PEM) for https client URLs."),
-  KEY_FILE(Group.SECURITY, Kind.TEXT, "", "Private key for --peer-client-cert-file."),
+  KEY_FILE(Group.SECURITY, Kind.TEXT, "", "Private key for --cert-file."),
   CLIENT_CERT_FILE(
       Group.SECURITY,
       Kind.TEXT,
       "",
       "Certificate that this member presents as a client. Defaults to --cert-file."),
-  CLIENT_KEY_FILE(Group.SECURITY, Kind.TEXT, "", "Private key for --peer-client-cert-file."),
+  CLIENT_KEY_FILE(Group.SECURITY, Kind.TEXT, "", "Private key for --client-cert-file."),
   TRUSTED_CA_FILE(
       Group.SECURITY,
       Kind.TEXT,
@@ -171,7 +195,7 @@ enum Flag {
       "",
       "Allowed host names; a client certificate must match one of them."),
   PEER_CERT_FILE(Group.SECURITY, Kind.TEXT, "", "Certificate (PEM) for peer connections."),
-  PEER_KEY_FILE(Group.SECURITY, Kind.TEXT, "", "Private key for --peer-client-cert-file."),
+  PEER_KEY_FILE(Group.SECURITY, Kind.TEXT, "", "Private key for --peer-cert-file."),
   PEER_CLIENT_CERT_FILE(
       Group.SECURITY,
       Kind.TEXT,
@@ -308,6 +332,7 @@ enum Flag {
   enum Group {
     MEMBER,
     CLUSTERING,
+    DISCOVERY,
     FEATURES,
     SECURITY,
     MONITORING,

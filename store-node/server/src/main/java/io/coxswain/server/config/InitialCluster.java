@@ -28,7 +28,7 @@ public record InitialCluster(Map<String, List<URI>> peerUrlsByName, String mista
 
   /// Reads `a=http://x:2380,b=http://y:2380,b=http://z:2380`: a name may stand several times, and commas too many
   /// mean nothing.
-  static InitialCluster read(String text) {
+  public static InitialCluster read(String text) {
     try {
       return new InitialCluster(parse(text), "");
     } catch (ConfigRefused unreadable) {

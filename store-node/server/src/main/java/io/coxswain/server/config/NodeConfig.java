@@ -42,6 +42,22 @@ public record NodeConfig(
     return new ConfigParser(Settings.read(arguments, environment, machine), machine).toConfig();
   }
 
+  /// This configuration with the initial members that discovery has found.
+  public NodeConfig withInitialCluster(InitialCluster cluster) {
+    Bootstrap found =
+        new Bootstrap(
+            cluster,
+            bootstrap.state,
+            bootstrap.token,
+            bootstrap.recovery,
+            bootstrap.survivors,
+            bootstrap.stagedRestore,
+            bootstrap.discovery);
+    return new NodeConfig(
+        name, dataDir, walDir, urls, found, timing, limits, grpc, features, tls, auth, logging,
+        warnings);
+  }
+
   /// Where the member listens and under which addresses others find it.
   ///
   /// @param listenClientHttp HTTP/1.1 only; empty = HTTP/1.1 is served beside gRPC on `listenClient`
@@ -67,13 +83,15 @@ public record NodeConfig(
   /// @param recovery what to make of the data of a cluster that lost its quorum
   /// @param survivors the same, as all members are told it
   /// @param stagedRestore the name of one to start from; empty: none
+  /// @param discovery if present, `cluster` holds only this member until the others are discovered
   public record Bootstrap(
       InitialCluster cluster,
       State state,
       String token,
       Recovery recovery,
       QuorumSurvivors survivors,
-      String stagedRestore) {
+      String stagedRestore,
+      Optional<DiscoverySettings> discovery) {
 
     /// etcd's `--initial-cluster-state`.
     public enum State {

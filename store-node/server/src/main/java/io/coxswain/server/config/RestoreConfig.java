@@ -83,6 +83,10 @@ public record RestoreConfig(
           "restore needs --from FILE, a snapshot file such as etcdctl snapshot save writes.");
     }
     NodeConfig member = NodeConfig.read(others, environment, machine);
+    if (member.bootstrap().discovery().isPresent()) {
+      throw new ConfigRefused(
+          "restore cannot use discovery. List the members in --initial-cluster.");
+    }
     var _ = member.bootstrap().cluster().requireMember(member.name());
     if (own.containsKey(STAGE) && !member.walDir().isEmpty()) {
       throw new ConfigRefused(

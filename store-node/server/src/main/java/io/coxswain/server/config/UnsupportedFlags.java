@@ -77,11 +77,11 @@ final class UnsupportedFlags {
           "memory-mlock",
           "socket-reuse-port",
           "socket-reuse-address",
-          "discovery-insecure-transport",
           "discovery-insecure-skip-tls-verify",
           "pre-vote",
           "peer-skip-client-san-verification",
           "enable-pprof",
+          "enable-v2",
           "enable-distributed-tracing",
           "unsafe-no-fsync",
           "experimental-initial-corrupt-check",
@@ -101,6 +101,7 @@ final class UnsupportedFlags {
     ignoreDetailsOfWhatIsRefused(table);
     refuseSecurity(table);
     refuseDiscovery(table);
+    refuseV2(table);
     refuse(table, "tracing is not implemented", "enable-distributed-tracing", "false");
     return table;
   }
@@ -148,16 +149,6 @@ final class UnsupportedFlags {
   private static void ignoreDetailsOfWhatIsRefused(Map<String, Unserved> table) {
     ignore(
         table,
-        "discovery is not implemented",
-        "discovery-fallback",
-        "discovery-dial-timeout",
-        "discovery-request-timeout",
-        "discovery-keepalive-time",
-        "discovery-keepalive-timeout",
-        "discovery-insecure-transport",
-        "discovery-insecure-skip-tls-verify");
-    ignore(
-        table,
         "tracing is not implemented",
         "distributed-tracing-address",
         "distributed-tracing-service-name",
@@ -187,21 +178,43 @@ final class UnsupportedFlags {
 
   private static void refuseDiscovery(Map<String, Unserved> table) {
     for (String key :
-        List.of(
-            "discovery",
-            "discovery-config",
-            "discovery-token",
-            "discovery-endpoints",
-            "discovery-cert",
-            "discovery-key",
-            "discovery-cacert",
-            "discovery-user",
-            "discovery-password",
-            "discovery-proxy",
-            "discovery-srv",
-            "discovery-srv-name")) {
-      refuse(table, "discovery is not implemented; use --initial-cluster", key, "");
+        List.of("discovery", "discovery-proxy", "discovery-srv", "discovery-srv-name")) {
+      refuse(
+          table,
+          "only v3 discovery is implemented; use --discovery-endpoints or --initial-cluster",
+          key,
+          "");
     }
+    refuse(table, "it is a section of the configuration file", "discovery-config", "");
+    ignore(table, "there is no v2 proxy", "discovery-fallback");
+    ignore(
+        table,
+        "discovery uses only --discovery-request-timeout",
+        "discovery-dial-timeout",
+        "discovery-keepalive-time",
+        "discovery-keepalive-timeout");
+    table.put(
+        "discovery-insecure-skip-tls-verify",
+        new Unserved.Ignored(
+            "certificates are always verified; set --discovery-cacert", List.of("false")));
+  }
+
+  /// Flags of etcd 3.5, which configurations often set to their defaults.
+  private static void refuseV2(Map<String, Unserved> table) {
+    refuse(
+        table,
+        "the v2 API is not served and its keys are not converted; move its clients to v3 first",
+        "enable-v2",
+        "false");
+    refuse(table, "there is no v2 proxy", "proxy", "off");
+    ignore(
+        table,
+        "there is no v2 proxy",
+        "proxy-dial-timeout",
+        "proxy-failure-wait",
+        "proxy-read-timeout",
+        "proxy-refresh-interval",
+        "proxy-write-timeout");
   }
 
   private static void ignore(Map<String, Unserved> table, String why, String... keys) {

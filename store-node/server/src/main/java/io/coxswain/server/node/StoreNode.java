@@ -11,9 +11,11 @@ import io.coxswain.server.bootstrap.QuorumRecovery;
 import io.coxswain.server.bootstrap.RemotePeers;
 import io.coxswain.server.bootstrap.StartupChecks;
 import io.coxswain.server.bootstrap.UrlComparison;
+import io.coxswain.server.config.DiscoverySettings;
 import io.coxswain.server.config.NodeConfig;
 import io.coxswain.server.consensus.LeadershipRequests;
 import io.coxswain.server.contract.Exports;
+import io.coxswain.server.discovery.Discovery;
 import io.coxswain.server.gateway.NettyLoops;
 import io.coxswain.server.lane.Lanes;
 import io.coxswain.server.lane.Mailbox;
@@ -26,12 +28,15 @@ import io.coxswain.server.platform.HostAddresses;
 import io.coxswain.server.platform.SecretRandomness;
 import io.coxswain.server.platform.SystemFiles;
 import io.coxswain.server.state.DamagedSnapshots;
+import io.coxswain.server.state.StateDirectory;
 import io.coxswain.server.timing.Deadlines;
 import io.coxswain.server.version.FormatFile;
 import io.coxswain.server.world.Clock;
+import io.coxswain.server.world.Disk;
 import io.coxswain.server.world.Randomness;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -86,15 +91,15 @@ public final class StoreNode {
   }
 
   private static StoreNode start(
-      Path dataDir, NodeConfig config, ThreadLanes.UncaughtFailure fatal, Runnable removed)
+      Path dataDir, NodeConfig given, ThreadLanes.UncaughtFailure fatal, Runnable removed)
       throws IOException, InterruptedException {
-    ProcessWorld world = ProcessWorld.open(dataDir, config.walDir(), fatal);
-    PeerNetwork network =
-        new PeerNetwork(config, world, world.peerTls(config.tls().peers()), fatal);
+    EtcdStart.convertIfNeeded(dataDir, given);
+    ProcessWorld world = ProcessWorld.open(dataDir, given.walDir(), fatal);
+    PeerNetwork network = new PeerNetwork(given, world, world.peerTls(given.tls().peers()), fatal);
     Environment around = world.environment();
-    EtcdutlStart.convertIfNeeded(around.disk(), dataDir, config);
-    RestoreCommand.takeStaged(around.disk(), dataDir, config.bootstrap().stagedRestore());
+    RestoreCommand.takeStaged(around.disk(), dataDir, given.bootstrap().stagedRestore());
     var _ = new FormatFile(around.disk()).read();
+    NodeConfig config = discovered(given, around.disk());
     new QuorumRecovery(
             around.disk(),
             world.stores(),
@@ -137,6 +142,15 @@ public final class StoreNode {
     clients.set(clientServer(world, config, core, peers, loops));
     clients.get().open(config.urls(), world.clientTls(config.tls().clients()));
     return new StoreNode(world, loops, core, clients.get(), peers);
+  }
+
+  /// The state store is created last in a bootstrap, so a member that has one needs no discovery.
+  private static NodeConfig discovered(NodeConfig config, Disk disk)
+      throws IOException, InterruptedException {
+    Optional<DiscoverySettings> discovery = config.bootstrap().discovery();
+    return discovery.isEmpty() || new StateDirectory(disk).exists()
+        ? config
+        : config.withInitialCluster(Discovery.run(config, discovery.get(), new SystemFiles()));
   }
 
   private static MemberCore.Outside outside(

@@ -40,7 +40,7 @@ class EtcdConfigFileTest {
     assertThat(config.dataDir()).isEqualTo("default.etcd");
     assertThat(config.limits().strictReconfigCheck()).isFalse();
     assertThat(config.warnings())
-        .anyMatch(line -> line.startsWith("'proxy' in c.yml is not known"));
+        .anyMatch(line -> line.startsWith("--proxy-failure-wait is accepted and ignored"));
   }
 
   @ParameterizedTest

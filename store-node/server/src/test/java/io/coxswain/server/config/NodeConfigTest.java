@@ -58,7 +58,8 @@ class NodeConfigTest {
                     "etcd-cluster",
                     NodeConfig.Bootstrap.Recovery.NONE,
                     new QuorumSurvivors(Map.of()),
-                    ""),
+                    "",
+                    Optional.empty()),
                 new NodeConfig.Timing(100, 1000, false, false),
                 new NodeConfig.Limits(10_000, 5_000, 2L << 30, 128, 1_572_864, 1, true, 0),
                 new NodeConfig.Grpc(
@@ -113,6 +114,11 @@ class NodeConfigTest {
       case STRICT_RECONFIG_CHECK -> "false";
       case MAX_LEARNERS -> "2";
       case FORCE_NEW_CLUSTER -> "true";
+      // Discovery excludes --initial-cluster, and has a test of its own.
+      case DISCOVERY_ENDPOINTS, DISCOVERY_TOKEN, DISCOVERY_USER, DISCOVERY_PASSWORD -> "";
+      case DISCOVERY_CACERT, DISCOVERY_CERT, DISCOVERY_KEY -> "";
+      case DISCOVERY_REQUEST_TIMEOUT -> "7s";
+      case DISCOVERY_INSECURE_TRANSPORT -> "false";
       case WATCH_PROGRESS_NOTIFY_INTERVAL -> "1m30s";
       case WARNING_APPLY_DURATION -> "200ms";
       case AUTO_COMPACTION_MODE -> "revision";
@@ -195,7 +201,8 @@ class NodeConfigTest {
               "tok",
               NodeConfig.Bootstrap.Recovery.FORCE_NEW_CLUSTER,
               new QuorumSurvivors(Map.of(0xf2cb1557076fcb4dL, "n2", 7L, "n1")),
-              "r1"),
+              "r1",
+              Optional.empty()),
           new NodeConfig.Timing(50, 300, true, true),
           new NodeConfig.Limits(101, 102, 53_248, 103, 104, 2, false, 2_000_000),
           new NodeConfig.Grpc(
@@ -356,7 +363,9 @@ class NodeConfigTest {
           --listen-metrics-urls=https://127.0.0.1:1 | TLS key/cert (--cert-file, --key-file) must be provided for client url https://127.0.0.1:1 with HTTPS scheme
           --listen-client-urls=http://0.0.0.0:2379 | --advertise-client-urls is required when --listen-client-urls is set explicitly
           --listen-peer-urls=, | --listen-peer-urls: "" needs the form http://host:port.
-          --discovery-token=t | --discovery-token=t cannot be used: discovery is not implemented; use --initial-cluster. Remove it.
+          --discovery-token=t | both --discovery-token and --discovery-endpoints must be set
+          --discovery-srv=example.org | --discovery-srv=example.org cannot be used: only v3 discovery is implemented; use --discovery-endpoints or --initial-cluster. Remove it.
+          --enable-v2 | --enable-v2=true cannot be used: the v2 API is not served and its keys are not converted; move its clients to v3 first. Remove it.
           --auth-token=jwt,pub-key=/k | auth: invalid auth options: --auth-token=jwt,pub-key=/k: sign-method must be one of ES256, ES384, ES512, EdDSA, HS256, HS384, HS512, PS256, PS384, PS512, RS256, RS384, RS512.
           --auth-token=jwt,sign-method=HS256,pub-key=/k | auth: missing key data: --auth-token names no priv-key.
           --auth-token=oauth | auth: invalid auth options: --auth-token=oauth: it must begin with simple or jwt.
@@ -385,7 +394,7 @@ class NodeConfigTest {
         "name: {first: x}",
         "peer-transport-security: {cert-file: /c}",
         "client-transport-security: {client-cert-auth: perhaps}",
-        "discovery-config: {endpoints: ['http://e:2379'], token: t}",
+        "discovery-config: {token: t}",
         "- name: a",
         "name: *nobody",
         "name: &a [*a]",
