@@ -38,6 +38,7 @@ nav:
       - Migrate from etcd: docs/migrate-from-etcd.md
       - Timeout tuning: docs/timing.md
       - Run with systemd: deploy/systemd/README.md
+      - Run in containers: docs/containers.md
   - Troubleshoot:
       - By symptom: docs/troubleshooting.md
       - Diagnosis: docs/diagnosis.md

@@ -16,6 +16,7 @@
     <module>trials</module>
     <module>mutants</module>
     <module>bench</module>
+    <module>containers</module>
     <module>rules</module>
   </modules>
 </project>

@@ -22,6 +22,7 @@ class TiersTest {
       Pattern.compile("(?m)^(public )?(abstract class|interface) ");
   private static final Pattern END_TO_END =
       Pattern.compile("(?m)^(@EndToEnd\\b|@Tag\\(\"e2e\"\\))");
+  private static final String END_TO_END_RUNNER = ".*(e2e-tests|testing/containers)/run ";
   private static final Pattern OWN_TAG =
       Pattern.compile("(?m)^import org.junit.jupiter.api.Tags?;");
   private static final Pattern SKIPS =
@@ -90,8 +91,8 @@ class TiersTest {
     List<String> listed =
         CHECKS.stream()
             .map(Check::command)
-            .filter(command -> command.contains("e2e-tests/run "))
-            .map(command -> command.replaceFirst(".*e2e-tests/run ", ""))
+            .filter(command -> command.matches(END_TO_END_RUNNER + ".*"))
+            .map(command -> command.replaceFirst(END_TO_END_RUNNER, ""))
             .toList();
     assertThat(testClasses().filter(test -> test.has(END_TO_END)).map(Source::className))
         .as("the end-to-end tests, against the rows of .ci/checks")
@@ -137,7 +138,8 @@ class TiersTest {
         .containsExactlyInAnyOrder("Prerequisite", "PrerequisiteTest");
     assertThat(SOURCES.stream().filter(source -> source.has(OWN_TAG)).map(Source::className))
         .as("classes with a tag; the class name and .ci/checks decide when a test runs")
-        .containsExactlyInAnyOrder("EndToEnd", "RemediesAreAcceptedTest", "ServerSideApplyTest");
+        .containsExactlyInAnyOrder(
+            "ContainersTest", "EndToEnd", "RemediesAreAcceptedTest", "ServerSideApplyTest");
   }
 
   private static Stream<Source> testClasses() {

@@ -27,6 +27,10 @@ public final class Launcher {
 
   /// @param arguments the name that it was called by, as the kernel passes it to an interpreter, and then the member's
   public static void main(String[] arguments) throws Throwable {
+    List<String> given = withoutProgramName(List.of(arguments).subList(1, arguments.length));
+    if (!given.isEmpty() && given.getFirst().equals("health")) {
+      System.exit(HealthCheck.run(given.subList(1, given.size()), System.out));
+    }
     // The limit of the container, else the machine's memory.
     long memoryBytes =
         ((OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean()).getTotalMemorySize();
@@ -35,12 +39,19 @@ public final class Launcher {
     command.add(System.getProperty("java.home") + "/bin/java");
     command.addAll(options(jar, memoryBytes >> 20, System.getenv()));
     try {
-      command.addAll(program(jar, List.of(arguments).subList(1, arguments.length)));
+      command.addAll(program(jar, given));
     } catch (FileNotFoundException noTools) {
       System.err.println(noTools.getMessage());
       System.exit(1);
     }
     become(command);
+  }
+
+  /// etcd's image has no entrypoint, so its users begin the command with the program.
+  static List<String> withoutProgramName(List<String> arguments) {
+    return !arguments.isEmpty() && arguments.getFirst().matches("(/[^=]*/)?(etcd|coxswain-store)")
+        ? arguments.subList(1, arguments.size())
+        : arguments;
   }
 
   /// What follows the JVM's options: the member's jar, or the class path and main class of the tools, and then the arguments.
