@@ -70,7 +70,8 @@ class MovedFromEtcdTest {
       AtomicReference<List<String>> endpoints = new AtomicReference<>(List.of(etcd));
       try (Load load = Load.start(1, () -> Objects.requireNonNull(endpoints.get()))) {
         assertThat(
-                Runbook.follow(PAGE, "## Follow", Map.of("etcd-0.etcd:2379", etcd, "import:", how)))
+                Runbook.follow(
+                    PAGE, "### Follow", Map.of("etcd-0.etcd:2379", etcd, "import:", how)))
             .contains("Following");
         assertThat(store.etcdctl("put", "early", "1").text()).contains("not capable");
         assertThat(
@@ -85,7 +86,7 @@ class MovedFromEtcdTest {
                         "{\"spec\":{\"import\":null}}")
                     .text())
             .contains("removed only after the switchover");
-        String told = Runbook.follow(PAGE, "## Switch", Map.of());
+        String told = Runbook.follow(PAGE, "### Switch", Map.of());
         System.out.println(told);
         assertThat(told).contains("Succeeded");
         assertThat(etcdctl(etcd, "put", "late", "1").text()).contains("corrupt cluster");
