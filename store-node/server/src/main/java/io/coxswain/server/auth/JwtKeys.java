@@ -6,6 +6,9 @@ import io.coxswain.server.tls.PemFiles;
 import io.coxswain.server.world.HostFiles;
 import java.io.IOException;
 import java.security.Key;
+import java.security.interfaces.ECKey;
+import java.security.interfaces.EdECKey;
+import java.security.interfaces.RSAKey;
 import java.util.Optional;
 import org.jose4j.keys.HmacKey;
 
@@ -19,14 +22,22 @@ record JwtKeys(Optional<Key> signing, Key checking) {
     try {
       if (settings.method().startsWith("HS")) {
         // All of the file, a newline at its end included, as in etcd.
-        Key secret = new HmacKey(files.read(settings.privateKey()));
+        byte[] content = files.read(settings.privateKey());
+        if (content.length == 0) {
+          throw new IOException(settings.privateKey() + " is empty");
+        }
+        Key secret = new HmacKey(content);
         return new JwtKeys(Optional.of(secret), secret);
       }
       PemFiles pem = new PemFiles(files);
       if (settings.privateKey().isEmpty()) {
-        return new JwtKeys(Optional.empty(), pem.publicKey(settings.publicKey()));
+        return new JwtKeys(
+            Optional.empty(),
+            suitable(pem.publicKey(settings.publicKey()), settings.publicKey(), settings.method()));
       }
-      Key checking = pem.publicKeyOf(settings.privateKey());
+      Key checking =
+          suitable(
+              pem.publicKeyOf(settings.privateKey()), settings.privateKey(), settings.method());
       if (!settings.publicKey().isEmpty()
           && !checking.equals(pem.publicKey(settings.publicKey()))) {
         throw new ConfigRefused(
@@ -39,5 +50,20 @@ record JwtKeys(Optional<Key> signing, Key checking) {
           "auth: missing key data: a key in --auth-token cannot be used: "
               + unreadable.getMessage());
     }
+  }
+
+  private static Key suitable(Key key, String path, String method) throws IOException {
+    boolean suits =
+        switch (method.substring(0, 2)) {
+          case "ES" -> key instanceof ECKey;
+          case "Ed" -> key instanceof EdECKey;
+          default -> key instanceof RSAKey;
+        };
+    if (!suits) {
+      throw new IOException(
+          "%s holds an %s key, which does not suit sign-method=%s"
+              .formatted(path, key.getAlgorithm(), method));
+    }
+    return key;
   }
 }

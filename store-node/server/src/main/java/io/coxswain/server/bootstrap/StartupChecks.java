@@ -3,10 +3,12 @@ package io.coxswain.server.bootstrap;
 import io.coxswain.server.apply.AppliedMetadata;
 import io.coxswain.server.disk.DataLayout;
 import io.coxswain.server.fault.FaultCode;
+import io.coxswain.server.fault.FileFailures;
 import io.coxswain.server.fault.StoreFault;
 import io.coxswain.server.wal.LogSnapshot;
 import io.coxswain.server.world.Disk;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
 
 /// Reasons in a member's own state or disk not to start, each as a [StoreFault] with the way out.
@@ -38,9 +40,12 @@ public final class StartupChecks {
     return new StoreFault(
         FaultCode.DATA_DIR_UNUSABLE,
         "This member cannot start from " + dataDir,
-        "a file in the directory cannot be read or written (%s)".formatted(failure.getMessage()),
-        "If the disk has failed, replace it. If the file is missing or corrupt, remove"
-            + " this member from the cluster and add a new one with an empty data directory.",
+        "a file in the directory cannot be read or written (%s)"
+            .formatted(FileFailures.describe(failure)),
+        failure instanceof AccessDeniedException
+            ? "No data is lost. Run the member as the owner of the files, or change their owner."
+            : "If the disk has failed, replace it. If the file is missing or corrupt, remove"
+                + " this member from the cluster and add a new one with an empty data directory.",
         failure);
   }
 

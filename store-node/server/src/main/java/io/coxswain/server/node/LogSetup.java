@@ -19,6 +19,7 @@ import ch.qos.logback.core.util.FileSize;
 import io.coxswain.server.config.ConfigRefused;
 import io.coxswain.server.config.LogRotation;
 import io.coxswain.server.config.NodeConfig;
+import io.coxswain.server.fault.FileFailures;
 import io.coxswain.server.platform.PassingThreads;
 import java.util.concurrent.ExecutorService;
 import org.slf4j.LoggerFactory;
@@ -68,13 +69,22 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
       appender.start();
       if (!appender.isStarted()) {
         throw new ConfigRefused(
-            "--log-outputs: the file %s cannot be written; use another file or stderr."
-                .formatted(output));
+            "--log-outputs: the file %s cannot be written (%s); use another file or stderr."
+                .formatted(output, lastFailure(context)));
       }
       root.addAppender(appender);
     }
     root.setLevel(Level.WARN);
     context.getLogger("io.coxswain").setLevel(level(logging.level()));
+  }
+
+  /// Logback reports failures to its status list instead of throwing them.
+  private static String lastFailure(LoggerContext context) {
+    return context.getStatusManager().getCopyOfStatusList().reversed().stream()
+        .filter(status -> status.getThrowable() != null)
+        .map(status -> FileFailures.describe(status.getThrowable()))
+        .findFirst()
+        .orElse("it cannot be opened");
   }
 
   private static OutputStreamAppender<ILoggingEvent> appender(String output) {

@@ -8,6 +8,7 @@ import io.coxswain.server.config.NodeConfig;
 import io.coxswain.server.config.RestoreConfig;
 import io.coxswain.server.disk.DataLayout;
 import io.coxswain.server.fault.FaultCode;
+import io.coxswain.server.fault.FileFailures;
 import io.coxswain.server.fault.StoreFault;
 import io.coxswain.server.memory.MemoryPlan;
 import io.coxswain.server.platform.DataDirectoryLock;
@@ -46,7 +47,8 @@ public final class RestoreCommand {
     } catch (IOException | UncheckedIOException failed) {
       throw refused(
           config,
-          "it cannot be read, or %s cannot be written (%s)".formatted(dataDir, failed),
+          "it cannot be read, or %s cannot be written (%s)"
+              .formatted(dataDir, FileFailures.describe(failed)),
           "Check file permissions and free disk space, then run the command again.");
     }
   }

@@ -5,6 +5,7 @@ import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import io.coxswain.server.fault.FaultCode;
+import io.coxswain.server.fault.FileFailures;
 import io.coxswain.server.fault.StoreFault;
 import java.io.Closeable;
 import java.io.IOException;
@@ -73,7 +74,7 @@ public final class DataDirectoryLock implements Closeable {
       throw new StoreFault(
           FaultCode.DATA_DIR_UNUSABLE,
           "The directory " + directory + " cannot be used",
-          "it cannot be created or written (" + refused + ")",
+          "it cannot be created or written (" + FileFailures.describe(refused) + ")",
           "Set --data-dir and --wal-dir to directories that this user can write to.",
           refused);
     }
