@@ -67,7 +67,7 @@ public final class EtcdDatabase {
     return decode(EtcdSchema.ALARM, entry -> AlarmMember.parseFrom(entry.key()));
   }
 
-  /// The keys, leases and users.
+  /// A new reader of the keys, leases and users.
   public BoltReader data() throws IOException {
     return SnapshotFile.bucketsOf(file);
   }
@@ -86,7 +86,7 @@ public final class EtcdDatabase {
     }
     digest.update(
         meta.getOrDefault(EtcdSchema.SCHEDULED_COMPACTION, ByteString.EMPTY).toByteArray());
-    return new SnapshotFile(data, HexFormat.of().formatHex(digest.digest()));
+    return new SnapshotFile(data(), HexFormat.of().formatHex(digest.digest()));
   }
 
   private long number(String key) throws MalformedFile {

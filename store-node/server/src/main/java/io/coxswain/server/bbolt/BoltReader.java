@@ -64,7 +64,7 @@ public final class BoltReader {
     return buckets.containsKey(bucket);
   }
 
-  /// Shows a bucket in the order of its keys; one that is not there is empty.
+  /// Shows a bucket in the order of its keys; one that is not there is empty. A reader can visit each bucket only once.
   ///
   /// @throws MalformedFile at the first page that can't be
   public void visit(String name, Visitor visitor) throws IOException {

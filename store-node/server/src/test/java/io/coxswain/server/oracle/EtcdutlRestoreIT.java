@@ -32,6 +32,8 @@ class EtcdutlRestoreIT {
   @BeforeAll
   static void saveSnapshots() throws Exception {
     try (RealEtcd etcd = RealEtcd.start(source)) {
+      // bbolt keeps a small bucket inside its parent's page, which is read differently.
+      etcdctl(etcd, "put", "~large", "x".repeat(20_000));
       for (String value : List.of("older", "newer")) {
         etcdctl(etcd, "put", "key", value);
         etcdctl(etcd, "snapshot", "save", source.resolve(value).toString());
@@ -74,7 +76,7 @@ class EtcdutlRestoreIT {
       cluster.member("a").start();
       cluster.member("b").start();
       cluster.member("a").awaitLeader();
-      assertThat(cluster.member("a").put("after", "restore")).isEqualTo(4);
+      assertThat(cluster.member("a").put("after", "restore")).isEqualTo(5);
 
       MemberProcess other = cluster.member("c");
       other.start();
@@ -102,7 +104,7 @@ class EtcdutlRestoreIT {
       Path data = member.data();
       restore("newer", data, "--bump-revision=1000", "--mark-compacted");
       cluster.start();
-      assertThat(member.put("after", "restore")).isEqualTo(1004);
+      assertThat(member.put("after", "restore")).isEqualTo(1005);
       member.kill();
 
       Files.delete(data.resolve("replaced/etcd-1/taken"));
