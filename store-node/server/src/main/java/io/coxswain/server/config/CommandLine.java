@@ -43,6 +43,10 @@ final class CommandLine {
         argument.startsWith("--")
             ? argument.substring(2)
             : argument.startsWith("-") ? argument.substring(1) : "";
+    if (argument.equals("snapshot")) {
+      throw new ConfigRefused(
+          "There is no command snapshot. Use coxswain-store restore --from FILE, or etcdutl.");
+    }
     if (body.isEmpty()) {
       throw new ConfigRefused(
           "\"%s\" is not a flag; every argument starts with --. (Booleans are --x or --x=false.)"

@@ -363,6 +363,7 @@ class NodeConfigTest {
           --listen-metrics-urls=https://127.0.0.1:1 | TLS key/cert (--cert-file, --key-file) must be provided for client url https://127.0.0.1:1 with HTTPS scheme
           --listen-client-urls=http://0.0.0.0:2379 | --advertise-client-urls is required when --listen-client-urls is set explicitly
           --listen-peer-urls=, | --listen-peer-urls: "" needs the form http://host:port.
+          snapshot | There is no command snapshot. Use coxswain-store restore --from FILE, or etcdutl.
           --discovery-token=t | both --discovery-token and --discovery-endpoints must be set
           --discovery-srv=example.org | --discovery-srv=example.org cannot be used: only v3 discovery is implemented; use --discovery-endpoints or --initial-cluster. Remove it.
           --enable-v2 | --enable-v2=true cannot be used: the v2 API is not served and its keys are not converted; move its clients to v3 first. Remove it.
