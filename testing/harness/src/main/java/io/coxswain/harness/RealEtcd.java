@@ -104,6 +104,10 @@ public final class RealEtcd implements AutoCloseable {
         .require(tools().resolve("benchmark-v" + DUMP_LOGS_VERSION).resolve("etcd-dump-logs"));
   }
 
+  public String logTail() {
+    return process.logTail();
+  }
+
   public String clientUrl() {
     return clientUrl;
   }

@@ -1,5 +1,6 @@
 package io.coxswain.server.oracle;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -85,7 +86,10 @@ public final class Differential {
       try (Player theirs = new Player(sides.urls().getFirst(), authenticated);
           Player ours = new Player(sides.urls().getLast(), authenticated)) {
         for (int i = 0; i < steps.size(); i++) {
-          sides.compare("", theirs.play(steps.get(i)), ours.play(steps.get(i)));
+          sides.compare(
+              "",
+              play(theirs, steps.get(i), "etcd", sides),
+              play(ours, steps.get(i), "Coxswain", sides));
           if (!sides.differences().isEmpty()) {
             return Optional.of(
                 new Difference(steps.subList(0, i + 1), sides.differences().getFirst()));
@@ -93,6 +97,15 @@ public final class Differential {
         }
       }
       return Optional.empty();
+    }
+  }
+
+  private static String play(Player player, Step step, String side, Sides sides) throws Exception {
+    try {
+      return player.play(step);
+    } catch (IOException failed) {
+      throw new IOException(
+          "%s did not respond to %s%n%s".formatted(side, step.line(), sides.etcdLogTail()), failed);
     }
   }
 }

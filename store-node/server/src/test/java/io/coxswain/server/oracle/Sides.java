@@ -63,6 +63,10 @@ final class Sides implements AutoCloseable, RandomRequests.Asked {
     ours = channel(member.clientUrl(), toUs);
   }
 
+  String etcdLogTail() {
+    return etcd.logTail();
+  }
+
   /// etcd's client URL, then ours.
   List<String> urls() {
     return List.of(etcd.clientUrl(), member.clientUrl());
