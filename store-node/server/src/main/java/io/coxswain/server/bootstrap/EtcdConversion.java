@@ -139,9 +139,14 @@ public final class EtcdConversion {
     if (stored.index() == 0) {
       return MemberList.EMPTY;
     }
-    if (database.isMemberListAuthoritative()) {
+    LogSnapshot snapshot = recovered.snapshot();
+    boolean snapshotHasMembers = snapshot.index() == 0 || !snapshot.voters().isEmpty();
+    boolean walIsComplete = stored.index() <= recovered.lastIndex();
+    if (database.isMemberListAuthoritative() && !(snapshotHasMembers && walIsComplete)) {
       return stored;
     }
+    require(snapshotHasMembers, "the last snapshot in its WAL was written by etcd 3.4 or older");
+    require(walIsComplete, "its WAL lacks entries that its database holds");
     List<ConfChange> changes = new ArrayList<>();
     for (Entry entry : recovered.membershipChanges()) {
       if (entry.index() <= stored.index()
@@ -149,12 +154,6 @@ public final class EtcdConversion {
         changes.add(change);
       }
     }
-    LogSnapshot snapshot = recovered.snapshot();
-    require(
-        snapshot.index() == 0 || !snapshot.voters().isEmpty(),
-        "the last snapshot in its WAL was written by etcd 3.4 or older");
-    require(
-        stored.index() <= recovered.lastIndex(), "its WAL lacks entries that its database holds");
     return EtcdMembership.corrected(
         stored, new ConfState(0, snapshot.voters(), snapshot.learners()), changes);
   }

@@ -37,8 +37,8 @@ public final class EtcdMembership {
         root.path("isLearner").asBoolean(false));
   }
 
-  /// Corrects the member list in the database of etcd 3.5, which runs by its v2 store instead. That list can hold members that were
-  /// removed long ago, and learners that were promoted.
+  /// Corrects the member list in etcd's database by Raft's configuration. In 3.5 that list can hold members that were removed long ago, and
+  /// learners that were promoted. Up to early releases of 3.6, it shows a learner as a voter once its peer URLs have changed.
   ///
   /// @param snapshot the membership at the WAL's last snapshot record
   /// @param changes the applied changes after that record, of which etcd may have rejected some

@@ -58,6 +58,14 @@ class EtcdMembershipTest {
   }
 
   @Test
+  void aLearnerThatIsListedAsAVoterStaysALearner() {
+    ConfState raft = new ConfState(0, List.of(1L), List.of(2L, 3L));
+
+    assertThat(EtcdMembership.corrected(LIST, raft, List.of()).members())
+        .containsExactly(member(1, false), member(2, true), member(3, true));
+  }
+
+  @Test
   void changesAfterTheSnapshotCount() {
     List<ConfChange> changes =
         List.of(

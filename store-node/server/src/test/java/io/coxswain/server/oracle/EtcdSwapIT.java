@@ -34,6 +34,8 @@ class EtcdSwapIT {
           "MemberUpdate ID: $LEARNER peerURLs: 'http://127.0.0.1:4'",
           "MemberRemove ID: 5");
 
+  private static final String MOVED = "[http://127.0.0.1:4]";
+
   private static final String SOME_KEYS_FOR_ANN =
       "RoleGrantPermission name: 'a' perm: { permType: READWRITE key: 'ka' range_end: 'ke' }";
 
@@ -77,7 +79,10 @@ class EtcdSwapIT {
       ask(client, List.of("Put key: 'last'"));
       ask(client, LEASES_AND_ALARMS);
       List<String> expected = contentOf(member);
-      assertThat(expected).anyMatch(line -> line.contains("127.0.0.1:4"));
+      // Older releases of etcd list a learner as a voter once its URL has changed. Raft does not.
+      expected.replaceAll(
+          line -> line.contains(MOVED) ? line.replace("learner=false", "learner=true") : line);
+      assertThat(expected).anyMatch(line -> line.contains(MOVED));
       Path last = stopAndCopyDatabase(member, "last");
 
       Path original = Files.move(member.data(), directory.resolve("original"));
