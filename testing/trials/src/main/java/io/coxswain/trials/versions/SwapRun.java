@@ -99,7 +99,7 @@ public final class SwapRun implements AutoCloseable {
 
   /// The way back that keeps the writes since the swap.
   private void returnToEtcd() throws IOException, InterruptedException {
-    List<String> expected = first().content().data(true);
+    List<String> expected = comparable(first().content().data(true));
     Path snapshot = Restores.saveSnapshot(first(), home.resolve("back.db"));
     cluster.members().forEach(MemberProcess::kill);
     List<String> names = cluster.members().stream().map(MemberProcess::name).toList();
@@ -116,15 +116,22 @@ public final class SwapRun implements AutoCloseable {
     }
     cluster.bootstrap(etcd, etcd, etcd);
     logIn();
-    requireEqual("The data", expected, first().content().data(true));
+    requireEqual("The data", expected, comparable(first().content().data(true)));
     report.say(etcd + " serves a snapshot of main");
   }
 
   private List<String> usersAndMembers() throws InterruptedException {
-    List<String> lines = new ArrayList<>(cluster.retry("the users", first().content()::users));
+    List<String> lines = comparable(cluster.retry("the users", first().content()::users));
     for (MemberProcess member : cluster.members()) {
       lines.addAll(cluster.retry("the members", member.content()::members));
     }
+    return lines;
+  }
+
+  /// etcd 3.5 reports no permissions for the role root, and later releases all.
+  private static List<String> comparable(List<String> content) {
+    List<String> lines = new ArrayList<>(content);
+    lines.removeIf(line -> line.startsWith("role root "));
     return lines;
   }
 
