@@ -2,8 +2,8 @@ package io.coxswain.server.peer;
 
 import io.coxswain.raft.MemberId;
 import io.coxswain.server.world.Clock;
+import io.coxswain.server.world.RecentKeys;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import org.slf4j.Logger;
@@ -11,18 +11,16 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 import org.slf4j.spi.LoggingEventBuilder;
 
-/// Says the same thing about the same peer at most once in a while: dials are repeated all the time.
-/// Thread-safe.
+/// Logs a line about a peer at most once per interval, because dials are repeated all the time. Thread-safe.
 final class RateLimitedLog {
   private static final Logger LOG = LoggerFactory.getLogger(PeerTransport.class);
   private static final Duration SILENCE = Duration.ofSeconds(30);
   private static final int REMEMBERED_MAX = 256;
 
-  private final Clock clock;
-  private final Map<String, Long> saidAtNanos = new LinkedHashMap<>();
+  private final RecentKeys logged;
 
   RateLimitedLog(Clock clock) {
-    this.clock = clock;
+    this.logged = new RecentKeys(clock, SILENCE, REMEMBERED_MAX);
   }
 
   /// @param message a fixed text
@@ -37,22 +35,12 @@ final class RateLimitedLog {
 
   private void say(Level level, String message, long member, Map<String, Object> facts) {
     Map<String, Object> sorted = new TreeMap<>(facts);
-    if (isNews(message + member + sorted)) {
+    if (logged.add(message + member + sorted)) {
       LoggingEventBuilder line = LOG.atLevel(level).addKeyValue("member", MemberId.format(member));
       for (Map.Entry<String, Object> fact : sorted.entrySet()) {
         line = line.addKeyValue(fact.getKey(), fact.getValue());
       }
       line.log(message);
     }
-  }
-
-  private synchronized boolean isNews(String about) {
-    long now = clock.nanoTime();
-    saidAtNanos.values().removeIf(said -> now - said >= SILENCE.toNanos());
-    if (saidAtNanos.containsKey(about) || saidAtNanos.size() >= REMEMBERED_MAX) {
-      return false;
-    }
-    saidAtNanos.put(about, now);
-    return true;
   }
 }

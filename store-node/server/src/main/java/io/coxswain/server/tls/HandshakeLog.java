@@ -3,6 +3,7 @@ package io.coxswain.server.tls;
 import com.google.common.base.Ascii;
 import io.coxswain.server.tls.HandshakeFailure.Kind;
 import io.coxswain.server.world.Clock;
+import io.coxswain.server.world.RecentKeys;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -14,7 +15,7 @@ import org.slf4j.spi.LoggingEventBuilder;
 /// Logs failed TLS handshakes, once a minute for each host and cause. Thread-safe.
 final class HandshakeLog {
   private static final Logger LOG = LoggerFactory.getLogger(HandshakeLog.class);
-  private static final long REPEATED_NANOS = Duration.ofMinutes(1).toNanos();
+  private static final Duration REPEATED = Duration.ofMinutes(1);
 
   /// Bounds the lines per minute for one cause, however many hosts fail.
   private static final int HOSTS_MAX = 32;
@@ -24,7 +25,7 @@ final class HandshakeLog {
 
   private final TlsSide side;
   private final Clock clock;
-  private final Map<Cause, Map<String, Long>> loggedAtNanos = new HashMap<>();
+  private final Map<Cause, RecentKeys> logged = new HashMap<>();
 
   private record Cause(String message, Kind kind) {}
 
@@ -65,9 +66,6 @@ final class HandshakeLog {
   }
 
   private synchronized boolean isDue(Cause cause, String peer) {
-    long now = clock.nanoTime();
-    Map<String, Long> peers = loggedAtNanos.computeIfAbsent(cause, _ -> new HashMap<>());
-    peers.values().removeIf(logged -> now - logged >= REPEATED_NANOS);
-    return peers.size() < HOSTS_MAX && peers.putIfAbsent(peer, now) == null;
+    return logged.computeIfAbsent(cause, _ -> new RecentKeys(clock, REPEATED, HOSTS_MAX)).add(peer);
   }
 }

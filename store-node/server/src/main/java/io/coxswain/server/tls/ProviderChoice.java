@@ -1,12 +1,11 @@
 package io.coxswain.server.tls;
 
 import io.coxswain.server.world.Clock;
+import io.coxswain.server.world.RecentKeys;
 import io.netty.handler.ssl.OpenSsl;
 import io.netty.handler.ssl.SslProvider;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.Map;
 
 /// Chooses the TLS implementation for a connection. Thread-safe.
 ///
@@ -16,14 +15,13 @@ final class ProviderChoice {
   private static final int HOSTS_MAX = 256;
 
   /// Longer than gRPC's longest wait between two attempts.
-  private static final long REMEMBERED_NANOS = Duration.ofMinutes(5).toNanos();
+  private static final Duration REMEMBERED = Duration.ofMinutes(5);
 
-  private final Clock clock;
-  private final Map<String, Long> failedAtNanos = new HashMap<>();
+  private final RecentKeys failedHosts;
   private volatile boolean keySeen;
 
   ProviderChoice(Clock clock) {
-    this.clock = clock;
+    this.failedHosts = new RecentKeys(clock, REMEMBERED, HOSTS_MAX);
   }
 
   SslProvider forOutgoing(Material material) {
@@ -32,15 +30,13 @@ final class ProviderChoice {
         : SslProvider.JDK;
   }
 
-  synchronized SslProvider forIncoming(Material material, String host) {
-    long now = clock.nanoTime();
-    failedAtNanos.values().removeIf(failed -> now - failed >= REMEMBERED_NANOS);
-    return failedAtNanos.containsKey(host) ? SslProvider.JDK : forOutgoing(material);
+  SslProvider forIncoming(Material material, String host) {
+    return failedHosts.contains(host) ? SslProvider.JDK : forOutgoing(material);
   }
 
-  synchronized void failed(String host, HandshakeFailure failure) {
-    if (failure.suggestsOtherKeyType() && failedAtNanos.size() < HOSTS_MAX) {
-      failedAtNanos.put(host, clock.nanoTime());
+  void failed(String host, HandshakeFailure failure) {
+    if (failure.suggestsOtherKeyType()) {
+      var _ = failedHosts.add(host);
     }
   }
 
