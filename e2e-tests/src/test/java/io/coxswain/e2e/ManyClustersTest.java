@@ -127,6 +127,10 @@ class ManyClustersTest {
     String memory = memory();
     System.out.printf("memory of the operator: %s MiB%n", memory);
     assertThat(perHour).isLessThan(60);
+    // A fuller heap means a full collection every few seconds.
+    assertThat(metric(kubernetes, "jvm_gc_live_data_size_bytes"))
+        .isPositive()
+        .isLessThan(0.85 * metric(kubernetes, "jvm_gc_max_data_size_bytes"));
     assertThat(beside.get(beside.size() * 99 / 100)).isLessThan(1000);
   }
 
@@ -180,6 +184,11 @@ class ManyClustersTest {
 
   /// How many requests the operator has sent to the API server.
   private double requests(KubernetesClient kubernetes) {
+    return metric(kubernetes, "coxswain_operator_api_request_duration_seconds_count");
+  }
+
+  /// The sum of all series of one of the operator's metrics.
+  private double metric(KubernetesClient kubernetes, String name) {
     String address =
         kubernetes.pods().inNamespace(TestBed.OPERATOR_NAMESPACE).list().getItems().stream()
             .map(pod -> pod.getStatus().getPodIP())
@@ -190,7 +199,7 @@ class ManyClustersTest {
           HttpRequest.newBuilder(URI.create("http://" + address + ":8080/metrics")).build();
       return http.send(page, BodyHandlers.ofLines())
           .body()
-          .filter(line -> line.startsWith("coxswain_operator_api_request_duration_seconds_count"))
+          .filter(line -> line.startsWith(name))
           .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' '))))
           .sum();
     } catch (IOException e) {

@@ -2,6 +2,7 @@ package io.coxswain.operator.storeclient;
 
 import io.grpc.ClientInterceptor;
 import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.NettyChannelBuilder;
@@ -28,6 +29,10 @@ final class Channels implements AutoCloseable {
   /// Describes of large clusters stay far below this.
   static final int INBOUND_BYTES_MAX = 4 << 20;
 
+  /// Its value differs in every call, so it would fill each connection's HPACK table, which takes 10 KiB of heap.
+  private static final Metadata.Key<String> TIMEOUT_HEADER =
+      Metadata.Key.of("grpc-timeout", Metadata.ASCII_STRING_MARSHALLER);
+
   private final Map<Endpoint, ManagedChannel> open = new LinkedHashMap<>(16, 0.75f, true);
   private final List<ClientInterceptor> interceptors;
 
@@ -53,6 +58,7 @@ final class Channels implements AutoCloseable {
         .keepAliveTime(PING_SECONDS, TimeUnit.SECONDS)
         .keepAliveTimeout(MemberDeadlines.PING.toMillis(), TimeUnit.MILLISECONDS)
         .maxInboundMessageSize(INBOUND_BYTES_MAX)
+        .neverIndexMetadataKey(TIMEOUT_HEADER)
         .intercept(interceptors)
         .build();
   }
