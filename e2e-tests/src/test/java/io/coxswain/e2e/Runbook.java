@@ -56,10 +56,11 @@ final class Runbook {
     if (!lines.contains(heading)) {
       throw new AssertionError("%s has no heading '%s'".formatted(page, heading));
     }
+    String sameLevel = heading.substring(0, heading.indexOf(' ') + 1);
     Deque<String> rest =
         lines.stream()
             .skip(lines.indexOf(heading) + 1L)
-            .takeWhile(line -> !line.startsWith(HEADING))
+            .takeWhile(line -> !line.startsWith(HEADING) && !line.startsWith(sameLevel))
             .collect(Collectors.toCollection(ArrayDeque::new));
     List<Exchange> exchanges = new ArrayList<>();
     while (!rest.isEmpty()) {
