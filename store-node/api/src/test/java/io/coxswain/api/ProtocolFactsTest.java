@@ -79,6 +79,7 @@ class ProtocolFactsTest {
             "etcdserverpb.InternalRaftRequest.coxswain_timing",
             "etcdserverpb.InternalRaftRequest.coxswain_import",
             "etcdserverpb.InternalRaftRequest.coxswain_feature_level",
+            "etcdserverpb.InternalRaftRequest.coxswain_tenant",
             "etcdserverpb.RequestHeader.coxswain_member_id",
             "etcdserverpb.RequestHeader.coxswain_own");
   }

@@ -3,7 +3,7 @@
 ///
 /// | package | job | uses |
 /// |---|---|---|
-/// | `node` | `main`, wiring, ports, life cycle | discovery tuning monitor forward consensus bootstrap backup state gateway api api.backend admin apply validation lease auth membership peer contract watch timing wal mvcc bbolt rocks version disk tls lane platform config memory metrics fault world |
+/// | `node` | `main`, wiring, ports, life cycle | discovery tuning monitor forward consensus bootstrap backup state gateway api api.backend admin apply validation lease auth membership peer contract watch timing wal mvcc tenant bbolt rocks version disk tls lane platform config memory metrics fault world |
 /// | `launch` | the launcher for images without a shell | memory |
 /// | `discovery` | etcd's v3 discovery | membership config world |
 /// | `tuning` | timeout tuning, diagnosis and leader placement | forward consensus peer contract timing lane metrics world |
@@ -12,7 +12,7 @@
 /// | `consensus` | the only caller of `RaftNode`; proposals, reads and leader transfers in flight | state apply lease membership contract timing wal version disk lane world |
 /// | `bootstrap` | bootstrap, join, restart, quorum recovery and restore | backup state apply auth membership peer contract timing wal version disk config memory fault world |
 /// | `backup` | export and import of etcd's snapshot file | state apply lease auth membership contract watch wal mvcc bbolt version lane memory fault wire world |
-/// | `state` | the applied state: apply lane, flushes, sending and installing snapshots | apply lease auth membership peer contract watch wal mvcc version disk lane memory fault wire world |
+/// | `state` | the applied state: apply lane, flushes, sending and installing snapshots | apply lease auth membership peer contract watch wal mvcc tenant version disk lane memory fault wire world |
 /// | `gateway` | one port for gRPC, HTTP/1.1 and JSON | gateway.health gateway.json gateway.http gateway.limits concurrency api api.response api.backend auth contract tls grpc platform config metrics world |
 /// | `gateway.health` | health probes and status pages | gateway.json gateway.http api.response contract mvcc metrics |
 /// | `gateway.json` | the JSON form of the gRPC services | gateway.http api.access api.response |
@@ -33,13 +33,14 @@
 /// | `auth` | users, roles and permissions | contract keys tls config world |
 /// | `membership` | the member list | contract |
 /// | `peer` | the connections to the other members | timing version tls grpc lane platform metrics fault wire world |
-/// | `contract` | interfaces between the client API and the member | watch mvcc version |
+/// | `contract` | interfaces between the client API and the member | watch mvcc tenant version |
 /// | `usage` | traffic by user and size by prefix |  |
 /// | `watch` | watchers and their events | mvcc mvcc.index keys lane memory world |
 /// | `timing` | measurements of round trips, fsync and pauses, and the deadlines that follow them | lane world |
 /// | `wal` | the write-ahead log | lane fault wire world |
 /// | `mvcc` | the multi-version key-value store | mvcc.index keys memory fault world |
 /// | `mvcc.index` | the in-memory key index | keys memory |
+/// | `tenant` | limits and weights for users and prefixes | keys |
 /// | `keys` | ranges of keys |  |
 /// | `bbolt` | the file format of etcd's database | world |
 /// | `rocks` | `StateStore` on RocksDB | platform fault world |

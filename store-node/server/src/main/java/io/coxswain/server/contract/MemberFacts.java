@@ -1,6 +1,8 @@
 package io.coxswain.server.contract;
 
 import io.coxswain.api.etcd.AlarmMember;
+import io.coxswain.server.tenant.TenantMeters;
+import io.coxswain.server.tenant.Tenants;
 import io.coxswain.server.version.FeatureLevel;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -42,4 +44,10 @@ public interface MemberFacts {
 
   /// Whether so little of this member's disk is free that it takes no writes.
   boolean diskIsLow();
+
+  /// The tenants that this member has applied. The instance stays the same until they change.
+  Tenants tenants();
+
+  /// The same instance for the life of the process.
+  TenantMeters tenantMeters();
 }

@@ -4,9 +4,9 @@ import static io.coxswain.server.metrics.MetricType.*;
 
 import java.util.List;
 
-/// Every metric family: name, type, labels, buckets. Names, labels and buckets are etcd's where they begin with `etcd_`, `grpc_` or
+/// The metric families other than [LimitMetric]: name, type, labels, buckets. Names, labels and buckets are etcd's where they begin with `etcd_`, `grpc_` or
 /// `process_`; ours begin with `coxswain_`.
-public enum Metric {
+public enum Metric implements MetricFamily {
   HAS_LEADER(GAUGE, "etcd_server_has_leader", "Whether a leader is known: 1 or 0."),
   IS_LEADER(GAUGE, "etcd_server_is_leader", "Whether this member is the leader: 1 or 0."),
   IS_LEARNER(GAUGE, "etcd_server_is_learner", "Whether this member is a learner: 1 or 0."),
@@ -476,20 +476,22 @@ public enum Metric {
     this.labels = String.join(",", labels);
   }
 
+  @Override
   public MetricType type() {
     return type;
   }
 
-  /// The name on `/metrics`.
+  @Override
   public String familyName() {
     return familyName;
   }
 
+  @Override
   public String help() {
     return help;
   }
 
-  /// Names of the labels, in the order in which values are given.
+  @Override
   public List<String> labels() {
     return labels.isEmpty() ? List.of() : List.of(labels.split(",", -1));
   }

@@ -14,7 +14,7 @@ import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -34,10 +34,10 @@ public final class Metrics implements AutoCloseable {
 
   private final PrometheusRegistry registry = new PrometheusRegistry();
   private final PrometheusTextFormatWriter writer = PrometheusTextFormatWriter.create();
-  private final Map<Metric, List<Sample>> computed = new EnumMap<>(Metric.class);
-  private final Map<Metric, Counter> counters = new EnumMap<>(Metric.class);
+  private final Map<MetricFamily, List<Sample>> computed = new HashMap<>();
+  private final Map<MetricFamily, Counter> counters = new HashMap<>();
   private final UnsuffixedCounters unsuffixed = new UnsuffixedCounters();
-  private final Map<Metric, Histogram> histograms = new EnumMap<>(Metric.class);
+  private final Map<MetricFamily, Histogram> histograms = new HashMap<>();
   private final List<Runnable> whenClosed = new CopyOnWriteArrayList<>();
 
   /// Values asked for at scrape.
@@ -55,7 +55,7 @@ public final class Metrics implements AutoCloseable {
   }
 
   /// A counter that is fed event by event.
-  public synchronized Count count(Metric metric, String... labelValues) {
+  public synchronized Count count(MetricFamily metric, String... labelValues) {
     checkLabels(metric, labelValues);
     return switch (metric.type()) {
       case COUNTER -> {
@@ -70,14 +70,15 @@ public final class Metrics implements AutoCloseable {
 
   /// A gauge, or a counter kept elsewhere, that is asked for at every scrape. Called again for another set of label values, it
   /// adds a sample to the family.
-  public synchronized void compute(Metric metric, DoubleSupplier now, String... labelValues) {
+  public synchronized void compute(MetricFamily metric, DoubleSupplier now, String... labelValues) {
     checkLabels(metric, labelValues);
     List<String> labels = List.of(labelValues);
     computeEach(metric, () -> Map.of(labels, now.getAsDouble()));
   }
 
   /// As [#compute], for a family whose label values come and go: all its samples, by their label values.
-  public synchronized void computeEach(Metric metric, Supplier<Map<List<String>, Double>> now) {
+  public synchronized void computeEach(
+      MetricFamily metric, Supplier<Map<List<String>, Double>> now) {
     if (metric.type() == MetricType.COUNTER_WITHOUT_SUFFIX) {
       unsuffixed.compute(metric, now);
       return;
@@ -90,7 +91,7 @@ public final class Metrics implements AutoCloseable {
   }
 
   /// A histogram; the consumer takes the unit that the family's name ends in.
-  public synchronized DoubleConsumer observe(Metric metric, String... labelValues) {
+  public synchronized DoubleConsumer observe(MetricFamily metric, String... labelValues) {
     checkLabels(metric, labelValues);
     if (!metric.type().isHistogram()) {
       throw wrongType(metric, "observed");
@@ -124,7 +125,7 @@ public final class Metrics implements AutoCloseable {
     whenClosed.forEach(Runnable::run);
   }
 
-  private Counter registerCounter(Metric metric) {
+  private Counter registerCounter(MetricFamily metric) {
     return Counter.builder()
         .name(metric.familyName())
         .help(metric.help())
@@ -133,7 +134,7 @@ public final class Metrics implements AutoCloseable {
         .register(registry);
   }
 
-  private Histogram registerHistogram(Metric metric) {
+  private Histogram registerHistogram(MetricFamily metric) {
     return Histogram.builder()
         .name(metric.familyName())
         .help(metric.help())
@@ -144,7 +145,7 @@ public final class Metrics implements AutoCloseable {
         .register(registry);
   }
 
-  private List<Sample> registerComputed(Metric metric) {
+  private List<Sample> registerComputed(MetricFamily metric) {
     List<Sample> samples = new CopyOnWriteArrayList<>();
     switch (metric.type()) {
       case COUNTER ->
@@ -166,11 +167,11 @@ public final class Metrics implements AutoCloseable {
     return samples;
   }
 
-  private static String[] labelNames(Metric metric) {
+  private static String[] labelNames(MetricFamily metric) {
     return metric.labels().toArray(String[]::new);
   }
 
-  private static void checkLabels(Metric metric, String[] labelValues) {
+  private static void checkLabels(MetricFamily metric, String[] labelValues) {
     if (labelValues.length != metric.labels().size()) {
       throw new IllegalArgumentException(
           "%s has the labels %s, but %d values were given"
@@ -178,7 +179,7 @@ public final class Metrics implements AutoCloseable {
     }
   }
 
-  private static IllegalArgumentException wrongType(Metric metric, String how) {
+  private static IllegalArgumentException wrongType(MetricFamily metric, String how) {
     return new IllegalArgumentException(
         "%s is a %s and cannot be %s".formatted(metric.familyName(), metric.type(), how));
   }

@@ -6,7 +6,7 @@ import io.coxswain.server.metrics.Metrics.Count;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Collections;
-import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -19,25 +19,25 @@ import java.util.stream.IntStream;
 /// The counters whose names do not end in `_total`: the Prometheus client would add it, so they are written here, in the text format
 /// 0.0.4. Thread-safe.
 final class UnsuffixedCounters {
-  private final Map<Metric, ConcurrentMap<List<String>, LongAdder>> counted =
-      Collections.synchronizedMap(new EnumMap<>(Metric.class));
-  private final Map<Metric, List<Supplier<Map<List<String>, Double>>>> computed =
-      Collections.synchronizedMap(new EnumMap<>(Metric.class));
+  private final Map<MetricFamily, ConcurrentMap<List<String>, LongAdder>> counted =
+      Collections.synchronizedMap(new HashMap<>());
+  private final Map<MetricFamily, List<Supplier<Map<List<String>, Double>>>> computed =
+      Collections.synchronizedMap(new HashMap<>());
 
-  Count count(Metric metric, List<String> labelValues) {
+  Count count(MetricFamily metric, List<String> labelValues) {
     return counted
             .computeIfAbsent(metric, _ -> new ConcurrentHashMap<>())
             .computeIfAbsent(List.copyOf(labelValues), _ -> new LongAdder())
         ::add;
   }
 
-  void compute(Metric metric, Supplier<Map<List<String>, Double>> now) {
+  void compute(MetricFamily metric, Supplier<Map<List<String>, Double>> now) {
     computed.computeIfAbsent(metric, _ -> new CopyOnWriteArrayList<>()).add(now);
   }
 
   void write(OutputStream out) throws IOException {
     StringBuilder text = new StringBuilder();
-    for (Metric metric : Metric.values()) {
+    for (MetricFamily metric : MetricFamily.all()) {
       StringBuilder samples = new StringBuilder();
       counted
           .getOrDefault(metric, new ConcurrentHashMap<>())
@@ -56,7 +56,7 @@ final class UnsuffixedCounters {
   }
 
   private static void sample(
-      StringBuilder into, Metric metric, List<String> labelValues, double value) {
+      StringBuilder into, MetricFamily metric, List<String> labelValues, double value) {
     into.append(metric.familyName());
     if (!labelValues.isEmpty()) {
       List<String> labels =

@@ -5,6 +5,8 @@ import io.coxswain.server.consensus.ConsensusLoop;
 import io.coxswain.server.contract.MemberFacts;
 import io.coxswain.server.monitor.DiskSpaceMonitor;
 import io.coxswain.server.state.AppliedState;
+import io.coxswain.server.tenant.TenantMeters;
+import io.coxswain.server.tenant.Tenants;
 import io.coxswain.server.version.FeatureLevel;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -59,6 +61,16 @@ record NodeFacts(
   @Override
   public CompletableFuture<Void> caughtUp() {
     return caughtUp;
+  }
+
+  @Override
+  public Tenants tenants() {
+    return Tenants.NONE;
+  }
+
+  @Override
+  public TenantMeters tenantMeters() {
+    return state.tenantMeters();
   }
 
   @Override

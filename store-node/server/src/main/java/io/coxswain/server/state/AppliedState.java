@@ -26,6 +26,7 @@ import io.coxswain.server.mvcc.RangeScan;
 import io.coxswain.server.mvcc.ReadCost;
 import io.coxswain.server.mvcc.Scan;
 import io.coxswain.server.mvcc.StoreStats;
+import io.coxswain.server.tenant.TenantMeters;
 import io.coxswain.server.version.ClusterLevel;
 import io.coxswain.server.watch.PastChanges;
 import io.coxswain.server.world.Disk;
@@ -51,6 +52,7 @@ public final class AppliedState implements StateMachine, KvReads, PastChanges, A
   private final MemoryPlan memory;
   private final LongAdder ranges = new LongAdder();
   private final StoreStats tally = new StoreStats();
+  private final TenantMeters tenantMeters = new TenantMeters();
   private volatile Open open;
   private volatile boolean replacing;
 
@@ -216,6 +218,10 @@ public final class AppliedState implements StateMachine, KvReads, PastChanges, A
   /// The users and roles in force.
   public AuthReads auth() {
     return open.state.auth();
+  }
+
+  public TenantMeters tenantMeters() {
+    return tenantMeters;
   }
 
   public String clusterVersion() {

@@ -51,11 +51,12 @@ import io.coxswain.server.mvcc.RangeQuery;
 import io.coxswain.server.mvcc.RangeScan;
 import io.coxswain.server.mvcc.ReadCost;
 import io.coxswain.server.platform.SystemClock;
+import io.coxswain.server.tenant.TenantMeters;
+import io.coxswain.server.tenant.Tenants;
 import io.coxswain.server.version.FeatureLevel;
 import io.coxswain.server.watch.WatchHub;
 import io.coxswain.server.watch.WatchOutlet;
 import io.coxswain.server.watch.WatchStream;
-import io.coxswain.server.watch.WatchStream.WatchSpec;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -101,6 +102,8 @@ public final class FakeMember
   public volatile long sizeBytes;
   public volatile long quotaBytes;
   public volatile boolean diskLow;
+  public volatile Tenants tenants = Tenants.NONE;
+  private final TenantMeters tenantMeters = new TenantMeters();
   public volatile CompletableFuture<Void> caughtUp = CompletableFuture.completedFuture(null);
   public volatile List<AlarmMember> alarms = List.of();
   public volatile long revision = 1;
@@ -440,6 +443,16 @@ public final class FakeMember
   }
 
   @Override
+  public Tenants tenants() {
+    return tenants;
+  }
+
+  @Override
+  public TenantMeters tenantMeters() {
+    return tenantMeters;
+  }
+
+  @Override
   public boolean diskIsLow() {
     return diskLow;
   }
@@ -447,47 +460,5 @@ public final class FakeMember
   @Override
   public long quotaBytes() {
     return quotaBytes;
-  }
-
-  /// One watch stream: what was asked, and the way to answer.
-  public static final class FakeWatch implements WatchStream {
-    public final WatchOutlet outlet;
-    public final List<WatchSpec> created = new CopyOnWriteArrayList<>();
-    public final List<Long> cancelled = new CopyOnWriteArrayList<>();
-    public final AtomicInteger progressRequests = new AtomicInteger();
-    public final AtomicInteger readies = new AtomicInteger();
-    public final CompletableFuture<Void> closed = new CompletableFuture<>();
-
-    FakeWatch(WatchOutlet outlet) {
-      this.outlet = outlet;
-    }
-
-    @Override
-    public void create(long watchId, WatchSpec spec) {
-      created.add(spec);
-      outlet.send(new WatchOutlet.Notice.Created(watchId, 1));
-    }
-
-    @Override
-    public void cancel(long watchId) {
-      cancelled.add(watchId);
-      outlet.send(new WatchOutlet.Notice.Cancelled(watchId, 1, 0, ""));
-    }
-
-    @Override
-    public void requestProgress() {
-      progressRequests.incrementAndGet();
-      outlet.send(new WatchOutlet.Notice.Progress(-1, 1));
-    }
-
-    @Override
-    public void onReady() {
-      readies.incrementAndGet();
-    }
-
-    @Override
-    public void close() {
-      closed.complete(null);
-    }
   }
 }

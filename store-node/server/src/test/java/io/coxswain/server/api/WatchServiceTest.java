@@ -56,7 +56,7 @@ class WatchServiceTest {
         WatchRequest.newBuilder()
             .setProgressRequest(WatchProgressRequest.getDefaultInstance())
             .build());
-    FakeMember.FakeWatch watch = server.member.watches.getFirst();
+    FakeWatch watch = server.member.watches.getFirst();
     assertThat(watch.created)
         .containsExactly(new WatchSpec(KEY, ByteString.EMPTY, 3, true, true, false, true, true));
     assertThat(watch.cancelled).containsExactly(5L);
@@ -92,7 +92,7 @@ class WatchServiceTest {
   @Test
   void noticesBecomeEtcdsMessages() {
     stub.watch(client);
-    FakeMember.FakeWatch watch = server.member.watches.getFirst();
+    FakeWatch watch = server.member.watches.getFirst();
     Event event =
         Event.newBuilder().setKv(KeyValue.newBuilder().setKey(KEY).setModRevision(4)).build();
     watch.outlet.send(new Notice.Events(1, 4, List.of(event), true));
@@ -108,7 +108,7 @@ class WatchServiceTest {
   void theHubSeesWhetherTheClientHasRoom() {
     Caught<WatchRequest, WatchResponse> slow = Caught.byHand();
     stub.watch(slow);
-    FakeMember.FakeWatch watch = server.member.watches.getFirst();
+    FakeWatch watch = server.member.watches.getFirst();
     assertThat(watch.outlet.isReady()).isFalse();
     slow.request(1);
     assertThat(watch.outlet.isReady()).isTrue();

@@ -1,6 +1,6 @@
 package io.coxswain.server.gateway;
 
-import io.coxswain.server.api.FakeMember.FakeWatch;
+import io.coxswain.server.api.FakeWatch;
 import io.coxswain.server.sim.FuzzTarget;
 import io.coxswain.server.watch.WatchOutlet.Notice;
 

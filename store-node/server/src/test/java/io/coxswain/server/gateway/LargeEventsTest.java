@@ -9,7 +9,7 @@ import io.coxswain.api.etcd.WatchRequest;
 import io.coxswain.api.etcd.WatchResponse;
 import io.coxswain.api.mvcc.Event;
 import io.coxswain.api.mvcc.KeyValue;
-import io.coxswain.server.api.FakeMember.FakeWatch;
+import io.coxswain.server.api.FakeWatch;
 import io.coxswain.server.memory.Share;
 import io.coxswain.server.watch.WatchOutlet.Notice;
 import io.grpc.ManagedChannel;

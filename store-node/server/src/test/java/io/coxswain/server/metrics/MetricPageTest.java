@@ -27,10 +27,10 @@ class MetricPageTest {
   }
 
   private static String rows() {
-    return Arrays.stream(Metric.values()).map(MetricPageTest::row).collect(joining("\n"));
+    return MetricFamily.all().stream().map(MetricPageTest::row).collect(joining("\n"));
   }
 
-  private static String row(Metric metric) {
+  private static String row(MetricFamily metric) {
     return "| `%s` | %s | %s | %s |"
         .formatted(
             metric.familyName(),
@@ -71,7 +71,7 @@ class MetricPageTest {
       # Metrics
 
       A member serves these metrics in the Prometheus text format at `/metrics`, on its client URLs and on `--listen-metrics-urls`.
-      This page is generated from the enum `Metric` in `store-node/server`.
+      This page is generated from the enums `Metric` and `LimitMetric` in `store-node/server`.
 
       - Metrics that begin with `etcd_`, `grpc_`, `process_` and `os_` have etcd's names, labels, types and buckets, so dashboards
         and alerts written for etcd (the etcd mixin) work unchanged. The etcd metrics that a member lacks are listed at the end.

@@ -77,12 +77,12 @@ public final class MetricText {
   }
 
   /// How often a histogram was fed.
-  public double count(Metric histogram, String... labels) {
+  public double count(MetricFamily histogram, String... labels) {
     return sum(histogram.familyName() + "_count", labels);
   }
 
   /// As [#sum(String, String...)].
-  public double value(Metric metric, String... labels) {
+  public double value(MetricFamily metric, String... labels) {
     return sum(metric.familyName(), labels);
   }
 
@@ -113,7 +113,7 @@ public final class MetricText {
   }
 
   /// The same of a family of ours, as it is declared.
-  public static String line(Metric metric) {
+  public static String line(MetricFamily metric) {
     String type =
         switch (metric.type()) {
           case GAUGE -> "gauge";

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.util.Arrays;
 import java.util.function.DoubleConsumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -21,7 +20,7 @@ class MetricsTest {
 
   @Test
   void namesAreUsedOnce() {
-    assertThat(Arrays.stream(Metric.values()).map(Metric::familyName)).doesNotHaveDuplicates();
+    assertThat(MetricFamily.all().stream().map(MetricFamily::familyName)).doesNotHaveDuplicates();
   }
 
   @Test

@@ -5,11 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coxswain.server.metrics.AbsentMetrics;
 import io.coxswain.server.metrics.EtcdFamilies;
-import io.coxswain.server.metrics.Metric;
+import io.coxswain.server.metrics.MetricFamily;
 import io.coxswain.server.metrics.MetricText;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -20,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Every family of etcd is ours too, with its type, labels and buckets, or is listed with the reason why it has no meaning here.
 class MetricFamiliesIT {
   private static final Map<String, String> OURS =
-      Arrays.stream(Metric.values()).collect(toMap(Metric::familyName, MetricText::line));
+      MetricFamily.all().stream().collect(toMap(MetricFamily::familyName, MetricText::line));
 
   @Test
   void everyFamilyOfEtcdIsOursOrHasAReasonNotToBe() {
@@ -55,9 +54,9 @@ class MetricFamiliesIT {
     assertThat(OURS).as("as declared").containsAllEntriesOf(shown);
     Set<String> withoutLabels =
         Set.copyOf(
-            Arrays.stream(Metric.values())
+            MetricFamily.all().stream()
                 .filter(metric -> metric.labels().isEmpty())
-                .map(Metric::familyName)
+                .map(MetricFamily::familyName)
                 .toList());
     assertThat(shown).containsKeys(withoutLabels.toArray(String[]::new));
   }

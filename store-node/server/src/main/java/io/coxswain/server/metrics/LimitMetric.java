@@ -1,0 +1,73 @@
+package io.coxswain.server.metrics;
+
+import static io.coxswain.server.metrics.MetricType.COUNTER;
+import static io.coxswain.server.metrics.MetricType.GAUGE;
+
+import java.util.List;
+
+/// The metric families of tenant limits and fair sharing.
+public enum LimitMetric implements MetricFamily {
+  TENANT_USAGE(
+      GAUGE,
+      "coxswain_tenant_usage",
+      "A tenant's use of a resource: bytes (with history), keys, leases, watchers"
+          + " (on this member) or key_memory (bytes in the key index).",
+      "tenant",
+      "resource"),
+  TENANT_LIMIT(
+      GAUGE,
+      "coxswain_tenant_limit",
+      "A tenant's limit for a resource. Absent if there is none.",
+      "tenant",
+      "resource"),
+  TENANT_REJECTED(
+      COUNTER,
+      "coxswain_tenant_rejected_total",
+      "Requests to this member that were rejected because they exceeded a tenant's limit.",
+      "tenant",
+      "resource"),
+  TENANT_WOULD_REJECT(
+      COUNTER,
+      "coxswain_tenant_would_reject_total",
+      "Requests to this member that exceeded the limit of a tenant in observe mode.",
+      "tenant",
+      "resource"),
+  TENANT_WEIGHT(
+      GAUGE,
+      "coxswain_tenant_weight",
+      "A tenant's scheduling weight, labelled with its mode: enforce or observe.",
+      "tenant",
+      "mode");
+
+  private final MetricType type;
+  private final String familyName;
+  private final String help;
+  private final String labels;
+
+  LimitMetric(MetricType type, String familyName, String help, String... labels) {
+    this.type = type;
+    this.familyName = familyName;
+    this.help = help;
+    this.labels = String.join(",", labels);
+  }
+
+  @Override
+  public MetricType type() {
+    return type;
+  }
+
+  @Override
+  public String familyName() {
+    return familyName;
+  }
+
+  @Override
+  public String help() {
+    return help;
+  }
+
+  @Override
+  public List<String> labels() {
+    return labels.isEmpty() ? List.of() : List.of(labels.split(",", -1));
+  }
+}
