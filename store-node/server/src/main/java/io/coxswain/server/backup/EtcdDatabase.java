@@ -48,8 +48,8 @@ public final class EtcdDatabase {
     return number(EtcdSchema.TERM);
   }
 
-  /// From 3.6 on, etcd runs by the member list in its database. Those releases also record a storage version.
-  public boolean isMemberListAuthoritative() {
+  /// Those releases record a storage version, and keep the member list in the database complete.
+  public boolean isFrom36OrLater() {
     return meta.containsKey(EtcdSchema.STORAGE_VERSION);
   }
 

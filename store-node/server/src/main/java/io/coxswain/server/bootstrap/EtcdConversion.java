@@ -142,7 +142,7 @@ public final class EtcdConversion {
     LogSnapshot snapshot = recovered.snapshot();
     boolean snapshotHasMembers = snapshot.index() == 0 || !snapshot.voters().isEmpty();
     boolean walIsComplete = stored.index() <= recovered.lastIndex();
-    if (database.isMemberListAuthoritative() && !(snapshotHasMembers && walIsComplete)) {
+    if (database.isFrom36OrLater() && !(snapshotHasMembers && walIsComplete)) {
       return stored;
     }
     require(snapshotHasMembers, "the last snapshot in its WAL was written by etcd 3.4 or older");
