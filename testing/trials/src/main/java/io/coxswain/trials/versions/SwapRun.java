@@ -129,9 +129,11 @@ public final class SwapRun implements AutoCloseable {
   }
 
   /// etcd 3.5 reports no permissions for the role root, and later releases all.
-  private static List<String> comparable(List<String> content) {
+  private List<String> comparable(List<String> content) {
     List<String> lines = new ArrayList<>(content);
-    lines.removeIf(line -> line.startsWith("role root "));
+    if (etcd.toString().contains("v3.5.")) {
+      lines.removeIf(line -> line.startsWith("role root "));
+    }
     return lines;
   }
 
