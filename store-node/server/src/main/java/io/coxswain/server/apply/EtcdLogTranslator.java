@@ -22,7 +22,7 @@ import io.coxswain.server.membership.EtcdMembership;
 import io.coxswain.server.wire.PayloadCodec;
 import io.coxswain.server.world.StateStore;
 import java.io.IOException;
-import java.util.List;
+import java.util.Collections;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -85,7 +85,7 @@ public final class EtcdLogTranslator {
     try (StateStore.View view = store.view()) {
       this.auth = AuthStore.load(view);
     }
-    this.rules = new AccessRules(auth, _ -> List.of());
+    this.rules = new AccessRules(auth, _ -> Collections.emptyNavigableSet());
   }
 
   /// A lease of etcd's database as it would be after its translated entries.

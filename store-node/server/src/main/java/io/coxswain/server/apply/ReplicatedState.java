@@ -87,7 +87,7 @@ public final class ReplicatedState implements StateMachine {
             leases,
             keys,
             new AuthGate(
-                new AccessRules(loaded.auth(), neighbours.leases()::keysOf), this::carryOut));
+                new AccessRules(loaded.auth(), neighbours.leases()::sortedKeysOf), this::carryOut));
     this.executor = new CorruptGate(alarms::isRaised, new NoSpaceGate(alarms::isRaised, imports));
     this.standing = loaded.standing();
     this.working = loaded.standing();

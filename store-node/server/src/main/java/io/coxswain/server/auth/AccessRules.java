@@ -24,7 +24,13 @@ import io.coxswain.api.etcd.TxnRequest;
 import io.coxswain.api.etcd.WatchCreateRequest;
 import io.coxswain.server.contract.Caller;
 import io.coxswain.server.contract.RequestFailed;
+import io.coxswain.server.keys.KeyRange;
+import io.coxswain.server.keys.KeyRangeSet;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.NavigableSet;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.function.LongFunction;
 
 /// Who may ask for what, once authentication is on:
@@ -44,13 +50,27 @@ import java.util.function.LongFunction;
 ///
 /// Source: etcd `server/etcdserver/apply/auth.go`, `server/auth/store.go`.
 public final class AccessRules {
-  private final AuthReads auth;
-  private final LongFunction<List<ByteString>> keysOfLease;
+  /// The estimated time to find a key among the permissions, and the next key in its lease.
+  private static final long LOOKUP_NANOS = 2_000;
 
-  /// @param keysOfLease what a lease holds; nothing if there is no such lease
-  public AccessRules(AuthReads auth, LongFunction<List<ByteString>> keysOfLease) {
+  private static final long LOOKUP_NANOS_PER_BYTE = 10;
+
+  private final AuthReads auth;
+  private final LongFunction<NavigableSet<ByteString>> keysOfLease;
+  private final long txnNanosMax;
+
+  /// Rules for applying the log. They have no cost limit, because members of every version must reach the same result.
+  public AccessRules(AuthReads auth, LongFunction<NavigableSet<ByteString>> keysOfLease) {
+    this(auth, keysOfLease, Long.MAX_VALUE);
+  }
+
+  /// @param keysOfLease the keys of a lease in bytewise order; empty if there is no such lease
+  /// @param txnNanosMax a transaction is rejected if checking its leases is estimated to take longer
+  public AccessRules(
+      AuthReads auth, LongFunction<NavigableSet<ByteString>> keysOfLease, long txnNanosMax) {
     this.auth = auth;
     this.keysOfLease = keysOfLease;
+    this.txnNanosMax = txnNanosMax;
   }
 
   /// Lets pass what the caller may do now.
@@ -63,9 +83,17 @@ public final class AccessRules {
     switch (request) {
       case RangeRequest range -> read(caller, range.getKey(), range.getRangeEnd());
       case WatchCreateRequest watch -> read(caller, watch.getKey(), watch.getRangeEnd());
-      case PutRequest put -> put(caller, put);
+      case PutRequest put -> {
+        put(caller, put);
+        if (put.getLease() != 0) {
+          writeLease(caller, put.getLease());
+        }
+      }
       case DeleteRangeRequest delete -> delete(caller, delete);
-      case TxnRequest txn -> txn(caller, txn);
+      case TxnRequest txn -> {
+        txn(caller, txn);
+        writeLeases(caller, txn);
+      }
       case LeaseGrantRequest _ -> requireSomebody(caller);
       case LeaseRevokeRequest revoke -> writeLease(caller, revoke.getID());
       case LeaseKeepAliveRequest renewal -> writeLease(caller, renewal.getID());
@@ -131,21 +159,74 @@ public final class AccessRules {
   /// @throws RequestFailed if he may not
   public void readLease(Caller caller, long lease) {
     if (auth.isEnabled()) {
-      keysOfLease.apply(lease).forEach(key -> read(caller, key, ByteString.EMPTY));
+      checkLease(caller, lease, Permissions::readable);
     }
   }
 
+  /// A put needs this too: its caller could otherwise attach a key to a lease that others depend on.
   private void writeLease(Caller caller, long lease) {
     requireSomebody(caller);
-    keysOfLease.apply(lease).forEach(key -> write(caller, key, ByteString.EMPTY));
+    checkLease(caller, lease, Permissions::writable);
   }
 
-  /// Who may put a key under a lease could else keep alive, or end with it, what others put there.
+  /// Checks each lease once, however many puts name it.
+  private void writeLeases(Caller caller, TxnRequest txn) {
+    Set<Long> leases = new LinkedHashSet<>();
+    collectLeases(txn, leases);
+    long nanos = 0;
+    for (long lease : leases) {
+      nanos += checkLease(caller, lease, Permissions::writable);
+      if (nanos > txnNanosMax) {
+        throw RequestFailed.advising(
+            WireError.REQUEST_TOO_LARGE,
+            "authorizing the keys of the transaction's leases takes too long; use fewer leases in"
+                + " one transaction, or grant prefixes instead of single keys");
+      }
+    }
+  }
+
+  private static void collectLeases(TxnRequest txn, Set<Long> into) {
+    for (List<RequestOp> branch : List.of(txn.getSuccessList(), txn.getFailureList())) {
+      for (RequestOp operation : branch) {
+        if (operation.hasRequestTxn()) {
+          collectLeases(operation.getRequestTxn(), into);
+        } else if (operation.getRequestPut().getLease() != 0) {
+          into.add(operation.getRequestPut().getLease());
+        }
+      }
+    }
+  }
+
+  /// Requires a permission on every key of a lease. It looks at one key in each permitted range and skips the rest of that range, so a
+  /// lease under one prefix takes one lookup whatever its size.
+  ///
+  /// @return the estimated cost in nanoseconds
+  private long checkLease(Caller caller, long lease, Function<Permissions, KeyRangeSet> permitted) {
+    NavigableSet<ByteString> keys = keysOfLease.apply(lease);
+    // A lease without keys passes even for an outdated caller. This result is replicated.
+    if (keys.isEmpty()) {
+      return 0;
+    }
+    Permissions held = permissions(caller);
+    if (held.isRoot()) {
+      return 0;
+    }
+    long nanos = 0;
+    ByteString key = keys.ceiling(ByteString.EMPTY);
+    while (key != null) {
+      nanos += LOOKUP_NANOS + LOOKUP_NANOS_PER_BYTE * key.size();
+      KeyRange range =
+          permitted
+              .apply(held)
+              .rangeContaining(key)
+              .orElseThrow(() -> new RequestFailed(WireError.PERMISSION_DENIED));
+      key = range.to().map(keys::ceiling).orElse(null);
+    }
+    return nanos;
+  }
+
   private void put(Caller caller, PutRequest put) {
     write(caller, put.getKey(), ByteString.EMPTY);
-    if (put.getLease() != 0) {
-      writeLease(caller, put.getLease());
-    }
     if (put.getPrevKv()) {
       read(caller, put.getKey(), ByteString.EMPTY);
     }

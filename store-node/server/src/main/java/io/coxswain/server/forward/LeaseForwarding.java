@@ -7,6 +7,7 @@ import io.coxswain.server.lease.LeaseReads;
 import io.coxswain.server.lease.LeaseStore;
 import io.coxswain.server.lease.Lessor;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
@@ -50,6 +51,11 @@ public final class LeaseForwarding implements LeaseReads {
   @Override
   public List<ByteString> keys(long leaseId) {
     return book.keysOf(leaseId);
+  }
+
+  @Override
+  public NavigableSet<ByteString> sortedKeys(long leaseId) {
+    return book.sortedKeysOf(leaseId);
   }
 
   @Override

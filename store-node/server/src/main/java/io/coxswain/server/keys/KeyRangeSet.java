@@ -4,6 +4,7 @@ import com.google.common.collect.Range;
 import com.google.common.collect.RangeSet;
 import com.google.common.collect.TreeRangeSet;
 import com.google.protobuf.ByteString;
+import java.util.Optional;
 
 /// A set of keys made of ranges. Ranges that touch are merged, so several together can cover a range that none covers alone.
 ///
@@ -31,6 +32,17 @@ public final class KeyRangeSet {
 
   public boolean contains(ByteString key) {
     return ranges.contains(new Key(key));
+  }
+
+  /// The merged range that holds a key, or empty if the key is not in the set.
+  public Optional<KeyRange> rangeContaining(ByteString key) {
+    return Optional.ofNullable(ranges.rangeContaining(new Key(key)))
+        .map(range ->
+            new KeyRange(
+                range.lowerEndpoint().bytes(),
+                range.hasUpperBound()
+                    ? Optional.of(range.upperEndpoint().bytes())
+                    : Optional.empty()));
   }
 
   /// Whether the set holds every key of a range. For an empty range it must hold the first key.

@@ -2,6 +2,7 @@ package io.coxswain.server.lease;
 
 import com.google.protobuf.ByteString;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -17,6 +18,9 @@ public interface LeaseReads {
 
   /// The keys that a lease holds, as this member has applied it; none if it is unknown.
   List<ByteString> keys(long leaseId);
+
+  /// The same keys as a live view in bytewise order, which copies nothing.
+  NavigableSet<ByteString> sortedKeys(long leaseId);
 
   /// How many leases [#list()] names.
   int count();

@@ -9,8 +9,10 @@ import io.coxswain.server.world.StateStore.Family;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -111,6 +113,12 @@ public final class LeaseStore {
   public List<ByteString> keysOf(long id) {
     Lease lease = leases.get(id);
     return lease == null ? List.of() : List.copyOf(lease.keys());
+  }
+
+  /// A live view of the keys of a lease, in bytewise order. It is empty if there is no such lease.
+  public NavigableSet<ByteString> sortedKeysOf(long id) {
+    Lease lease = leases.get(id);
+    return lease == null ? Collections.emptyNavigableSet() : lease.keys();
   }
 
   /// Removes a lease. Its keys are the caller's to delete.

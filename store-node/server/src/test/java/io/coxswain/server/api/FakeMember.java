@@ -1,5 +1,6 @@
 package io.coxswain.server.api;
 
+import com.google.common.collect.ImmutableSortedSet;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import io.coxswain.api.error.WireError;
@@ -63,6 +64,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
@@ -334,6 +336,11 @@ public final class FakeMember
   @Override
   public List<ByteString> keys(long leaseId) {
     return keysOfLease;
+  }
+
+  @Override
+  public NavigableSet<ByteString> sortedKeys(long leaseId) {
+    return ImmutableSortedSet.copyOf(ByteString.unsignedLexicographicalComparator(), keysOfLease);
   }
 
   @Override

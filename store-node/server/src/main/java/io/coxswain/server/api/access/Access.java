@@ -13,6 +13,7 @@ import io.coxswain.server.contract.Proposals.Applied;
 import io.coxswain.server.contract.Reads;
 import io.coxswain.server.contract.RequestFailed;
 import io.coxswain.server.lease.LeaseReads;
+import io.coxswain.server.mvcc.ReadCost;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -66,7 +67,8 @@ public final class Access {
   /// @throws RequestFailed if the caller may not ask for it
   void judge(CallerIdentity identity, Judgement judgement) {
     if (!isOpen()) {
-      judgement.judge(new AccessRules(auth.get(), leases::keys), callerOf(identity));
+      judgement.judge(
+          new AccessRules(auth.get(), leases::sortedKeys, ReadCost.TXN_NANOS), callerOf(identity));
     }
   }
 
