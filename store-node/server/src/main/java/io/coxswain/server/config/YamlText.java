@@ -1,5 +1,6 @@
 package io.coxswain.server.config;
 
+import com.google.common.collect.Streams;
 import io.coxswain.server.config.YamlValue.Scalar;
 import io.coxswain.server.config.YamlValue.Section;
 import io.coxswain.server.config.YamlValue.Sequence;
@@ -11,6 +12,8 @@ import java.util.Map;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 import org.yaml.snakeyaml.error.YAMLException;
+import org.yaml.snakeyaml.events.Event;
+import org.yaml.snakeyaml.events.NodeEvent;
 import org.yaml.snakeyaml.nodes.MappingNode;
 import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.NodeTuple;
@@ -20,15 +23,35 @@ import org.yaml.snakeyaml.nodes.Tag;
 
 /// Reads YAML with its aliases (`*a`) and merge keys (`<<`).
 final class YamlText {
+  private static final int VALUES_MAX = 10_000;
+  private static final int CHARS_MAX = 1 << 20;
+  private static final int DEPTH_MAX = 100;
+
+  // These count the document with its aliases expanded.
+  private int values;
+  private long chars;
+  private int depth;
+
   private YamlText() {}
 
   /// The first document; an empty section if there is none.
   ///
-  /// @throws IllegalArgumentException if it is malformed, with the reason
+  /// @throws IllegalArgumentException if it is malformed or too large, with the reason
   static YamlValue parse(String text) {
     try {
+      // The nodes of a dense file take several hundred times its size, so count before building
+      // them.
+      Iterable<Event> events = new Yaml().parse(new StringReader(text));
+      requireAtMost(
+          Streams.stream(events)
+              .takeWhile(event -> !event.is(Event.ID.DocumentEnd))
+              .limit(2L * VALUES_MAX + 3)
+              .filter(NodeEvent.class::isInstance)
+              .count(),
+          VALUES_MAX,
+          "values");
       Iterator<Node> documents = new Yaml().composeAll(new StringReader(text)).iterator();
-      return documents.hasNext() ? value(documents.next()) : Section.EMPTY;
+      return documents.hasNext() ? new YamlText().value(documents.next()) : Section.EMPTY;
     } catch (MarkedYAMLException malformed) {
       throw new IllegalArgumentException(
           "%s in line %d"
@@ -39,7 +62,25 @@ final class YamlText {
     }
   }
 
-  private static YamlValue value(Node node) {
+  private static void requireAtMost(long count, int max, String unit) {
+    if (count > max) {
+      throw new YAMLException(
+          "it has more than %d %s, counting every use of an alias; remove unused settings and aliases"
+              .formatted(max, unit));
+    }
+  }
+
+  private YamlValue value(Node node) {
+    chars += node instanceof ScalarNode scalar ? scalar.getValue().length() : 0;
+    requireAtMost(chars, CHARS_MAX, "characters");
+    requireAtMost(++values, VALUES_MAX, "values");
+    requireAtMost(++depth, DEPTH_MAX, "levels of nesting");
+    YamlValue value = expand(node);
+    depth--;
+    return value;
+  }
+
+  private YamlValue expand(Node node) {
     if (node.isTwoStepsConstruction()) {
       throw new YAMLException("a section contains itself");
     }
@@ -49,14 +90,14 @@ final class YamlText {
               ? new Scalar("", true)
               : new Scalar(scalar.getValue(), scalar.isPlain());
       case SequenceNode sequence ->
-          new Sequence(sequence.getValue().stream().map(YamlText::value).toList());
+          new Sequence(sequence.getValue().stream().map(this::value).toList());
       case MappingNode section -> section(section);
       default -> throw new YAMLException("a value has an unsupported type");
     };
   }
 
   /// The last of a name wins; what is merged gives way to what the section says itself.
-  private static Section section(MappingNode node) {
+  private Section section(MappingNode node) {
     Map<String, YamlValue> merged = new LinkedHashMap<>();
     Map<String, YamlValue> own = new LinkedHashMap<>();
     for (NodeTuple entry : node.getValue()) {

@@ -67,9 +67,11 @@ public final class CoxswainStore {
   }
 
   static final class ThisMachine implements Machine {
+    private static final int CONFIG_MEBIBYTES_MAX = 1;
+
     @Override
     public String read(String path) throws IOException {
-      return new String(new SystemFiles().read(path), StandardCharsets.UTF_8);
+      return new String(new SystemFiles().read(path, CONFIG_MEBIBYTES_MAX), StandardCharsets.UTF_8);
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.coxswain.server.platform;
 
 import io.coxswain.server.world.HostFiles;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -10,10 +11,25 @@ import java.nio.file.Path;
 
 /// Files of this machine.
 public final class SystemFiles implements HostFiles {
+  /// Several times the size of any configuration file, CA bundle or usual revocation list.
+  private static final int MEBIBYTES_MAX = 32;
+
   @Override
   public byte[] read(String path) throws IOException {
-    try {
-      return Files.readAllBytes(Path.of(path));
+    return read(path, MEBIBYTES_MAX);
+  }
+
+  /// Reads a whole file, pipe or device.
+  ///
+  /// @throws IOException also if it is larger than the limit
+  public byte[] read(String path, int mebibytesMax) throws IOException {
+    try (InputStream file = Files.newInputStream(Path.of(path))) {
+      byte[] content = file.readNBytes(mebibytesMax << 20);
+      if (file.read() >= 0) {
+        throw new IOException(
+            "it is larger than %d MiB; check that it is the right file".formatted(mebibytesMax));
+      }
+      return content;
     } catch (NoSuchFileException absent) {
       throw new IOException("there is no file " + path, absent);
     } catch (AccessDeniedException denied) {
