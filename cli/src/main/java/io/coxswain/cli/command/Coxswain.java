@@ -78,7 +78,7 @@ public final class Coxswain {
         .setColorScheme(CommandLine.Help.defaultColorScheme(CommandLine.Help.Ansi.OFF))
         .setParameterExceptionHandler((wrong, _) -> misuse(wrong, terminal))
         .setExecutionExceptionHandler((failed, _, _) -> {
-          terminal.err().println("error: " + Explanations.of(failed));
+          terminal.error(Explanations.of(failed));
           return 1;
         });
   }
@@ -95,7 +95,7 @@ public final class Coxswain {
       command.usage(terminal.err());
       return 1;
     }
-    terminal.err().println("error: " + String.valueOf(wrong.getMessage()).replace("Error: ", ""));
+    terminal.error(String.valueOf(wrong.getMessage()).replace("Error: ", ""));
     UnmatchedArgumentException.printSuggestions(wrong, terminal.err());
     terminal.err().printf("See: %s --help%n", command.getCommandSpec().qualifiedName());
     return 1;

@@ -96,7 +96,6 @@ final class MoveLeaderCommand extends Subcommand {
                     leader.member(), moved.silence()));
     members.stream()
         .filter(member -> member.getID() == heir)
-        .forEach(
-            member -> terminal().out().println("Done: " + member.getName() + " is the leader"));
+        .forEach(member -> terminal().done(member.getName() + " is the leader"));
   }
 }

@@ -133,7 +133,7 @@ final class Requests {
         if (!succeeded.get()) {
           throw new UserError("%s", message);
         }
-        terminal.out().println("Done: " + message);
+        terminal.done(message);
         return;
       }
       if (!message.equals(told)) {

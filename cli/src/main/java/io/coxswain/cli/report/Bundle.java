@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.util.JsonFormat;
 import io.coxswain.api.admin.DescribeResponse;
+import io.coxswain.api.text.SafeText;
 import io.coxswain.cli.cluster.Cluster;
 import io.coxswain.cli.cluster.Explanations;
 import io.coxswain.cli.cluster.KubernetesCluster;
@@ -40,6 +41,7 @@ import java.util.zip.ZipOutputStream;
 /// A support archive: what members, operator and Kubernetes say of a cluster. No key is read for it, and no Secret goes into it.
 public final class Bundle {
   private static final int LOG_LINES = 5000;
+  private static final int LINE_CHARS_MAX = 40_000;
   private static final Duration METRICS_MAX = Duration.ofSeconds(10);
 
   private final Cluster cluster;
@@ -74,10 +76,18 @@ public final class Bundle {
     try (ZipOutputStream zip = new ZipOutputStream(file)) {
       for (Map.Entry<String, String> entry : bundle.files.entrySet()) {
         zip.putNextEntry(new ZipEntry(entry.getKey()));
-        zip.write(Redaction.withoutUrlLogins(bundle.withoutUid(entry.getValue())).getBytes(UTF_8));
+        String redacted = Redaction.withoutUrlLogins(bundle.withoutUid(entry.getValue()));
+        zip.write(printable(redacted).getBytes(UTF_8));
       }
     }
     return bundle.missing;
+  }
+
+  /// Escapes control characters and truncates long lines. Older members pass text from clients into their logs and metrics unchanged.
+  static String printable(String file) {
+    return Stream.of(file.split("\n", -1))
+        .map(line -> SafeText.document(SafeText.truncate(line, LINE_CHARS_MAX)))
+        .collect(Collectors.joining("\n"));
   }
 
   /// Without TLS the StoreCluster's UID is the token that its backup agent takes orders by.

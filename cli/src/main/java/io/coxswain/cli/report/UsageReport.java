@@ -1,11 +1,11 @@
 package io.coxswain.cli.report;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.TextFormat;
 import io.coxswain.api.admin.KeysSize;
 import io.coxswain.api.admin.MeasureKeysResponse;
 import io.coxswain.api.admin.SampleTrafficResponse;
 import io.coxswain.api.admin.Traffic;
+import io.coxswain.api.text.SafeText;
 import io.coxswain.cli.cluster.Reply;
 import java.util.Comparator;
 import java.util.List;
@@ -156,11 +156,6 @@ public record UsageReport(
   }
 
   private static String text(ByteString key) {
-    if (key.isEmpty()) {
-      return "(no slash)";
-    }
-    boolean printable =
-        key.isValidUtf8() && key.toStringUtf8().chars().noneMatch(Character::isISOControl);
-    return printable ? key.toStringUtf8() : TextFormat.escapeBytes(key);
+    return key.isEmpty() ? "(no slash)" : SafeText.key(key);
   }
 }

@@ -1,10 +1,15 @@
 package io.coxswain.cli.screen;
 
+import io.coxswain.api.text.SafeText;
+import java.util.regex.Pattern;
+
 /// How text looks on one terminal.
 ///
 /// @param unicode whether charts may use block characters
 public record Style(boolean colour, boolean unicode, int columns) {
   static final int COLUMNS = 110;
+
+  private static final Pattern UNSAFE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]");
 
   /// For files and pipes.
   public static final Style PLAIN = new Style(false, true, COLUMNS);
@@ -24,9 +29,9 @@ public record Style(boolean colour, boolean unicode, int columns) {
     }
   }
 
-  /// Control characters are replaced: keys, names and messages come from others.
+  /// Invisible characters are replaced one for one, which keeps columns aligned: keys, names and messages come from others.
   String paint(Tone tone, String text) {
-    String clean = text.replaceAll("\\p{Cc}", "?");
+    String clean = UNSAFE.matcher(text).replaceAll("?");
     return colour && tone != Tone.PLAIN ? "\033[%sm%s\033[0m".formatted(tone.code, clean) : clean;
   }
 
@@ -38,7 +43,7 @@ public record Style(boolean colour, boolean unicode, int columns) {
   String wrapped(String label, Tone tone, String text) {
     StringBuilder lines = new StringBuilder();
     String lead = label;
-    String rest = text.replaceAll("\\R", " ");
+    String rest = SafeText.truncate(text, Terminal.MESSAGE_CHARS_MAX).replaceAll("\\R", " ");
     int room = columns - label.length();
     do {
       int end = rest.length() <= room ? rest.length() : rest.lastIndexOf(' ', room);

@@ -1,5 +1,6 @@
 package io.coxswain.cli.screen;
 
+import io.coxswain.api.text.SafeText;
 import io.coxswain.cli.screen.Style.Tone;
 import java.util.ArrayList;
 import java.util.List;
@@ -7,6 +8,9 @@ import java.util.stream.IntStream;
 
 /// Columns as kubectl prints them. A column whose cells are all empty is left out.
 final class Table {
+  /// Every row is padded to the longest cell.
+  private static final int CELL_CHARS_MAX = 1024;
+
   private final List<Row> rows = new ArrayList<>();
   private final List<String> hidden = new ArrayList<>();
 
@@ -18,7 +22,9 @@ final class Table {
 
   /// As many cells as there are headings.
   void add(Tone tone, List<String> cells) {
-    rows.add(new Row(tone, cells));
+    rows.add(
+        new Row(
+            tone, cells.stream().map(cell -> SafeText.truncate(cell, CELL_CHARS_MAX)).toList()));
   }
 
   /// The text, without as many of these columns as it takes to fit the terminal.

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.coxswain.api.text.SafeText;
 import io.coxswain.cli.cluster.UserError;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.BufferedReader;
@@ -21,6 +22,7 @@ public record Terminal(
     PrintWriter out, PrintWriter err, @Nullable BufferedReader keyboard, Style style) {
   private static final int COLUMNS_MIN = 60;
   private static final int COLUMNS_MAX = 140;
+  static final int MESSAGE_CHARS_MAX = 8192;
 
   /// How a result is printed.
   public enum Format {
@@ -65,7 +67,7 @@ public record Terminal(
             .valueToTree(report);
     return format == Format.YAML
         ? new KubernetesSerialization().asYaml(tree)
-        : tree.toPrettyString() + "\n";
+        : SafeText.document(tree.toPrettyString()) + "\n";
   }
 
   /// Shows a screen in place of the one before, or below it where no person looks on.
@@ -73,6 +75,20 @@ public record Terminal(
     out.print(
         keyboard == null ? screen + "\n" : "\033[H" + screen.replace("\n", "\033[K\n") + "\033[J");
     out.flush();
+  }
+
+  /// Reports the result of an operation.
+  public void done(String message) {
+    out.println("Done: " + printable(message));
+  }
+
+  /// Reports why a command failed.
+  public void error(String message) {
+    err.println("error: " + printable(message));
+  }
+
+  private static String printable(String message) {
+    return SafeText.document(SafeText.truncate(message, MESSAGE_CHARS_MAX));
   }
 
   /// A line of progress.

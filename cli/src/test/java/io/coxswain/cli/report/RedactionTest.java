@@ -47,4 +47,12 @@ class RedactionTest {
     assertThat(Redaction.isAbout("INFO Reconciler db/db: scaling", "db", "db")).isTrue();
     assertThat(Redaction.isAbout("INFO Reconciler team-db/db: scaling", "db", "db")).isFalse();
   }
+
+  @Test
+  void aFileInABundleHasNoControlCharactersOrEndlessLines() {
+    assertThat(Bundle.printable("a\033\n" + "b".repeat(100_000) + "\n\tc\n"))
+        .startsWith("a\\u001b\nb")
+        .endsWith("b...\n\tc\n")
+        .hasSizeLessThan(41_000);
+  }
 }

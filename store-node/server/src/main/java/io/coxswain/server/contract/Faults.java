@@ -1,6 +1,7 @@
 package io.coxswain.server.contract;
 
 import io.coxswain.api.error.WireError;
+import io.coxswain.api.text.SafeText;
 import io.coxswain.server.mvcc.KvReads.RevisionCompacted;
 import io.coxswain.server.mvcc.KvReads.RevisionInFuture;
 import io.coxswain.server.mvcc.RangeScan.StateReplaced;
@@ -14,13 +15,25 @@ import org.slf4j.LoggerFactory;
 /// The one place where our failures become what a client reads.
 public final class Faults {
   private static final Logger LOG = LoggerFactory.getLogger(Faults.class);
+  private static final int DESCRIPTION_CHARS_MAX = 1024;
 
   private Faults() {}
 
   /// The status a call is closed with. An unforeseen failure is ours: it is logged, and sent as etcd sends such, UNKNOWN with its
   /// text.
   public static Status toStatus(Throwable failure) {
-    Throwable cause = Causes.of(failure);
+    return printable(statusOf(Causes.of(failure)));
+  }
+
+  /// The status with its description as one bounded line, because a description may quote the request.
+  public static Status printable(Status status) {
+    String text = status.getDescription();
+    return text == null
+        ? status
+        : status.withDescription(SafeText.line(text, DESCRIPTION_CHARS_MAX));
+  }
+
+  private static Status statusOf(Throwable cause) {
     return switch (cause) {
       case RequestFailed answered -> answered.status();
       case RevisionCompacted _ -> WireError.COMPACTED.status();

@@ -4,6 +4,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.LayoutBase;
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
+import io.coxswain.api.text.SafeText;
 import java.time.Instant;
 import java.util.Locale;
 import org.slf4j.event.KeyValuePair;
@@ -11,6 +12,8 @@ import org.slf4j.event.KeyValuePair;
 /// One JSON object per line with the keys of etcd's logger: `level`, `ts`, `logger`, `msg`, then the
 /// event's own, then `error`.
 final class JsonLogLayout extends LayoutBase<ILoggingEvent> {
+  /// Leaves room for a stack trace with its causes.
+  static final int VALUE_CHARS_MAX = 16_384;
 
   @Override
   public String doLayout(ILoggingEvent event) {
@@ -46,8 +49,8 @@ final class JsonLogLayout extends LayoutBase<ILoggingEvent> {
       line.append(value);
       return;
     }
-    line.append('"');
-    JsonStringEncoder.getInstance().quoteAsString(String.valueOf(value), line);
-    line.append('"');
+    String text = SafeText.truncate(String.valueOf(value), VALUE_CHARS_MAX);
+    String quoted = new String(JsonStringEncoder.getInstance().quoteAsString(text));
+    line.append('"').append(SafeText.document(quoted)).append('"');
   }
 }

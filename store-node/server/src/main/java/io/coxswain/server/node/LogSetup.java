@@ -3,12 +3,12 @@ package io.coxswain.server.node;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
-import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
 import ch.qos.logback.classic.spi.Configurator;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.ContextBase;
 import ch.qos.logback.core.FileAppender;
+import ch.qos.logback.core.Layout;
 import ch.qos.logback.core.OutputStreamAppender;
 import ch.qos.logback.core.encoder.Encoder;
 import ch.qos.logback.core.encoder.LayoutWrappingEncoder;
@@ -29,9 +29,6 @@ import org.slf4j.LoggerFactory;
 public final class LogSetup extends ContextAwareBase implements Configurator {
   /// Without a number of days Logback does not mind the total size.
   private static final int DAYS_MAX = 3650;
-
-  private static final String CONSOLE_PATTERN =
-      "%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level %logger{0} %msg %kvp%n";
 
   /// gRPC's own log, which would print a stack trace for every look-up of a member whose pod is away; whoever
   /// dials says that in one line. Held here, because java.util.logging forgets loggers that nobody holds.
@@ -133,25 +130,18 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
 
   private static Encoder<ILoggingEvent> encoder(
       LoggerContext context, NodeConfig.Logging.Format format) {
-    return switch (format) {
-      case JSON -> {
-        JsonLogLayout layout = new JsonLogLayout();
-        layout.setContext(context);
-        layout.start();
-        LayoutWrappingEncoder<ILoggingEvent> encoder = new LayoutWrappingEncoder<>();
-        encoder.setContext(context);
-        encoder.setLayout(layout);
-        encoder.start();
-        yield encoder;
-      }
-      case CONSOLE -> {
-        PatternLayoutEncoder encoder = new PatternLayoutEncoder();
-        encoder.setContext(context);
-        encoder.setPattern(CONSOLE_PATTERN);
-        encoder.start();
-        yield encoder;
-      }
-    };
+    Layout<ILoggingEvent> layout =
+        switch (format) {
+          case JSON -> new JsonLogLayout();
+          case CONSOLE -> new ConsoleLogLayout();
+        };
+    layout.setContext(context);
+    layout.start();
+    LayoutWrappingEncoder<ILoggingEvent> encoder = new LayoutWrappingEncoder<>();
+    encoder.setContext(context);
+    encoder.setLayout(layout);
+    encoder.start();
+    return encoder;
   }
 
   private static Level level(NodeConfig.Logging.Level level) {

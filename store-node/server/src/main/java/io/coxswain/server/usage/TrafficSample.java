@@ -2,6 +2,7 @@ package io.coxswain.server.usage;
 
 import com.google.protobuf.ByteString;
 import io.coxswain.api.admin.Traffic;
+import io.coxswain.api.text.SafeText;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +20,13 @@ public final class TrafficSample {
   private final Map<Row, Traffic.Builder> rows = new HashMap<>();
 
   /// Who calls; see `Traffic` in `usage.proto`.
-  public record Client(String address, String user) {}
+  public record Client(String address, String user) {
+    private static final int USER_CHARS_MAX = 256;
+
+    public Client {
+      user = SafeText.truncate(user, USER_CHARS_MAX);
+    }
+  }
 
   /// @param client null: the others
   private record Row(@Nullable Client client, String method, @Nullable ByteString prefix) {}

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.coxswain.server.contract.Faults;
+import io.coxswain.server.gateway.http.HttpReply;
 import io.coxswain.server.mvcc.RangeScan;
 import io.coxswain.server.watch.TooManyWatchCommands;
 import io.grpc.Status;
@@ -22,5 +23,15 @@ class FaultsTest {
     scan.close();
     assertThat(Faults.toStatus(catchThrowable(scan::next)).getCode())
         .isEqualTo(Status.Code.UNAVAILABLE);
+  }
+
+  @Test
+  void anErrorThatQuotesTheRequestIsOneBoundedLine() {
+    Status quoting = Status.INVALID_ARGUMENT.withDescription("a\nb\233" + "c".repeat(50_000));
+
+    assertThat(Faults.toStatus(quoting.asRuntimeException()).getDescription())
+        .startsWith("a\\nb\\u009bc")
+        .hasSize(1024);
+    assertThat(HttpReply.errorBody(quoting)).doesNotContain("\233").hasSizeLessThan(1100);
   }
 }

@@ -15,6 +15,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class LogSetupIT {
   @RepeatedTest(20)
@@ -39,5 +41,32 @@ class LogSetupIT {
     try (Stream<Path> files = Files.list(directory)) {
       assertThat(files).hasSize(3);
     }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void textFromAClientIsEscapedAndBounded(NodeConfig.Logging.Format format, @TempDir Path directory)
+      throws IOException {
+    Path file = directory.resolve("store.log");
+    LoggerContext context = new LoggerContext();
+    context.setMDCAdapter(new LogbackMDCAdapter());
+    LogSetup.install(
+        context,
+        new NodeConfig.Logging(
+            NodeConfig.Logging.Level.INFO, format, List.of(file.toString()), Optional.empty()));
+    String text = "ann\nforged\033\233" + "x".repeat(1 << 20);
+
+    context
+        .getLogger("io.coxswain.test")
+        .atWarn()
+        .addKeyValue("name", text)
+        .setCause(new IOException(text))
+        .log("a message");
+    context.stop();
+
+    assertThat(Files.readString(file))
+        .contains("a message", "ann\\nforged", "IOException")
+        .doesNotContain("\nforged", "\033", "\233")
+        .hasSizeLessThan(40_000);
   }
 }

@@ -1,6 +1,7 @@
 package io.coxswain.tools.command;
 
 import io.coxswain.api.schedule.Schedule;
+import io.coxswain.api.text.SafeText;
 import io.coxswain.client.Failures;
 import io.coxswain.server.node.ToolSupport;
 import java.time.Duration;
@@ -81,7 +82,7 @@ public final class Commands {
   }
 
   static int fail(String why) {
-    System.err.println(why);
+    System.err.println(SafeText.document(why));
     return 1;
   }
 

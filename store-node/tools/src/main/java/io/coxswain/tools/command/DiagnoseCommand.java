@@ -6,6 +6,7 @@ import io.coxswain.api.admin.DescribeResponse;
 import io.coxswain.api.admin.Timing;
 import io.coxswain.api.telemetry.Assessment;
 import io.coxswain.api.telemetry.Finding;
+import io.coxswain.api.text.SafeText;
 import io.coxswain.client.Connection;
 import io.coxswain.diagnosis.Findings;
 import java.io.IOException;
@@ -22,6 +23,7 @@ import picocli.CommandLine.Mixin;
         "Show the heartbeat interval, the election timeout and the diagnosis findings. Exits with 2"
             + " if a finding is harmful or the diagnosis is incomplete.")
 final class DiagnoseCommand implements Callable<Integer> {
+  private static final int TEXT_CHARS_MAX = 4096;
   private static final Duration CALL_MAX = Duration.ofSeconds(10);
 
   @Mixin EndpointOptions cluster = new EndpointOptions();
@@ -39,7 +41,8 @@ final class DiagnoseCommand implements Callable<Integer> {
     if (assessment.hasTarget()) {
       System.out.printf(
           "target:   heartbeat %d ms, %s%n",
-          assessment.getTarget().getHeartbeatMillis(), assessment.getTarget().getReason());
+          assessment.getTarget().getHeartbeatMillis(),
+          printable(assessment.getTarget().getReason()));
     }
     if (assessment.hasSettlesInMillis()) {
       System.out.printf(
@@ -77,15 +80,20 @@ final class DiagnoseCommand implements Callable<Integer> {
     }
   }
 
+  /// Findings quote the names of members.
+  private static String printable(String text) {
+    return SafeText.line(text, TEXT_CHARS_MAX);
+  }
+
   private static void print(Finding finding) {
     System.out.printf(
         "%n%s (%s): %s, since %s%n  evidence: %s%n  action:   %s%n  remedy:   %s%n",
         finding.getCause(),
         finding.getHarmful() ? "harmful" : "informational",
-        finding.getCulprit(),
+        printable(finding.getCulprit()),
         Instant.ofEpochSecond(finding.getSinceUnixMillis() / 1000),
-        finding.getEvidence(),
-        finding.getAction(),
-        finding.getRemedy());
+        printable(finding.getEvidence()),
+        printable(finding.getAction()),
+        printable(finding.getRemedy()));
   }
 }

@@ -5,12 +5,14 @@ import io.coxswain.server.metrics.Metrics;
 import io.coxswain.server.metrics.Metrics.Count;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 
-/// Counts calls by the version a client says it has. The string is the client's own, so the number of different ones is bounded:
-/// beyond that they count as "other".
+/// Counts calls by the API version that the client reports. Any caller chooses that string, so it counts as "other" unless it looks like a
+/// version and is among the first 50.
 public final class ClientVersions {
   private static final int DIFFERENT_MAX = 50;
   private static final String OTHER = "other";
+  private static final Pattern VERSION = Pattern.compile("[\\w.+-]{0,32}");
 
   private final Metrics metrics;
   private final Map<String, Count> unary = new ConcurrentHashMap<>();
@@ -24,7 +26,8 @@ public final class ClientVersions {
     Map<String, Count> counts = isUnary ? unary : stream;
     Count known = counts.get(version);
     if (known == null) {
-      String label = counts.size() < DIFFERENT_MAX ? version : OTHER;
+      String label =
+          counts.size() < DIFFERENT_MAX && VERSION.matcher(version).matches() ? version : OTHER;
       known =
           counts.computeIfAbsent(
               label, l -> metrics.count(Metric.CLIENT_REQUESTS, isUnary ? "unary" : "stream", l));

@@ -5,9 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import com.google.protobuf.ByteString;
 import io.coxswain.api.error.WireError;
+import io.coxswain.server.contract.Faults;
 import io.grpc.Status;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 
 /// A whole answer.
 ///
@@ -36,7 +38,7 @@ public record HttpReply(int status, Map<String, String> headers, ByteString body
 
   /// The JSON body of an error: `{"code":3,"message":"..."}`.
   public static String errorBody(Status status) {
-    String message = status.getDescription() == null ? "" : status.getDescription();
+    String message = Objects.requireNonNullElse(Faults.printable(status).getDescription(), "");
     return "{\"code\":%d,\"message\":\"%s\"}"
         .formatted(
             status.getCode().value(),

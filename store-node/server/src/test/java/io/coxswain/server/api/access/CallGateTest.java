@@ -129,6 +129,15 @@ class CallGateTest {
   }
 
   @Test
+  void aLongOrUnprintableVersionIsNoLabel() throws IOException {
+    for (String version : new String[] {"3".repeat(33), "3.7\033[0m"}) {
+      WithMetadata.clientApiVersion(KVGrpc.newStub(server.channel), version.getBytes(UTF_8))
+          .put(PUT, Caught.all());
+    }
+    assertThat(metrics()).contains("{client_api_version=\"other\",type=\"unary\"} 2.0");
+  }
+
+  @Test
   void aVersionThatIsNotTextIsRefused() {
     Caught<PutRequest, PutResponse> answer = Caught.all();
     WithMetadata.clientApiVersion(KVGrpc.newStub(server.channel), new byte[] {(byte) 0xff})

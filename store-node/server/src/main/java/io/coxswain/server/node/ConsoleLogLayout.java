@@ -1,0 +1,25 @@
+package io.coxswain.server.node;
+
+import static io.coxswain.server.node.JsonLogLayout.VALUE_CHARS_MAX;
+
+import ch.qos.logback.classic.PatternLayout;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.classic.spi.ThrowableProxyUtil;
+import io.coxswain.api.text.SafeText;
+
+/// One line of text per event. A stack trace follows indented, so that no text from a client can pass for an event.
+final class ConsoleLogLayout extends PatternLayout {
+  ConsoleLogLayout() {
+    setPattern("%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level %logger{0} %msg %kvp%nopex");
+  }
+
+  @Override
+  public String doLayout(ILoggingEvent event) {
+    String line = SafeText.line(super.doLayout(event), VALUE_CHARS_MAX) + "\n";
+    if (event.getThrowableProxy() == null) {
+      return line;
+    }
+    String trace = ThrowableProxyUtil.asString(event.getThrowableProxy());
+    return line + SafeText.document(SafeText.truncate(trace, VALUE_CHARS_MAX)).indent(2);
+  }
+}
