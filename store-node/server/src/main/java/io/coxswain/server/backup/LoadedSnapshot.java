@@ -4,6 +4,8 @@ import com.google.protobuf.ByteString;
 import io.coxswain.api.backup.ReplayStart;
 import io.coxswain.api.etcd.HashKVResponse;
 import io.coxswain.api.etcd.SnapshotResponse;
+import io.coxswain.api.mvcc.Event;
+import io.coxswain.api.mvcc.KeyValue;
 import io.coxswain.api.raftpb.EntryType;
 import io.coxswain.raft.Entry;
 import io.coxswain.raft.Timing;
@@ -13,8 +15,10 @@ import io.coxswain.server.apply.ReplicatedState;
 import io.coxswain.server.apply.WorkObserver;
 import io.coxswain.server.lease.LeaseStore;
 import io.coxswain.server.memory.MemoryPlan;
+import io.coxswain.server.mvcc.ChangeCursor;
 import io.coxswain.server.mvcc.HashAnswer;
 import io.coxswain.server.mvcc.MvccStore;
+import io.coxswain.server.mvcc.RangeQuery;
 import io.coxswain.server.mvcc.StoreStats;
 import io.coxswain.server.watch.AppliedRevision;
 import io.coxswain.server.watch.WatchFeed;
@@ -29,6 +33,8 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /// A snapshot file in a state store, with the state machine of a member on it.
 public final class LoadedSnapshot implements Replica {
@@ -88,6 +94,20 @@ public final class LoadedSnapshot implements Replica {
         .setCompactRevision(answer.compactRevision())
         .setHashRevision(answer.hashRevision())
         .build();
+  }
+
+  @Override
+  public void visitKeys(ByteString key, ByteString rangeEnd, Predicate<KeyValue> visitor) {
+    var _ = kv.visit(RangeQuery.ofRange(key, rangeEnd), visitor);
+  }
+
+  @Override
+  public void visitChangesAfter(long revision, Consumer<Event> visitor) {
+    try (ChangeCursor changes = kv.history(Math.max(revision + 1, kv.compactedRevision()))) {
+      while (changes.next()) {
+        visitor.accept(changes.change().toEvent(false));
+      }
+    }
   }
 
   @Override

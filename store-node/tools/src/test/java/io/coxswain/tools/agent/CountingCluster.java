@@ -5,6 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.protobuf.ByteString;
 import io.coxswain.api.backup.ReadLogResponse;
 import io.coxswain.api.etcd.HashKVResponse;
+import io.coxswain.api.mvcc.Event;
+import io.coxswain.api.mvcc.KeyValue;
 import io.coxswain.server.backup.Replica;
 import io.grpc.Status;
 import java.io.IOException;
@@ -12,6 +14,8 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
 
 /// A cluster whose whole state is its index, which is also its revision, and a hash of all its entries.
@@ -133,6 +137,16 @@ final class CountingCluster implements Source {
     @Override
     public HashKVResponse hash(long revision) {
       return HashKVResponse.newBuilder().setHash(sum).setHashRevision(count).build();
+    }
+
+    @Override
+    public void visitKeys(ByteString key, ByteString rangeEnd, Predicate<KeyValue> visitor) {
+      throw new UnsupportedOperationException("this state has no keys");
+    }
+
+    @Override
+    public void visitChangesAfter(long revision, Consumer<Event> visitor) {
+      throw new UnsupportedOperationException("this state has no keys");
     }
 
     @Override
