@@ -1,6 +1,7 @@
 package io.coxswain.server.gateway;
 
 import io.coxswain.server.api.ClientApi;
+import io.coxswain.server.api.access.Access;
 import io.coxswain.server.api.backend.ApiBackend;
 import io.coxswain.server.concurrency.ElectionService;
 import io.coxswain.server.concurrency.LockService;
@@ -25,6 +26,7 @@ import io.coxswain.server.platform.WaitingThreads;
 import io.coxswain.server.tls.PortSecurity;
 import io.coxswain.server.world.Clock;
 import io.grpc.ManagedChannel;
+import io.grpc.MethodDescriptor;
 import io.grpc.Server;
 import io.grpc.ServerCredentials;
 import io.grpc.ServerServiceDefinition;
@@ -37,6 +39,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -92,7 +95,12 @@ public final class ClientGateway {
         InProcessServerBuilder.forName(name).directExecutor().addServices(services).build().start();
     var _ = toServices.getState(true); // connects
     InboundBudget inbound =
-        new InboundBudget(backend.memory(), clock, Json.bodyBytesMax(api.maxInboundMessageBytes()));
+        new InboundBudget(
+            backend.memory(),
+            clock,
+            Json.bodyBytesMax(api.maxInboundMessageBytes()),
+            new AuthenticatedUsers(
+                new Access(backend, loops), backend.authentication().byCertificate()));
     Runnable tick =
         () -> {
           api.tick();
@@ -129,14 +137,32 @@ public final class ClientGateway {
   ///
   /// @throws IOException if the address is not to be had
   public ClientPort open(SocketAddress address, PortSecurity security) throws IOException {
-    return open(address, true, PortNegotiator.allProtocols(surface, security));
+    return open(
+        address, true, PortNegotiator.allProtocols(surface, security, clientStreamingPaths()));
   }
 
   /// Opens a port for gRPC alone: what a client URL is when `--listen-client-http-urls` is given.
   ///
   /// @throws IOException if the address is not to be had
   public ClientPort openGrpc(SocketAddress address, PortSecurity security) throws IOException {
-    return open(address, false, PortNegotiator.grpcOnly(surface.inbound(), security));
+    return open(
+        address,
+        false,
+        PortNegotiator.grpcOnly(surface.inbound(), security, clientStreamingPaths()));
+  }
+
+  private Set<String> clientStreamingPaths() {
+    return methods().stream()
+        .filter(method -> !method.getType().clientSendsOneMessage())
+        .map(method -> "/" + method.getFullMethodName())
+        .collect(Collectors.toSet());
+  }
+
+  /// Every gRPC method that the client ports serve.
+  public List<MethodDescriptor<?, ?>> methods() {
+    return services.stream()
+        .flatMap(service -> service.getServiceDescriptor().getMethods().stream())
+        .toList();
   }
 
   private ClientPort open(SocketAddress address, boolean http1, ServerCredentials negotiation)

@@ -5,9 +5,13 @@ import io.coxswain.api.error.WireError;
 import io.coxswain.server.api.response.ChunkSink;
 import io.coxswain.server.contract.Faults;
 import io.coxswain.server.contract.RequestFailed;
+import io.coxswain.server.gateway.limits.ClientConnection;
 import io.coxswain.server.gateway.limits.GrpcMessages;
 import io.coxswain.server.gateway.limits.InboundBudget;
 import io.coxswain.server.gateway.limits.InboundFlow;
+import io.coxswain.server.gateway.limits.StreamResets;
+import io.coxswain.server.memory.CallOrigin;
+import io.coxswain.server.memory.FairPool;
 import io.grpc.Status;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -22,12 +26,11 @@ import io.netty.handler.codec.http2.Http2FrameListenerDecorator;
 import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2Stream;
 import java.nio.ByteBuffer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /// Stands right before gRPC and hands each call the stream that it comes on: gRPC opens the call while it reads the headers.
 final class GrpcStreams extends Http2FrameListenerDecorator {
-  private static final Logger LOG = LoggerFactory.getLogger(GrpcStreams.class);
 
   /// Read buffers are held whole, and half filled.
   private static final int BYTES_HELD_PER_BYTE = 2;
@@ -36,25 +39,33 @@ final class GrpcStreams extends Http2FrameListenerDecorator {
   private final InboundFlow flow;
   private final InboundBudget inbound;
 
-  /// Holds an [Unfinished] on streams that have sent more than one frame.
-  private final Http2Connection.PropertyKey unfinished;
+  private final Set<String> clientStreamingPaths;
+
+  /// Holds an [Outlet] on each stream.
+  private final Http2Connection.PropertyKey outlets;
 
   private record Unfinished(GrpcMessages messages, InboundBudget.Arrival arrival) {}
 
-  GrpcStreams(Http2ConnectionHandler h2, InboundFlow flow, InboundBudget inbound) {
+  /// @param clientStreamingPaths the methods that take many requests, and so do not keep them
+  GrpcStreams(
+      Http2ConnectionHandler h2,
+      InboundFlow flow,
+      InboundBudget inbound,
+      Set<String> clientStreamingPaths) {
     super(h2.decoder().frameListener());
     this.h2 = h2;
     this.flow = flow;
     this.inbound = inbound;
-    this.unfinished = h2.connection().newKey();
+    this.clientStreamingPaths = clientStreamingPaths;
+    this.outlets = h2.connection().newKey();
     h2.connection()
         .addListener(
             new Http2ConnectionAdapter() {
               @Override
               public void onStreamRemoved(Http2Stream stream) {
-                Unfinished left = stream.removeProperty(unfinished);
+                Outlet left = stream.removeProperty(outlets);
                 if (left != null) {
-                  left.arrival().isOver();
+                  left.release();
                 }
               }
             });
@@ -68,7 +79,7 @@ final class GrpcStreams extends Http2FrameListenerDecorator {
       int padding,
       boolean endOfStream)
       throws Http2Exception {
-    ChunkSink.OPENING.set(new Outlet(context, streamId));
+    ChunkSink.OPENING.set(open(context, streamId, headers));
     try {
       super.onHeadersRead(context, streamId, headers, padding, endOfStream);
     } finally {
@@ -87,7 +98,7 @@ final class GrpcStreams extends Http2FrameListenerDecorator {
       int padding,
       boolean endOfStream)
       throws Http2Exception {
-    ChunkSink.OPENING.set(new Outlet(context, streamId));
+    ChunkSink.OPENING.set(open(context, streamId, headers));
     try {
       super.onHeadersRead(
           context, streamId, headers, streamDependency, weight, exclusive, padding, endOfStream);
@@ -100,25 +111,43 @@ final class GrpcStreams extends Http2FrameListenerDecorator {
   public int onDataRead(
       ChannelHandlerContext context, int streamId, ByteBuf data, int padding, boolean endOfStream)
       throws Http2Exception {
-    follow(context, streamId, data, endOfStream);
+    Http2Stream stream = h2.connection().stream(streamId);
+    Outlet outlet = stream == null ? null : stream.getProperty(outlets);
+    if (stream != null && outlet != null) {
+      int frameBytes = data.readableBytes() + padding;
+      if (!outlet.tryRetain(data.readableBytes(), flow.unconsumedBytes(stream) - frameBytes)) {
+        refuse(context, streamId);
+        return frameBytes;
+      }
+      follow(outlet, data, endOfStream);
+    }
     return super.onDataRead(context, streamId, data, padding, endOfStream);
   }
 
-  /// Books what has come of gRPC's messages.
-  private void follow(
-      ChannelHandlerContext context, int streamId, ByteBuf data, boolean endOfStream) {
+  private Outlet open(ChannelHandlerContext context, int streamId, Http2Headers headers) {
+    Outlet outlet = new Outlet(context, streamId, headers.path());
     Http2Stream stream = h2.connection().stream(streamId);
-    if (stream == null) {
-      return;
+    if (stream != null && stream.getProperty(outlets) == null) {
+      stream.setProperty(outlets, outlet);
     }
-    Unfinished known = stream.getProperty(unfinished);
+    return outlet;
+  }
+
+  /// Books what has come of gRPC's messages.
+  private void follow(Outlet outlet, ByteBuf data, boolean endOfStream) {
+    Unfinished known = outlet.unfinished;
     if (known == null) {
       if (endOfStream) {
         return; // whole in one frame, as most are
       }
-      InboundBudget.Sender sender = flow.sender(context, streamId, () -> refuse(context, streamId));
-      known = new Unfinished(new GrpcMessages(), inbound.begin(h2, BYTES_HELD_PER_BYTE, sender));
-      stream.setProperty(unfinished, known);
+      InboundBudget.Sender sender =
+          flow.sender(
+              outlet.context, outlet.streamId, () -> refuse(outlet.context, outlet.streamId));
+      known =
+          new Unfinished(
+              new GrpcMessages(),
+              inbound.begin(outlet.origin.holder(), BYTES_HELD_PER_BYTE, sender));
+      outlet.unfinished = known;
     }
     long incomplete = known.messages().incompleteAfter(data);
     if (incomplete == 0 || endOfStream) {
@@ -138,39 +167,55 @@ final class GrpcStreams extends Http2FrameListenerDecorator {
             .set("grpc-status", Integer.toString(status.getCode().value()))
             .set("grpc-message", String.valueOf(status.getDescription()));
     var _ = h2.encoder().writeHeaders(context, streamId, trailers, 0, true, context.newPromise());
-    tellGrpc(context, streamId, Http2Error.CANCEL.code());
-    var _ = h2.resetStream(context, streamId, Http2Error.NO_ERROR.code(), context.newPromise());
+    StreamResets.reset(h2, context, streamId, Http2Error.NO_ERROR);
     h2.flush(context);
-  }
-
-  /// Resets a stream, of which gRPC learns as if the client had done so. Any thread.
-  private void cutOff(ChannelHandlerContext context, int streamId, Http2Error reason) {
-    context
-        .executor()
-        .execute(() -> {
-          if (h2.connection().stream(streamId) != null) {
-            tellGrpc(context, streamId, reason.code());
-            var _ = h2.resetStream(context, streamId, reason.code(), context.newPromise());
-            h2.flush(context);
-          }
-        });
-  }
-
-  private void tellGrpc(ChannelHandlerContext context, int streamId, long code) {
-    try {
-      super.onRstStreamRead(context, streamId, code);
-    } catch (Http2Exception abuse) {
-      LOG.debug("gRPC counted a stream reset by the server against the client's limit", abuse);
-    }
   }
 
   private final class Outlet implements ChunkSink {
     private final ChannelHandlerContext context;
     private final int streamId;
+    private final @Nullable CharSequence path;
+    private final CallOrigin origin;
 
-    Outlet(ChannelHandlerContext context, int streamId) {
+    /// Null until a frame arrives that does not end the stream.
+    private @Nullable Unfinished unfinished;
+
+    private FairPool.@Nullable Reservation retained;
+    private long receivedBytes;
+
+    Outlet(ChannelHandlerContext context, int streamId, @Nullable CharSequence path) {
       this.context = context;
       this.streamId = streamId;
+      this.path = path;
+      this.origin = ClientConnection.of(context.channel()).origin();
+    }
+
+    /// Accounts for the request that the call keeps, and for messages that gRPC buffers because the service has not asked for them.
+    boolean tryRetain(int newBytes, int bufferedBytes) {
+      receivedBytes += newBytes;
+      if (receivedBytes <= InboundBudget.SMALL_REQUEST_BYTES) {
+        return true;
+      }
+      if (retained == null) {
+        retained = inbound.openRequests().open(origin.holder(), this::reset);
+      }
+      long kept = clientStreamingPaths.contains(String.valueOf(path)) ? 0 : receivedBytes;
+      long buffered = bufferedBytes > 0 ? (long) bufferedBytes + newBytes : 0;
+      return inbound.tryRetain(retained, Math.max(kept, BYTES_HELD_PER_BYTE * buffered));
+    }
+
+    void release() {
+      if (unfinished != null) {
+        unfinished.arrival().isOver();
+      }
+      if (retained != null) {
+        retained.release();
+      }
+    }
+
+    @Override
+    public CallOrigin origin() {
+      return origin;
     }
 
     @Override
@@ -192,7 +237,9 @@ final class GrpcStreams extends Http2FrameListenerDecorator {
     /// Clients take this error as one that passes: they resume their watches.
     @Override
     public void reset() {
-      cutOff(context, streamId, Http2Error.INTERNAL_ERROR);
+      context
+          .executor()
+          .execute(() -> StreamResets.reset(h2, context, streamId, Http2Error.INTERNAL_ERROR));
     }
   }
 }

@@ -10,19 +10,21 @@ import io.coxswain.server.grpc.GrpcConnection;
 import io.coxswain.server.tls.PortSecurity;
 import io.grpc.ServerCredentials;
 import io.netty.handler.codec.http2.Http2ConnectionHandler;
+import java.util.Set;
 
 /// Sets up each new connection to a client port: TLS, protocol detection and the limits on HTTP/2 streams.
 final class PortNegotiator {
   private PortNegotiator() {}
 
   /// For a port that serves gRPC, HTTP/1.1 and JSON.
-  static ServerCredentials allProtocols(HttpRouter router, PortSecurity security) {
+  static ServerCredentials allProtocols(
+      HttpRouter router, PortSecurity security, Set<String> clientStreamingPaths) {
     Http1 http1 = new Http1(router);
     InboundBudget inbound = router.inbound();
     return GrpcConnection.negotiatedBy(grpc -> {
       Http2ConnectionHandler h2 = grpc.http2();
       InboundFlow flow = InboundFlow.of(h2);
-      h2.decoder().frameListener(new GrpcStreams(h2, flow, inbound));
+      h2.decoder().frameListener(new GrpcStreams(h2, flow, inbound, clientStreamingPaths));
       h2.decoder().frameListener(new JsonStreams(h2, flow, router));
       StreamLimit.guard(h2, inbound.connections());
       return security.before(new ProtocolDetector(grpc, http1, inbound.connections()));
@@ -30,10 +32,12 @@ final class PortNegotiator {
   }
 
   /// For a port that serves only gRPC.
-  static ServerCredentials grpcOnly(InboundBudget inbound, PortSecurity security) {
+  static ServerCredentials grpcOnly(
+      InboundBudget inbound, PortSecurity security, Set<String> clientStreamingPaths) {
     return GrpcConnection.negotiatedBy(grpc -> {
       Http2ConnectionHandler h2 = grpc.http2();
-      h2.decoder().frameListener(new GrpcStreams(h2, InboundFlow.of(h2), inbound));
+      h2.decoder()
+          .frameListener(new GrpcStreams(h2, InboundFlow.of(h2), inbound, clientStreamingPaths));
       StreamLimit.guard(h2, inbound.connections());
       return security.before(grpc.grpcHandler());
     });

@@ -90,6 +90,12 @@ public record MemoryPlan(long limitBytes, long heapBytes, long directBytes) {
     return inTransit();
   }
 
+  /// Requests whose calls are still open. This is a ceiling and not a further share: under ordinary load the same bytes are in the
+  /// request share or the log tail. Only calls that stay open take them from the collector's quarter.
+  public long openRequestBytes() {
+    return inTransit() * 3 / 2;
+  }
+
   /// Answers on their way out.
   public long answerBytes() {
     return inTransit();

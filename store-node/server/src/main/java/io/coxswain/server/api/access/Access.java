@@ -14,6 +14,7 @@ import io.coxswain.server.contract.Reads;
 import io.coxswain.server.contract.RequestFailed;
 import io.coxswain.server.lease.LeaseReads;
 import io.coxswain.server.mvcc.ReadCost;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -57,6 +58,15 @@ public final class Access {
     return identity.commonName() == null
         ? Caller.NOBODY
         : new Caller(identity.commonName(), now.revision());
+  }
+
+  /// The user, or empty if authentication is disabled or the credentials are missing or invalid.
+  public Optional<String> userOf(CallerIdentity identity) {
+    try {
+      return Optional.of(callerOf(identity)).filter(Caller::isKnown).map(Caller::user);
+    } catch (RequestFailed invalidToken) {
+      return Optional.empty();
+    }
   }
 
   /// @throws RequestFailed if the caller may not ask for it

@@ -93,6 +93,12 @@ public record CallerIdentity(@Nullable String token, @Nullable String commonName
     if (token == null) {
       token = first(headers, AUTHORIZATION);
     }
+    return ofCredentials(token, session);
+  }
+
+  /// @param token the value of the header that carries the token
+  /// @param session of the connection, if its certificate names a user
+  public static CallerIdentity ofCredentials(@Nullable String token, @Nullable SSLSession session) {
     if (token != null) {
       return new CallerIdentity(
           token.startsWith(BEARER) ? token.substring(BEARER.length()) : token, null);

@@ -1,12 +1,24 @@
 package io.coxswain.server.api.response;
 
 import com.google.protobuf.ByteString;
+import io.coxswain.server.memory.CallOrigin;
 import org.jspecify.annotations.Nullable;
 
 /// The stream of one gRPC call, below gRPC: that would take a message whole, and keep all of it until the client has read it.
 public interface ChunkSink {
   /// The stream whose call is being opened on this thread.
   ThreadLocal<@Nullable ChunkSink> OPENING = new ThreadLocal<>();
+
+  /// The client for which this thread calls the member's own services. Such calls have no stream.
+  ThreadLocal<CallOrigin> ON_BEHALF_OF = ThreadLocal.withInitial(() -> CallOrigin.INTERNAL);
+
+  /// The origin of the call that is being opened on this thread.
+  static CallOrigin openingOrigin() {
+    ChunkSink stream = OPENING.get();
+    return stream == null ? ON_BEHALF_OF.get() : stream.origin();
+  }
+
+  CallOrigin origin();
 
   /// Sends a piece of a message, after everything that gRPC has written. On the client's loop only.
   ///

@@ -1,5 +1,6 @@
 package io.coxswain.server.api.response;
 
+import io.coxswain.server.memory.CallOrigin;
 import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Metadata;
@@ -16,6 +17,7 @@ public final class ChunkedCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
   private final MethodDescriptor<Q, R> method;
   private final @Nullable ChunkSink outlet;
   private final LongConsumer sentBytes;
+  private final CallOrigin origin = ChunkSink.openingOrigin();
   private final List<Runnable> whenEnded = new ArrayList<>();
   private @Nullable Pieces pieces;
   private boolean ended;
@@ -65,6 +67,10 @@ public final class ChunkedCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
     };
   }
 
+  public CallOrigin origin() {
+    return origin;
+  }
+
   private void end() {
     ended = true;
     whenEnded.forEach(Runnable::run);
@@ -77,7 +83,7 @@ public final class ChunkedCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
   }
 
   /// Runs something when the client has the whole answer, or has gone; at once if it has gone already.
-  void whenEnded(Runnable action) {
+  public void whenEnded(Runnable action) {
     if (ended) {
       action.run();
     } else {
@@ -102,7 +108,7 @@ public final class ChunkedCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
   }
 
   /// Ends the stream at once: its client doesn't read.
-  void reset() {
+  public void reset() {
     if (outlet != null) {
       outlet.reset();
     }

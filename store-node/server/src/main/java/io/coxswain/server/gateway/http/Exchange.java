@@ -2,6 +2,7 @@ package io.coxswain.server.gateway.http;
 
 import com.google.protobuf.ByteString;
 import io.coxswain.server.contract.Faults;
+import io.coxswain.server.memory.CallOrigin;
 import io.grpc.Status;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPipeline;
@@ -23,6 +24,7 @@ public abstract class Exchange {
   private static final int SLICE_BYTES = 64 << 10;
 
   private final HttpCall call;
+  private final CallOrigin origin;
   private final EventExecutor loop;
   private final ChannelPipeline connection;
   private final List<Runnable> whenGone = new ArrayList<>();
@@ -35,7 +37,8 @@ public abstract class Exchange {
     DONE
   }
 
-  public Exchange(HttpCall call, ChannelHandlerContext context) {
+  public Exchange(HttpCall call, CallOrigin origin, ChannelHandlerContext context) {
+    this.origin = origin;
     this.call = call;
     this.loop = context.executor();
     this.connection = context.pipeline();
@@ -43,6 +46,10 @@ public abstract class Exchange {
 
   public final HttpCall call() {
     return call;
+  }
+
+  public final CallOrigin origin() {
+    return origin;
   }
 
   /// Empty: the request came without TLS.

@@ -3,8 +3,10 @@ package io.coxswain.server.gateway.http;
 import com.google.protobuf.ByteString;
 import io.coxswain.server.contract.Faults;
 import io.coxswain.server.gateway.limits.ArrivingBody;
+import io.coxswain.server.gateway.limits.ClientConnection;
 import io.coxswain.server.gateway.limits.HeldRequest;
 import io.coxswain.server.gateway.limits.InboundBudget;
+import io.coxswain.server.memory.Holder;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
@@ -103,13 +105,14 @@ final class Http1Handler extends SimpleChannelInboundHandler<HttpObject> {
   /// A client that waits for leave to send its body gets an answer to its headers alone.
   private void begin(ChannelHandlerContext context, HttpRequest head) {
     long announced = HttpUtil.getContentLength(head, -1L);
+    boolean admitted = held.admits(head);
+    Holder holder = ClientConnection.of(context.channel()).origin().holder();
     arriving =
         new Arriving(
             head,
-            new ArrivingBody(
-                surface.inbound(), context.channel(), announced, new Sender(context, head)));
+            new ArrivingBody(surface.inbound(), holder, announced, new Sender(context, head)));
     boolean asksFirst = HttpUtil.is100ContinueExpected(head);
-    if (!held.admits(head)) {
+    if (!admitted) {
       refuse(context, head, HttpReply.tooManyRequests().with("connection", "close"));
     } else if (announced > surface.inbound().bodyBytesMax()) {
       // Whether the body follows all the same is the client's choice: the next request could not be
@@ -262,7 +265,10 @@ final class Http1Handler extends SimpleChannelInboundHandler<HttpObject> {
     private final HttpVersion version;
 
     Http1Exchange(ChannelHandlerContext context, HttpRequest request, ByteBuf body) {
-      super(HttpCall.of(request.method().name(), request.uri(), headersOf(request), body), context);
+      super(
+          HttpCall.of(request.method().name(), request.uri(), headersOf(request), body),
+          ClientConnection.of(context.channel()).origin(),
+          context);
       this.context = context;
       this.version = request.protocolVersion();
     }
@@ -324,6 +330,9 @@ final class Http1Handler extends SimpleChannelInboundHandler<HttpObject> {
 
     /// Once the client has taken the answer: whoever reads nothing is asked nothing more.
     private void next() {
+      if (equals(present) && arriving == null) {
+        held.release();
+      }
       present = null;
       isServed();
       context.channel().config().setAutoRead(true);

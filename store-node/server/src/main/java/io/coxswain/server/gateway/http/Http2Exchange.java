@@ -2,7 +2,9 @@ package io.coxswain.server.gateway.http;
 
 import com.google.protobuf.ByteString;
 import io.coxswain.server.gateway.limits.ArrivingBody;
+import io.coxswain.server.gateway.limits.ClientConnection;
 import io.coxswain.server.gateway.limits.InboundFlow;
+import io.coxswain.server.memory.CallOrigin;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;
@@ -27,8 +29,9 @@ final class Http2Exchange extends Exchange {
       Http2ConnectionHandler h2,
       int streamId,
       HttpRouter surface,
+      CallOrigin origin,
       HttpCall call) {
-    super(call, context);
+    super(call, origin, context);
     this.context = context;
     this.h2 = h2;
     this.streamId = streamId;
@@ -107,6 +110,7 @@ final class Http2Exchange extends Exchange {
     private final String method;
     private final String target;
     private final Map<String, String> headers = new HashMap<>();
+    private final CallOrigin origin;
     private final ArrivingBody body;
     private @Nullable Http2Exchange exchange;
 
@@ -124,10 +128,11 @@ final class Http2Exchange extends Exchange {
       this.method = String.valueOf(first.method());
       this.target = String.valueOf(first.path());
       first.forEach(h -> headers.put(h.getKey().toString(), h.getValue().toString()));
+      this.origin = ClientConnection.of(context.channel()).origin();
       this.body =
           new ArrivingBody(
               surface.inbound(),
-              h2,
+              origin.holder(),
               length(headers.get("content-length")),
               flow.sender(context, streamId, () -> refuse(HttpReply.tooManyRequests())));
     }
@@ -172,7 +177,12 @@ final class Http2Exchange extends Exchange {
     private Http2Exchange begin() {
       Http2Exchange begun =
           new Http2Exchange(
-              context, h2, streamId, surface, HttpCall.of(method, target, headers, body.take()));
+              context,
+              h2,
+              streamId,
+              surface,
+              origin,
+              HttpCall.of(method, target, headers, body.take()));
       exchange = begun;
       return begun;
     }

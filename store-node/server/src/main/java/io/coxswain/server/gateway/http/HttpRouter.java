@@ -3,6 +3,7 @@ package io.coxswain.server.gateway.http;
 import com.google.protobuf.ByteString;
 import io.coxswain.server.config.BrowserAccess;
 import io.coxswain.server.gateway.limits.InboundBudget;
+import io.coxswain.server.memory.FairPool;
 import io.coxswain.server.world.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -61,11 +62,25 @@ public final class HttpRouter implements Handler {
               "The Host of this request is not in --host-whitelist. Add it there, or use https."));
     } else if (exchange.call().method().equals("OPTIONS")) {
       exchange.answer(new HttpReply(200, Map.of(), ByteString.EMPTY));
+    } else if (!tryRetainBody(exchange)) {
+      exchange.answer(HttpReply.tooManyRequests());
     } else if (isJson(path)) {
       json.handle(exchange);
     } else {
       byPath.getOrDefault(path, e -> e.answer(HttpReply.notFound())).handle(exchange);
     }
+  }
+
+  /// An open exchange keeps both its body and the message parsed from it.
+  private boolean tryRetainBody(Exchange exchange) {
+    int length = exchange.call().body().bytes().length;
+    if (length <= InboundBudget.SMALL_REQUEST_BYTES) {
+      return true;
+    }
+    FairPool.Reservation retained =
+        inbound.openRequests().open(exchange.origin().holder(), exchange::cut);
+    exchange.onOver(retained::release);
+    return inbound.tryRetain(retained, 2L * length);
   }
 
   static boolean isJson(String path) {

@@ -1,6 +1,7 @@
 package io.coxswain.server.gateway.http;
 
 import com.google.protobuf.ByteString;
+import io.coxswain.server.gateway.limits.ClientConnection;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFutureListener;
@@ -21,7 +22,7 @@ final class WebSocketExchange extends Exchange {
   private boolean amidMessage;
 
   WebSocketExchange(HttpCall call, ChannelHandlerContext context) {
-    super(call, context);
+    super(call, ClientConnection.of(context.channel()).origin(), context);
     this.context = context;
   }
 

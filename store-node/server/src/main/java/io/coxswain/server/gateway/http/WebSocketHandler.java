@@ -1,6 +1,7 @@
 package io.coxswain.server.gateway.http;
 
 import io.coxswain.server.gateway.limits.ArrivingBody;
+import io.coxswain.server.gateway.limits.ClientConnection;
 import io.coxswain.server.gateway.limits.HeldRequest;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -114,6 +115,7 @@ final class WebSocketHandler extends SimpleChannelInboundHandler<WebSocketFrame>
         .filter(offered -> offered.startsWith(BEARER + ","))
         .ifPresent(offered ->
             headers.put("authorization", offered.substring(BEARER.length() + 1).strip()));
+    ClientConnection.of(context.channel()).identify(headers.get("authorization"));
     exchange =
         new WebSocketExchange(
             new HttpCall(

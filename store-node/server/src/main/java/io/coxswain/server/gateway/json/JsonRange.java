@@ -7,6 +7,7 @@ import io.coxswain.api.mvcc.KeyValue;
 import io.coxswain.server.api.response.ChunkSink;
 import io.coxswain.server.gateway.http.Exchange;
 import io.coxswain.server.gateway.http.HttpReply;
+import io.coxswain.server.memory.CallOrigin;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -53,6 +54,11 @@ final class JsonRange implements ChunkSink {
       throw new UncheckedIOException("cannot write to an in-memory buffer", impossible);
     }
     exchange.pieces(Exchange.slices(text.toByteString()), sent::progress, () -> sent.done(true));
+  }
+
+  @Override
+  public CallOrigin origin() {
+    return exchange.origin();
   }
 
   @Override

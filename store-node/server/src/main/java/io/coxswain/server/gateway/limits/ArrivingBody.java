@@ -1,5 +1,6 @@
 package io.coxswain.server.gateway.limits;
 
+import io.coxswain.server.memory.Holder;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 
@@ -13,12 +14,11 @@ public final class ArrivingBody {
   private final long announced;
   private final ByteBuf bytes = Unpooled.buffer(0);
 
-  /// @param connection that it comes on
   /// @param announced its length if the client has told it, else -1
   public ArrivingBody(
-      InboundBudget inbound, Object connection, long announced, InboundBudget.Sender sender) {
+      InboundBudget inbound, Holder holder, long announced, InboundBudget.Sender sender) {
     this.bytesMax = inbound.bodyBytesMax();
-    this.arrival = inbound.begin(connection, BYTES_HELD_PER_BYTE, sender);
+    this.arrival = inbound.begin(holder, BYTES_HELD_PER_BYTE, sender);
     this.announced = announced < 0 ? bytesMax : announced;
   }
 

@@ -1,12 +1,15 @@
 package io.coxswain.server.gateway.limits;
 
 import com.sun.management.UnixOperatingSystemMXBean;
+import io.coxswain.server.memory.Holder;
 import io.coxswain.server.memory.Ledger;
 import io.coxswain.server.memory.Share;
+import io.coxswain.server.world.Clock;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFactory;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ReflectiveChannelFactory;
 import io.netty.channel.ServerChannel;
 import io.netty.channel.epoll.Epoll;
@@ -16,6 +19,8 @@ import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import java.lang.management.ManagementFactory;
+import java.net.InetSocketAddress;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -24,8 +29,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Bounds the connections of clients over all ports, to as many as fit into the memory that keys leave. Those beyond are closed
-/// before they cost anything, and the others go on. The streams that they open beside their first one take a part of the same memory.
+/// Bounds the connections of clients over all ports, to as many as fit into the memory that keys leave. At the limit a new connection
+/// replaces one of the largest holder ([OpenConnections]) or is closed. Calls take a part of the same memory ([StreamBudget]).
 /// When keys need the memory later, some connections are closed for them; their clients come back or go to another member. Thread-safe.
 ///
 /// Beyond the limit a few guests may still ask something over HTTP/1.1, one question each: else a kubelet, whose probes come over the
@@ -57,16 +62,18 @@ public final class ConnectionLimit {
   /// Half of what the process may have; the others are for the data and the members.
   private final long fileDescriptors;
 
-  /// What is held by streams that connections have no room of their own for.
-  private final AtomicLong streamBytes = new AtomicLong();
-
-  private final Set<Channel> open = ConcurrentHashMap.newKeySet();
+  private final Users users;
+  private final StreamBudget calls;
+  private final AtomicLong accepted = new AtomicLong();
+  private final OpenConnections<Channel> open = new OpenConnections<>();
   private final Set<Channel> guests = ConcurrentHashMap.newKeySet();
 
   /// Whether the log says already that clients are refused.
   private final AtomicBoolean refusing = new AtomicBoolean();
 
-  ConnectionLimit(Ledger memory) {
+  ConnectionLimit(Ledger memory, Clock clock, Users users) {
+    this.users = users;
+    this.calls = new StreamBudget(this::bytesMax, clock);
     this.memory = memory;
     this.fileDescriptors =
         ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
@@ -98,7 +105,7 @@ public final class ConnectionLimit {
   }
 
   private long byMemory() {
-    return (bytesMax() - streamBytes.get()) / BYTES_EACH;
+    return (bytesMax() - calls.used()) / BYTES_EACH;
   }
 
   private long bytesMax() {
@@ -106,19 +113,33 @@ public final class ConnectionLimit {
     return Math.max(leftByKeys, memory.plan().heapBytes() / HEAP_DIVISOR);
   }
 
-  /// Books one more stream, until [#streamEnded], if there is room for it: streams never take more than half, so that new clients find
-  /// some.
-  boolean admitsStream(long bytes) {
-    long all = streamBytes.addAndGet(bytes);
-    if (all <= bytesMax() / 2) {
-      return true;
-    }
-    streamBytes.addAndGet(-bytes);
-    return false;
+  public StreamBudget calls() {
+    return calls;
   }
 
-  void streamEnded(long bytes) {
-    streamBytes.addAndGet(-bytes);
+  void tick() {
+    open.tick();
+    calls.tick();
+  }
+
+  /// Without users, connections are shared by client host.
+  private Holder initialHolder(Channel connection) {
+    if (users.isAuthEnabled()) {
+      return Holder.ANONYMOUS;
+    }
+    return Holder.host(
+        connection.remoteAddress() instanceof InetSocketAddress remote
+            ? remote.getHostString()
+            : "");
+  }
+
+  private boolean makeRoomFor(Holder newcomer) {
+    Optional<Channel> evicted = open.evictFor(newcomer);
+    evicted.ifPresent(connection -> {
+      warn(connection);
+      breakOff(connection);
+    });
+    return evicted.isPresent();
   }
 
   /// Whether a connection has to end with its first answer.
@@ -138,7 +159,7 @@ public final class ConnectionLimit {
   /// Breaks every connection; done when they are closed.
   public Future<Void> breakAll() {
     ChannelGroup all = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
-    all.addAll(open);
+    all.addAll(open.all());
     all.addAll(guests);
     all.forEach(ConnectionLimit::breakOff);
     return all.newCloseFuture();
@@ -149,6 +170,17 @@ public final class ConnectionLimit {
   private static void breakOff(Channel connection) {
     if (connection.isRegistered()) {
       connection.eventLoop().execute(() -> connection.unsafe().close(connection.voidPromise()));
+    } else {
+      // Just accepted: the initializer runs once the connection has an event loop.
+      connection
+          .pipeline()
+          .addFirst(
+              new ChannelInitializer<>() {
+                @Override
+                protected void initChannel(Channel registered) {
+                  breakOff(registered);
+                }
+              });
     }
   }
 
@@ -182,13 +214,9 @@ public final class ConnectionLimit {
       LOG.atWarn()
           .addKeyValue("connections", surplus)
           .log("closing client connections because the key index needs their memory");
-      open.stream()
-          .limit(surplus)
-          .toList()
-          .forEach(connection -> {
-            open.remove(connection);
-            breakOff(connection);
-          });
+      for (long i = 0; i < surplus; i++) {
+        open.evict().ifPresent(ConnectionLimit::breakOff);
+      }
     }
   }
 
@@ -204,8 +232,9 @@ public final class ConnectionLimit {
     @Override
     public void channelRead(ChannelHandlerContext listening, Object message) {
       Channel connection = (Channel) message;
-      if (open.size() < max()) {
-        open.add(connection);
+      Holder holder = initialHolder(connection);
+      if (open.size() < max() || makeRoomFor(holder)) {
+        open.add(connection, holder);
       } else if (guests.size() < guestsMax) {
         guests.add(connection);
         Runnable close =
@@ -218,6 +247,8 @@ public final class ConnectionLimit {
         connection.unsafe().closeForcibly(); // it has no event loop yet
         return;
       }
+      ClientConnection.attach(
+          connection, accepted.incrementAndGet(), users, user -> open.reassign(connection, user));
       var _ = connection.closeFuture().addListener(_ -> left(connection));
       if (Epoll.isAvailable()) {
         connection.config().setOption(EpollChannelOption.TCP_NOTSENT_LOWAT, UNSENT_BYTES_MAX);

@@ -2,13 +2,14 @@ package io.coxswain.server.gateway.limits;
 
 import io.netty.channel.Channel;
 import io.netty.handler.codec.http.HttpRequest;
+import org.jspecify.annotations.Nullable;
 
 /// Books the head of an HTTP/1.1 request, as [StreamLimit] books that of a stream: a watch or a lock keeps it for as long as it lasts. It stays booked
-/// until the next request, or the end of the connection. On the connection's loop only.
+/// until the client has read the response or disconnected. On the connection's loop only.
 public final class HeldRequest {
   private final ConnectionLimit connections;
   private final Channel connection;
-  private long booked;
+  private StreamBudget.@Nullable Slot slot;
 
   public HeldRequest(ConnectionLimit connections, Channel connection) {
     this.connections = connections;
@@ -19,6 +20,17 @@ public final class HeldRequest {
   /// @return false if there is no room for it
   public boolean admits(HttpRequest head) {
     release();
+    if (connection.isOpen()) {
+      slot =
+          connections
+              .calls()
+              .open(
+                  connection,
+                  head.headers()::get,
+                  () -> {
+                    var _ = connection.close();
+                  });
+    }
     return admitsMore(StreamLimit.bytesOf(head.headers()) + head.uri().length());
   }
 
@@ -28,15 +40,13 @@ public final class HeldRequest {
     if (beyond <= 0) {
       return true;
     }
-    boolean admitted = connection.isOpen() && connections.admitsStream(beyond);
-    booked += admitted ? beyond : 0;
-    return admitted;
+    return slot != null && slot.tryGrow(beyond);
   }
 
-  private void release() {
-    if (booked > 0) {
-      connections.streamEnded(booked);
-      booked = 0;
+  public void release() {
+    if (slot != null) {
+      slot.close();
+      slot = null;
     }
   }
 }

@@ -1,26 +1,32 @@
 package io.coxswain.server.gateway.limits;
 
+import io.coxswain.server.memory.FairPool;
+import io.coxswain.server.memory.FairQueue;
+import io.coxswain.server.memory.Holder;
+import io.coxswain.server.memory.Holdings;
 import io.coxswain.server.memory.Ledger;
 import io.coxswain.server.memory.Share;
 import io.coxswain.server.world.Clock;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.SequencedSet;
 import org.jspecify.annotations.Nullable;
 
 /// Requests that have begun to arrive, booked in [Share#REQUESTS]. Thread-safe, never blocks.
 ///
 /// Requests up to [#WINDOW_BYTES] come in freely. A larger one is held back after that much until memory has room for all of it; half of
-/// the share is for those, and connections take turns. So clients that write large values are slowed down, not refused, and one that
+/// the share is for those, and holders take turns. So clients that write large values are slowed down, not refused, and one that
 /// never finishes keeps nobody out for long.
+///
+/// A call can keep its request for as long as it is open, so requests also count against [#openRequests()] until their calls end.
 public final class InboundBudget {
   /// The flow-control window with which every HTTP/2 stream begins (RFC 9113, 6.9.2).
   public static final int WINDOW_BYTES = 65_535;
+
+  /// The fixed cost of a stream covers a request of this size.
+  public static final int SMALL_REQUEST_BYTES = 2048;
 
   /// A request that waits longer for its turn is refused.
   private static final long WAIT_NANOS_MAX = Duration.ofSeconds(10).toNanos();
@@ -28,7 +34,7 @@ public final class InboundBudget {
   /// While others need the memory, a request of which nothing more comes for so long is refused.
   private static final long SILENCE_NANOS_MAX = Duration.ofSeconds(3).toNanos();
 
-  /// Long calls don't keep others out: after this the bytes of a complete request are somebody else's to count.
+  /// Long calls don't keep others out: after this the bytes of a complete request count only against [#openRequests()].
   private static final long SERVICE_NANOS_MAX = Duration.ofSeconds(10).toNanos();
 
   /// Where a request comes from. Called under a lock: schedule, and return at once.
@@ -59,20 +65,24 @@ public final class InboundBudget {
   private final ConnectionLimit connections;
   private final int bodyBytesMax;
 
-  /// By connection; the first connection is next.
-  private final Map<Object, ArrayDeque<Arrival>> waiting = new LinkedHashMap<>();
+  private final FairPool openRequests;
+  private final FairQueue<Arrival> waiting = new FairQueue<>();
+
+  /// Small requests, and the first bytes of large ones that wait.
+  private final Holdings<Arrival> unadmittedBytes = new Holdings<>();
 
   /// The one that was silent for longest comes first.
   private final SequencedSet<Arrival> free = new LinkedHashSet<>();
 
   private final Collection<Arrival> admitted = new LinkedHashSet<>();
-  private long admittedBytes;
+  private final Holdings<Arrival> admittedBytes = new Holdings<>();
 
   /// @param bodyBytesMax of one HTTP request
-  public InboundBudget(Ledger memory, Clock clock, int bodyBytesMax) {
+  public InboundBudget(Ledger memory, Clock clock, int bodyBytesMax, Users users) {
     this.memory = memory;
     this.clock = clock;
-    this.connections = new ConnectionLimit(memory);
+    this.connections = new ConnectionLimit(memory, clock, users);
+    this.openRequests = new FairPool(memory.plan()::openRequestBytes);
     this.bodyBytesMax = bodyBytesMax;
   }
 
@@ -84,14 +94,23 @@ public final class InboundBudget {
     return bodyBytesMax;
   }
 
-  /// @param connection that it comes on
+  public FairPool openRequests() {
+    return openRequests;
+  }
+
+  /// Resizes a reservation of [#openRequests()]. One request always fits into an idle pool, however high `--max-request-bytes` is.
+  public boolean tryRetain(FairPool.Reservation reservation, long bytes) {
+    return reservation.tryResize(Math.min(bytes, openRequests.capacity() / 2));
+  }
+
   /// @param heldPerByte how much memory a byte of it takes until it is served
-  public Arrival begin(Object connection, int heldPerByte, Sender sender) {
-    return new Arrival(connection, heldPerByte, sender);
+  public Arrival begin(Holder holder, int heldPerByte, Sender sender) {
+    return new Arrival(holder, heldPerByte, sender);
   }
 
   /// Refuses requests that have waited too long or keep others waiting. To be called once a second or more often.
   public synchronized void tick() {
+    connections.tick();
     long now = clock.nanoTime();
     for (Arrival each : List.copyOf(admitted)) {
       if (each.state == State.SERVED && now - each.sinceNanos >= SERVICE_NANOS_MAX) {
@@ -102,22 +121,42 @@ public final class InboundBudget {
         each.refuse();
       }
     }
-    waiting.values().stream()
-        .flatMap(Collection::stream)
+    evictSlowSenders(now);
+    waiting.stream()
         .filter(each -> now - each.sinceNanos >= WAIT_NANOS_MAX)
         .toList()
         .forEach(Arrival::refuse);
     admitNext();
   }
 
-  /// Where the share is used up by small requests: whoever stopped sending makes room, else the one that comes last is refused.
+  /// A sender that trickles bytes is never silent. The largest holder loses such requests when a smaller holder waits.
+  private void evictSlowSenders(long now) {
+    for (Arrival next : waiting.lines().stream().map(SequencedSet::getFirst).toList()) {
+      long level = admittedBytes.heldBy(next.holder) + next.cost();
+      for (Arrival slow : List.copyOf(admittedBytes.itemsOfLargestAbove(level))) {
+        if (next.state != State.WAITING
+            || now - next.sinceNanos < SILENCE_NANOS_MAX
+            || now - slow.admittedNanos < SILENCE_NANOS_MAX) {
+          break;
+        }
+        if (slow.state == State.SERVED) {
+          slow.end();
+        } else {
+          slow.refuse();
+        }
+      }
+    }
+  }
+
+  /// When small requests fill the share, rejects those that have stalled, and then the newest of the largest holder.
   private void makeRoomFor(Arrival last) {
-    while (isOverdrawn()) {
-      Arrival silent = free.isEmpty() ? last : free.getFirst();
-      boolean stopped = clock.nanoTime() - silent.sinceNanos >= SILENCE_NANOS_MAX;
-      (stopped ? silent : last).refuse();
-      if (!stopped) {
-        return;
+    while (isOverdrawn() && (last.state == State.FREE || last.state == State.WAITING)) {
+      if (!free.isEmpty() && clock.nanoTime() - free.getFirst().sinceNanos >= SILENCE_NANOS_MAX) {
+        free.getFirst().refuse();
+      } else {
+        SequencedSet<Arrival> larger =
+            unadmittedBytes.itemsOfLargestAbove(unadmittedBytes.heldBy(last.holder));
+        (larger.isEmpty() ? last : larger.getLast()).refuse();
       }
     }
   }
@@ -125,7 +164,7 @@ public final class InboundBudget {
   /// A single request that takes more than half of the share leaves the other half alone.
   private boolean isOverdrawn() {
     long all = memory.bytesMax(Share.REQUESTS);
-    long byOne = Math.max(0, admittedBytes - all / 2);
+    long byOne = Math.max(0, admittedBytes.total() - all / 2);
     return memory.taken(Share.REQUESTS) - byOne > all;
   }
 
@@ -137,48 +176,32 @@ public final class InboundBudget {
   }
 
   private @Nullable Arrival nextThatFits() {
-    if (waiting.isEmpty()) {
-      return null;
-    }
-    Object connection = waiting.keySet().iterator().next();
-    ArrayDeque<Arrival> line = waiting.get(connection);
-    Arrival next = line == null ? null : line.peek();
+    Arrival next = waiting.peek();
     if (next == null || !fits(next.cost())) {
       return null;
     }
-    leaveLine(next);
-    ArrayDeque<Arrival> others = waiting.remove(connection);
-    if (others != null) {
-      waiting.put(connection, others); // behind the other connections
-    }
+    waiting.served(next.holder, next);
     return next;
   }
 
   private boolean fits(long bytes) {
-    return admittedBytes == 0 || admittedBytes + bytes <= memory.bytesMax(Share.REQUESTS) / 2;
-  }
-
-  private void leaveLine(Arrival arrival) {
-    waiting.computeIfPresent(
-        arrival.connection,
-        (_, line) -> {
-          line.remove(arrival);
-          return line.isEmpty() ? null : line;
-        });
+    return admitted.isEmpty()
+        || admittedBytes.total() + bytes <= memory.bytesMax(Share.REQUESTS) / 2;
   }
 
   /// One request, or one message of a stream of them.
   public final class Arrival {
-    private final Object connection;
+    private final Holder holder;
     private final int heldPerByte;
     private final Sender sender;
     private State state = State.FREE;
     private long announced;
     private long booked;
     private long sinceNanos;
+    private long admittedNanos;
 
-    private Arrival(Object connection, int heldPerByte, Sender sender) {
-      this.connection = connection;
+    private Arrival(Holder holder, int heldPerByte, Sender sender) {
+      this.holder = holder;
       this.heldPerByte = heldPerByte;
       this.sender = sender;
     }
@@ -244,10 +267,10 @@ public final class InboundBudget {
     private void leave() {
       switch (state) {
         case FREE -> free.remove(this);
-        case WAITING -> leaveLine(this);
+        case WAITING -> waiting.remove(holder, this);
         case ADMITTED, SERVED -> {
           admitted.remove(this);
-          admittedBytes -= booked;
+          admittedBytes.set(holder, this, 0);
         }
         case ENDED -> {}
       }
@@ -275,7 +298,7 @@ public final class InboundBudget {
         sender.resume(announced);
       } else {
         state = State.WAITING;
-        waiting.computeIfAbsent(connection, _ -> new ArrayDeque<>()).add(this);
+        waiting.add(holder, this);
         sender.pause();
       }
     }
@@ -284,7 +307,8 @@ public final class InboundBudget {
       state = State.ADMITTED;
       sinceNanos = clock.nanoTime();
       admitted.add(this);
-      admittedBytes += cost();
+      admittedNanos = sinceNanos;
+      admittedBytes.set(holder, this, cost());
       book(cost());
     }
 
@@ -299,6 +323,7 @@ public final class InboundBudget {
         memory.giveBack(Share.REQUESTS, booked - bytes);
       }
       booked = bytes;
+      unadmittedBytes.set(holder, this, state == State.ADMITTED ? 0 : bytes);
     }
   }
 }

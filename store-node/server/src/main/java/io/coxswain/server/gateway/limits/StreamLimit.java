@@ -43,9 +43,9 @@ public final class StreamLimit extends Http2FrameListenerDecorator {
             new Http2ConnectionAdapter() {
               @Override
               public void onStreamRemoved(Http2Stream stream) {
-                Long bytes = stream.removeProperty(booked);
-                if (bytes != null) {
-                  connections.streamEnded(bytes);
+                StreamBudget.Slot slot = stream.removeProperty(booked);
+                if (slot != null) {
+                  slot.close();
                 }
               }
             });
@@ -93,13 +93,20 @@ public final class StreamLimit extends Http2FrameListenerDecorator {
     }
     boolean first = h2.connection().numActiveStreams() <= 1;
     long bytes = first ? Math.max(0, bytesOf(headers) - FIRST_BYTES) : bytesOf(headers);
-    if (!connections.admitsStream(bytes)) {
+    StreamBudget.Slot slot =
+        connections
+            .calls()
+            .open(
+                context.channel(),
+                headers::get,
+                () -> StreamResets.reset(h2, context, streamId, Http2Error.INTERNAL_ERROR));
+    stream.setProperty(booked, slot);
+    if (!slot.tryGrow(bytes)) {
       var _ =
           h2.resetStream(context, streamId, Http2Error.REFUSED_STREAM.code(), context.newPromise());
       h2.flush(context);
       return false;
     }
-    stream.setProperty(booked, bytes);
     return true;
   }
 

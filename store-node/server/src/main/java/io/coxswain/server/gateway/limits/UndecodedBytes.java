@@ -9,6 +9,7 @@ import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.websocketx.ContinuationWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.WebSocketFrame;
+import org.jspecify.annotations.Nullable;
 
 /// Books the headers of HTTP/1.1 and the messages of a WebSocket while they are unfinished. Netty's decoders hold them without telling, so what goes
 /// into them is held against what comes out. A connection that memory has no room for is closed. On the connection's loop.
@@ -24,16 +25,16 @@ public final class UndecodedBytes implements InboundBudget.Sender {
   private static final int FRAME_BYTES = 6;
 
   private final Channel connection;
-  private final InboundBudget.Arrival arrival;
+  private final InboundBudget inbound;
+  private InboundBudget.@Nullable Arrival arrival;
   private long undecoded;
   private long fragments;
   private int lastRead;
-  private boolean booked;
 
   public UndecodedBytes(InboundBudget inbound, Channel connection) {
     this.connection = connection;
-    this.arrival = inbound.begin(connection, BYTES_HELD_PER_BYTE, this);
-    var _ = connection.closeFuture().addListener(_ -> arrival.isOver());
+    this.inbound = inbound;
+    var _ = connection.closeFuture().addListener(_ -> release());
   }
 
   public ChannelHandler beforeDecoder() {
@@ -66,11 +67,21 @@ public final class UndecodedBytes implements InboundBudget.Sender {
 
   private void book() {
     if (undecoded + fragments > FREE_BYTES && connection.isOpen()) {
-      booked = true;
+      if (arrival == null) {
+        arrival =
+            inbound.begin(
+                ClientConnection.of(connection).origin().holder(), BYTES_HELD_PER_BYTE, this);
+      }
       arrival.holds(undecoded + fragments, InboundBudget.WINDOW_BYTES);
-    } else if (booked) {
-      booked = false;
+    } else {
+      release();
+    }
+  }
+
+  private void release() {
+    if (arrival != null) {
       arrival.isOver();
+      arrival = null;
     }
   }
 

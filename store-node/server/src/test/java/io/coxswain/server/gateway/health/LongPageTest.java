@@ -7,6 +7,7 @@ import io.coxswain.server.api.response.ResponsePermit;
 import io.coxswain.server.gateway.http.Exchange;
 import io.coxswain.server.gateway.http.HttpCall;
 import io.coxswain.server.gateway.http.HttpReply;
+import io.coxswain.server.memory.CallOrigin;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.embedded.EmbeddedChannel;
@@ -85,6 +86,7 @@ class LongPageTest {
     Slow() {
       super(
           HttpCall.of("GET", "/metrics", Map.of(), Unpooled.EMPTY_BUFFER),
+          CallOrigin.INTERNAL,
           new EmbeddedChannel(new ChannelInboundHandlerAdapter()).pipeline().firstContext());
     }
 

@@ -2,12 +2,16 @@ package io.coxswain.server.gateway.limits;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coxswain.server.memory.Holder;
 import io.coxswain.server.memory.Ledger;
 import io.coxswain.server.memory.MemoryPlan;
 import io.coxswain.server.memory.Share;
 import io.coxswain.server.world.FakeClock;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import javax.net.ssl.SSLSession;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -20,7 +24,7 @@ class InboundBudgetTest {
   private final Ledger memory = new Ledger(MemoryPlan.of(1024L * MIB, 256L * MIB, 64L * MIB));
 
   private final FakeClock clock = new FakeClock();
-  private final InboundBudget inbound = new InboundBudget(memory, clock, 4 * MIB);
+  private final InboundBudget inbound = new InboundBudget(memory, clock, 4 * MIB, new NoUsers());
   private final List<Client> clients = new ArrayList<>();
 
   @AfterEach
@@ -143,6 +147,32 @@ class InboundBudgetTest {
     assertThat(memory.taken(Share.REQUESTS)).isEqualTo(2L * MIB);
   }
 
+  @Test
+  void aFloodOfSmallRequestsMakesRoomForAnotherUser() {
+    for (int i = 0; i < 1000; i++) {
+      beginOne("flood", FIRST);
+    }
+
+    assertThat(beginOne("quiet", FIRST).heard).isEmpty();
+    assertThat(memory.taken(Share.REQUESTS)).isLessThanOrEqualTo(memory.bytesMax(Share.REQUESTS));
+  }
+
+  @Test
+  void aUserWhoTricklesLargeRequestsMakesRoomForAnother() {
+    List<Client> slow = begin(8, "slow");
+    Client quiet = beginOne("quiet", MIB);
+
+    for (int second = 0; second < 3; second++) {
+      clock.advanceSeconds(1);
+      slow.forEach(client -> client.request.holds(FIRST, MIB));
+      inbound.tick();
+    }
+
+    assertThat(quiet.heard).isEqualTo("paused resumed");
+    assertThat(slow.getFirst().heard).isEqualTo("resumed refused");
+    assertThat(slow.get(3).heard).isEqualTo("resumed");
+  }
+
   private List<Client> begin(int count, String connection) {
     List<Client> begun = new ArrayList<>();
     for (int i = 0; i < count; i++) {
@@ -158,12 +188,24 @@ class InboundBudgetTest {
     return client;
   }
 
+  private static final class NoUsers implements Users {
+    @Override
+    public boolean isAuthEnabled() {
+      return false;
+    }
+
+    @Override
+    public Optional<String> userOf(@Nullable String token, @Nullable SSLSession session) {
+      return Optional.empty();
+    }
+  }
+
   private final class Client implements InboundBudget.Sender {
     private final InboundBudget.Arrival request;
     private String heard = "";
 
     Client(String connection) {
-      request = inbound.begin(connection, 2, this);
+      request = inbound.begin(Holder.user(connection), 2, this);
     }
 
     @Override

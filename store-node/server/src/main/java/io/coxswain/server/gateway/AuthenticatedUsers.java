@@ -1,0 +1,23 @@
+package io.coxswain.server.gateway;
+
+import io.coxswain.server.api.access.Access;
+import io.coxswain.server.api.access.CallerIdentity;
+import io.coxswain.server.gateway.limits.Users;
+import java.util.Optional;
+import javax.net.ssl.SSLSession;
+import org.jspecify.annotations.Nullable;
+
+/// Identifies users for the gateway's limits in the same way as the services do.
+///
+/// @param byCertificate whether a client certificate names a user
+record AuthenticatedUsers(Access access, boolean byCertificate) implements Users {
+  @Override
+  public boolean isAuthEnabled() {
+    return !access.isOpen();
+  }
+
+  @Override
+  public Optional<String> userOf(@Nullable String token, @Nullable SSLSession session) {
+    return access.userOf(CallerIdentity.ofCredentials(token, byCertificate ? session : null));
+  }
+}
