@@ -3,17 +3,21 @@ package io.coxswain.server.admin;
 import io.coxswain.api.admin.WatchLeaderResponse;
 import io.coxswain.server.contract.LeaderFeed;
 import io.grpc.stub.ServerCallStreamObserver;
+import org.jspecify.annotations.Nullable;
 
 /// One client that hears who leads. Notices come from several threads; the stream takes one at a time, and
-/// never an older lead after a newer one.
+/// never an older lead after a newer one. A client that is not reading gets only the latest notice.
 final class LeaderNotices {
   private final ServerCallStreamObserver<WatchLeaderResponse> call;
   private final long memberId;
   private long newestTerm = -1;
+  private LeaderFeed.@Nullable Lead unsent;
 
   LeaderNotices(ServerCallStreamObserver<WatchLeaderResponse> call, long memberId) {
     this.call = call;
     this.memberId = memberId;
+    call.setOnReadyThreshold(1);
+    call.setOnReadyHandler(this::sendIfReady);
   }
 
   synchronized void tell(LeaderFeed.Lead lead) {
@@ -21,6 +25,16 @@ final class LeaderNotices {
       return;
     }
     newestTerm = lead.term();
+    unsent = lead;
+    sendIfReady();
+  }
+
+  private synchronized void sendIfReady() {
+    LeaderFeed.Lead lead = unsent;
+    if (lead == null || !call.isReady()) {
+      return;
+    }
+    unsent = null;
     call.onNext(
         WatchLeaderResponse.newBuilder()
             .setLeaderId(lead.leaderId())

@@ -26,6 +26,7 @@ import io.coxswain.server.api.response.ResponsePermit;
 import io.coxswain.server.api.response.TxnAnswers;
 import io.coxswain.server.api.response.WholeAnswers;
 import io.coxswain.server.api.watch.WatchCall;
+import io.coxswain.server.memory.Holder;
 import io.coxswain.server.metrics.Metric;
 import io.coxswain.server.metrics.Metrics;
 import io.coxswain.server.validation.ApiLimits;
@@ -158,12 +159,18 @@ public final class ClientApi {
     return limits.maxInboundMessageBytes();
   }
 
+  /// The memory for responses, which services outside this class share.
+  public AnswerBudget answers() {
+    return answers;
+  }
+
   /// Waits for room for an answer that is not gRPC's.
   ///
   /// @param stalled takes the answer from a client that doesn't read it
   /// @return fails if no turn comes in time
-  public CompletableFuture<ResponsePermit> responsePermit(long bytes, Runnable stalled) {
-    return answers.queueFor(bytes).take(bytes, false, stalled).thenApply(turn -> turn);
+  public CompletableFuture<ResponsePermit> responsePermit(
+      Holder holder, long bytes, Runnable stalled) {
+    return answers.queueFor(bytes).take(holder, bytes, false, stalled).thenApply(turn -> turn);
   }
 
   /// Refuses those who have waited too long for memory, and takes it from those who don't read their answers. To be called several times

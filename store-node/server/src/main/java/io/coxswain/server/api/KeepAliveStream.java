@@ -5,16 +5,17 @@ import io.coxswain.api.etcd.LeaseKeepAliveResponse;
 import io.coxswain.api.etcd.ResponseHeader;
 import io.coxswain.server.api.access.Access;
 import io.coxswain.server.api.access.CallerIdentity;
+import io.coxswain.server.api.response.ChunkedResponses;
 import io.coxswain.server.api.response.Headers;
 import io.coxswain.server.api.response.Replies;
 import io.coxswain.server.contract.Faults;
 import io.coxswain.server.contract.RequestFailed;
 import io.coxswain.server.lease.LeaseReads;
+import io.coxswain.server.memory.Holder;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.ArrayDeque;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Semaphore;
 
 /// One client's renewals, answered in the order they came. Called on the client's loop only.
 ///
@@ -22,10 +23,11 @@ import java.util.concurrent.Semaphore;
 /// fifty leases at a round trip of 400 ms would take 20 s. A stream always has room for one renewal, and borrows room for more from a pool that all
 /// streams share. The pool bounds the memory of clients that do not read their responses.
 final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
-  static final int POOL_SIZE = 4096;
+
   static final int BORROWED_MAX = 1024;
 
-  private final Semaphore pool;
+  private final RenewalPool pool;
+  private final Holder holder = ChunkedResponses.current().origin().holder();
 
   private final LeaseReads leases;
   private final Access access;
@@ -46,9 +48,9 @@ final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
 
   private record Renewal(long leaseId, ResponseHeader header, CompletableFuture<Long> seconds) {}
 
-  /// @param pool has [#POOL_SIZE] permits and is shared by all streams of the member
+  /// @param pool is shared by all streams of the member
   KeepAliveStream(
-      Semaphore pool,
+      RenewalPool pool,
       LeaseReads leases,
       Access access,
       Headers headers,
@@ -131,9 +133,12 @@ final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
   private void takeNext() {
     int needed = renewals.size();
     if (borrowed > needed) {
-      pool.release(borrowed - needed);
+      pool.reduceTo(holder, this, needed);
       borrowed = needed;
-    } else if (!asked && borrowed < needed && borrowed < BORROWED_MAX && pool.tryAcquire()) {
+    } else if (!asked
+        && borrowed < needed
+        && borrowed < BORROWED_MAX
+        && pool.tryBorrow(holder, this, borrowed + 1)) {
       borrowed++;
     }
     if (!asked && borrowed == needed) {
@@ -145,7 +150,7 @@ final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
   private void close() {
     closed = true;
     renewals.clear();
-    pool.release(borrowed);
+    pool.reduceTo(holder, this, 0);
     borrowed = 0;
   }
 }

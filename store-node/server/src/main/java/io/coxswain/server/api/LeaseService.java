@@ -28,7 +28,6 @@ import io.coxswain.server.world.Randomness;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Semaphore;
 
 /// Granting, renewing and ending leases.
 final class LeaseService extends LeaseGrpc.LeaseImplBase {
@@ -41,7 +40,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
   private final Replies replies;
   private final LeaseAnswers answers;
   private final Randomness randomness;
-  private final Semaphore renewalPool = new Semaphore(KeepAliveStream.POOL_SIZE);
+  private final RenewalPool renewalPool = new RenewalPool();
 
   LeaseService(
       ApiBackend backend,

@@ -4,15 +4,21 @@ import io.coxswain.api.etcd.WatchGrpc;
 import io.coxswain.api.etcd.WatchRequest;
 import io.coxswain.api.etcd.WatchResponse;
 import io.coxswain.server.api.access.Access;
+import io.coxswain.server.api.access.CallerIdentity;
 import io.coxswain.server.api.backend.ApiBackend;
 import io.coxswain.server.api.response.Headers;
 import io.coxswain.server.api.watch.GrpcWatchOutlet;
 import io.coxswain.server.api.watch.SharedEvent;
 import io.coxswain.server.api.watch.UnreadBytes;
+import io.coxswain.server.api.watch.UserWatchAccount;
+import io.coxswain.server.api.watch.WatchCall;
 import io.coxswain.server.api.watch.WatchConversation;
+import io.coxswain.server.contract.MemberFacts;
+import io.coxswain.server.memory.Holder;
 import io.coxswain.server.memory.Ledger;
 import io.coxswain.server.mvcc.KvReads;
 import io.coxswain.server.validation.ApiLimits;
+import io.coxswain.server.watch.WatchAccount;
 import io.coxswain.server.watch.WatchHub;
 import io.coxswain.server.world.Clock;
 import io.grpc.stub.ServerCallStreamObserver;
@@ -22,6 +28,7 @@ import io.grpc.stub.StreamObserver;
 final class WatchService extends WatchGrpc.WatchImplBase {
   private final WatchHub watches;
   private final KvReads kv;
+  private final MemberFacts facts;
   private final Access access;
   private final Headers headers;
   private final Ledger memory;
@@ -34,6 +41,7 @@ final class WatchService extends WatchGrpc.WatchImplBase {
     this.keyBytesMax = limits.maxRequestBytes();
     this.watches = backend.watches();
     this.kv = backend.kv();
+    this.facts = backend.facts();
     this.headers = new Headers(backend.facts(), backend.kv());
     this.memory = backend.memory();
     this.clock = clock;
@@ -43,7 +51,15 @@ final class WatchService extends WatchGrpc.WatchImplBase {
   public StreamObserver<WatchRequest> watch(StreamObserver<WatchResponse> client) {
     var call = (ServerCallStreamObserver<WatchResponse>) client;
     UnreadBytes unread = new UnreadBytes(call, memory, clock);
-    GrpcWatchOutlet outlet = new GrpcWatchOutlet(call, headers, unread, sharedEvents);
+    GrpcWatchOutlet outlet = new GrpcWatchOutlet(call, headers, unread, sharedEvents, account());
     return new WatchConversation(watches, kv, access, keyBytesMax, outlet, call);
+  }
+
+  private WatchAccount account() {
+    Holder holder = WatchCall.currentHolder();
+    return access
+        .userOf(CallerIdentity.current())
+        .<WatchAccount>map(user -> new UserWatchAccount(user, facts))
+        .orElse(() -> holder);
   }
 }

@@ -44,14 +44,14 @@ final class Contest {
   /// A contender.
   ///
   /// @param created revision at which his key came to be
-  /// @param value as it is now
+  /// @param hasValue whether the key has the value with which it joined
   /// @param first whether no other key was before it when it joined
   record Contender(
       ResponseHeader header,
       ByteString key,
       long lease,
       long created,
-      ByteString value,
+      boolean hasValue,
       boolean first) {}
 
   Contest(OwnServices services, ByteString name) {
@@ -70,6 +70,9 @@ final class Contest {
     Contender mine = enter(lease, value);
     boolean played = false;
     try {
+      if (Thread.interrupted()) {
+        throw new InterruptedException();
+      }
       part.play(mine);
       played = true;
     } finally {
@@ -103,24 +106,27 @@ final class Contest {
             .setRequestRange(everybody().setSortOrder(SortOrder.ASCEND).setKeysOnly(true))
             .build();
     TxnResponse entered =
-        services
-            .kv()
-            .txn(
-                TxnRequest.newBuilder()
-                    .addCompare(createdAt(key, 0))
-                    .addSuccess(create)
-                    .addSuccess(owner)
-                    .addFailure(read)
-                    .addFailure(owner)
-                    .build());
+        services.txnUninterruptibly(
+            TxnRequest.newBuilder()
+                .addCompare(createdAt(key, 0))
+                .addSuccess(create)
+                .addSuccess(owner)
+                .addFailure(read)
+                .addFailure(owner)
+                .build());
     boolean first = entered.getResponses(1).getResponseRange().getKvs(0).getKey().equals(key);
     if (entered.getSucceeded()) {
       return new Contender(
-          entered.getHeader(), key, own, entered.getHeader().getRevision(), value, first);
+          entered.getHeader(), key, own, entered.getHeader().getRevision(), true, first);
     }
     KeyValue before = entered.getResponses(0).getResponseRange().getKvs(0);
     return new Contender(
-        entered.getHeader(), key, own, before.getCreateRevision(), before.getValue(), first);
+        entered.getHeader(),
+        key,
+        own,
+        before.getCreateRevision(),
+        before.getValue().equals(value),
+        first);
   }
 
   static Compare createdAt(ByteString key, long revision) {
@@ -236,8 +242,7 @@ final class Contest {
   /// Gives it up, or stops waiting; nothing happens if the key is another's by now.
   ResponseHeader leave(ByteString key, long created) {
     return services
-        .kv()
-        .txn(
+        .txnUninterruptibly(
             TxnRequest.newBuilder()
                 .addCompare(createdAt(key, created))
                 .addSuccess(
@@ -249,7 +254,7 @@ final class Contest {
 
   /// Leaves after the caller has gone; if that fails, the lease will end.
   private void leaveQuietly(Contender contender) {
-    var _ = Thread.interrupted(); // else nothing more could be asked
+
     try {
       var _ = leave(contender.key(), contender.created());
     } catch (StatusRuntimeException unheard) {

@@ -23,8 +23,8 @@ import io.coxswain.server.concurrency.Contest.Contender;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.StatusRuntimeException;
-import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import java.util.List;
 import java.util.Optional;
 
 /// Elections among clients that can't contend by themselves.
@@ -39,7 +39,8 @@ public final class ElectionService extends ElectionGrpc.ElectionImplBase {
 
   @Override
   public void campaign(CampaignRequest request, StreamObserver<CampaignResponse> client) {
-    calls.serve(
+    calls.serveWaiting(
+        request.getName(),
         client,
         (services, call) -> {
           Contest contest = new Contest(services, request.getName());
@@ -47,13 +48,13 @@ public final class ElectionService extends ElectionGrpc.ElectionImplBase {
               request.getLease(),
               request.getValue(),
               mine -> {
-                if (!mine.value().equals(request.getValue())) {
+                if (!mine.hasValue()) {
                   var _ =
                       proclaim(
                           services, mine.key(), mine.created(), mine.lease(), request.getValue());
                 }
                 contest.awaitTurn(mine);
-                call.onNext(elected(request, mine));
+                call.respond(elected(request, mine));
               });
         });
   }
@@ -83,7 +84,7 @@ public final class ElectionService extends ElectionGrpc.ElectionImplBase {
                   leader.getRev(),
                   leader.getLease(),
                   request.getValue());
-          call.onNext(ProclaimResponse.newBuilder().setHeader(header).build());
+          call.respond(ProclaimResponse.newBuilder().setHeader(header).build());
         });
   }
 
@@ -118,7 +119,7 @@ public final class ElectionService extends ElectionGrpc.ElectionImplBase {
           if (found.getKvsCount() == 0) {
             throw unknown("election: no leader");
           }
-          call.onNext(answer(found.getHeader(), found.getKvs(0)));
+          call.respond(answer(found.getHeader(), found.getKvs(0)));
         });
   }
 
@@ -129,7 +130,7 @@ public final class ElectionService extends ElectionGrpc.ElectionImplBase {
         (services, call) -> {
           LeaderKey leader = known(request.hasLeader(), request.getLeader());
           Contest contest = new Contest(services, leader.getName());
-          call.onNext(
+          call.respond(
               ResignResponse.newBuilder()
                   .setHeader(contest.leave(leader.getKey(), leader.getRev()))
                   .build());
@@ -139,45 +140,52 @@ public final class ElectionService extends ElectionGrpc.ElectionImplBase {
   /// Tells every leader's values, until the client has heard enough.
   @Override
   public void observe(LeaderRequest request, StreamObserver<LeaderResponse> client) {
-    calls.serve(
+    calls.serveWaiting(
+        request.getName(),
         client,
         (services, call) -> {
           Contest contest = new Contest(services, request.getName());
           while (true) {
-            RangeResponse found = contest.owner();
-            long next = found.getHeader().getRevision() + 1;
-            if (found.getKvsCount() == 0) {
-              var _ = contest.changes(Optional.empty(), next);
-            } else {
-              call.onNext(answer(found.getHeader(), found.getKvs(0)));
-              follow(contest, found.getKvs(0).getKey(), found.getHeader(), call);
+            Optional<Observed> observed = sendLeader(contest, call);
+            while (observed.isPresent()) {
+              observed = sendChanges(contest, observed.get(), call);
             }
           }
         });
   }
 
-  /// Until that leader resigns, or has to be looked for again.
-  private static void follow(
-      Contest contest,
-      ByteString leader,
-      ResponseHeader from,
-      ServerCallStreamObserver<LeaderResponse> client)
+  /// The leader that an observer last saw. It has no value, because an idle observer must not keep one in memory.
+  private record Observed(ByteString key, ResponseHeader header) {}
+
+  /// Sends the current leader. If there is none, waits for a candidate and returns empty.
+  private static Optional<Observed> sendLeader(Contest contest, BlockingCall<LeaderResponse> call)
       throws InterruptedException, StatusException {
-    long next = from.getRevision() + 1;
-    while (true) {
-      var events = contest.changes(Optional.of(leader), next);
-      if (events.isEmpty()) {
-        return;
-      }
-      for (Event event : events) {
-        if (event.getType() == Event.EventType.DELETE) {
-          return;
-        }
-        long revision = event.getKv().getModRevision();
-        client.onNext(answer(from.toBuilder().setRevision(revision).build(), event.getKv()));
-        next = revision + 1;
-      }
+    RangeResponse found = contest.owner();
+    if (found.getKvsCount() == 0) {
+      var _ = contest.changes(Optional.empty(), found.getHeader().getRevision() + 1);
+      return Optional.empty();
     }
+    call.sendAll(List.of(answer(found.getHeader(), found.getKvs(0))), found.getKvsList());
+    return Optional.of(new Observed(found.getKvs(0).getKey(), found.getHeader()));
+  }
+
+  /// Waits for the leader's next values and sends them. Returns empty if the leader has to be read again.
+  private static Optional<Observed> sendChanges(
+      Contest contest, Observed last, BlockingCall<LeaderResponse> call)
+      throws InterruptedException, StatusException {
+    List<Event> events = contest.changes(Optional.of(last.key()), last.header().getRevision() + 1);
+    List<LeaderResponse> values =
+        events.stream()
+            .takeWhile(event -> event.getType() != Event.EventType.DELETE)
+            .map(Event::getKv)
+            .map(leader ->
+                answer(
+                    last.header().toBuilder().setRevision(leader.getModRevision()).build(), leader))
+            .toList();
+    call.sendAll(values, events);
+    return values.isEmpty() || values.size() < events.size()
+        ? Optional.empty()
+        : Optional.of(new Observed(last.key(), values.getLast().getHeader()));
   }
 
   private static LeaderKey known(boolean given, LeaderKey leader) {

@@ -26,14 +26,15 @@ public final class LockService extends LockGrpc.LockImplBase {
 
   @Override
   public void lock(LockRequest request, StreamObserver<LockResponse> client) {
-    calls.serve(
+    calls.serveWaiting(
+        request.getName(),
         client,
         (services, call) -> {
           Contest contest = new Contest(services, request.getName());
           contest.join(
               request.getLease(),
               ByteString.EMPTY,
-              mine -> call.onNext(await(services, contest, mine)));
+              mine -> call.respond(await(services, contest, mine)));
         });
   }
 
@@ -55,7 +56,7 @@ public final class LockService extends LockGrpc.LockImplBase {
     calls.serve(
         client,
         (services, call) ->
-            call.onNext(
+            call.respond(
                 UnlockResponse.newBuilder()
                     .setHeader(
                         services

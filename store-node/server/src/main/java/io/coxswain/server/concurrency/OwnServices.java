@@ -1,9 +1,12 @@
 package io.coxswain.server.concurrency;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import io.coxswain.api.etcd.KVGrpc;
 import io.coxswain.api.etcd.LeaseGrpc;
 import io.coxswain.api.etcd.LeaseKeepAliveRequest;
 import io.coxswain.api.etcd.LeaseKeepAliveResponse;
+import io.coxswain.api.etcd.TxnRequest;
+import io.coxswain.api.etcd.TxnResponse;
 import io.coxswain.api.etcd.WatchCreateRequest;
 import io.coxswain.api.etcd.WatchGrpc;
 import io.coxswain.api.etcd.WatchRequest;
@@ -11,8 +14,10 @@ import io.coxswain.api.etcd.WatchResponse;
 import io.coxswain.server.api.access.CallerIdentity;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
+import io.grpc.Status;
 import io.grpc.stub.BlockingClientCall;
 import io.grpc.stub.ClientCalls;
+import java.util.concurrent.ExecutionException;
 
 /// This member's services, for one caller. They block.
 final class OwnServices {
@@ -26,6 +31,15 @@ final class OwnServices {
 
   KVGrpc.KVBlockingStub kv() {
     return KVGrpc.newBlockingStub(channel);
+  }
+
+  /// Runs a transaction to its end even if the thread is interrupted, so that the caller learns whether it has written a key.
+  TxnResponse txnUninterruptibly(TxnRequest request) {
+    try {
+      return Uninterruptibles.getUninterruptibly(KVGrpc.newFutureStub(channel).txn(request));
+    } catch (ExecutionException failed) {
+      throw Status.fromThrowable(failed).asRuntimeException();
+    }
   }
 
   LeaseGrpc.LeaseBlockingStub leases() {

@@ -1,52 +1,54 @@
 package io.coxswain.server.concurrency;
 
+import com.google.protobuf.ByteString;
+import com.google.protobuf.MessageLite;
 import io.coxswain.server.api.access.CallerIdentity;
+import io.coxswain.server.api.response.AnswerBudget;
+import io.coxswain.server.memory.FairPool;
 import io.grpc.Channel;
-import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Future;
+import java.util.concurrent.Executor;
 
-/// Serves calls that may wait for very long, each on a thread of its own that is interrupted when its client goes.
+/// Serves Lock and Election calls, each on its own thread and within the memory budget.
 ///
 /// @param threads as many as there are calls
-public record WaitingCalls(Channel services, ExecutorService threads) {
+/// @param shortCalls memory for calls that do not wait for other clients
+/// @param waitingCalls memory for those that do
+public record WaitingCalls(
+    Channel services,
+    Executor threads,
+    FairPool shortCalls,
+    FairPool waitingCalls,
+    AnswerBudget answers) {
+  /// A parked virtual thread and both ends of its inner watch.
+  private static final long CALL_BYTES = 16 << 10;
 
-  /// What a call does.
+  /// The name is copied into keys, range ends and the response.
+  private static final long NAME_COPIES = 4;
+
+  /// The body of a call. An exception ends the call with its status.
   @FunctionalInterface
-  interface Work<R> {
-    /// @throws io.grpc.StatusRuntimeException as the call is to end
-    void run(OwnServices services, ServerCallStreamObserver<R> client)
+  interface Work<R extends MessageLite> {
+    void run(OwnServices services, BlockingCall<R> call)
         throws InterruptedException, StatusException;
   }
 
-  /// To be called in the handler itself.
-  <R> void serve(StreamObserver<R> client, Work<R> work) {
-    ServerCallStreamObserver<R> call = (ServerCallStreamObserver<R>) client;
-    OwnServices own = new OwnServices(services, CallerIdentity.current());
-    Future<?> serving =
-        threads.submit(() -> {
-          try {
-            work.run(own, call);
-            call.onCompleted();
-          } catch (InterruptedException gone) {
-            // The client has cancelled.
-          } catch (StatusException | RuntimeException failure) {
-            if (!call.isCancelled()) {
-              call.onError(asEtcd(Status.fromThrowable(failure)).asRuntimeException());
-            }
-          }
-        });
-    call.setOnCancelHandler(() -> serving.cancel(true));
+  /// Serves a call that does not wait for other clients. To be called in the handler itself.
+  <R extends MessageLite> void serve(StreamObserver<R> client, Work<R> work) {
+    start(shortCalls, CALL_BYTES, client, work);
   }
 
-  /// etcd loses the code of what its own services refuse, and its clients go by the text.
-  private static Status asEtcd(Status status) {
-    String text = status.getDescription();
-    return text != null && text.startsWith("etcdserver: ")
-        ? Status.UNKNOWN.withDescription(text)
-        : status;
+  /// Serves a call that waits on the lock or election `name`. To be called in the handler itself.
+  <R extends MessageLite> void serveWaiting(
+      ByteString name, StreamObserver<R> client, Work<R> work) {
+    start(waitingCalls, CALL_BYTES + NAME_COPIES * name.size(), client, work);
+  }
+
+  private <R extends MessageLite> void start(
+      FairPool pool, long bytes, StreamObserver<R> client, Work<R> work) {
+    new BlockingCall<>((ServerCallStreamObserver<R>) client, pool, bytes, answers)
+        .start(threads, new OwnServices(services, CallerIdentity.current()), work);
   }
 }

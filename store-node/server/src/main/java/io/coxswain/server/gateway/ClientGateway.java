@@ -3,6 +3,7 @@ package io.coxswain.server.gateway;
 import io.coxswain.server.api.ClientApi;
 import io.coxswain.server.api.access.Access;
 import io.coxswain.server.api.backend.ApiBackend;
+import io.coxswain.server.api.response.ChunkedResponses;
 import io.coxswain.server.concurrency.ElectionService;
 import io.coxswain.server.concurrency.LockService;
 import io.coxswain.server.concurrency.WaitingCalls;
@@ -19,6 +20,9 @@ import io.coxswain.server.gateway.http.HttpRouter;
 import io.coxswain.server.gateway.json.Json;
 import io.coxswain.server.gateway.json.JsonRoutes;
 import io.coxswain.server.gateway.limits.InboundBudget;
+import io.coxswain.server.gateway.limits.StreamBudget;
+import io.coxswain.server.gateway.limits.Users;
+import io.coxswain.server.metrics.LimitMetric;
 import io.coxswain.server.metrics.Metric;
 import io.coxswain.server.metrics.Metrics;
 import io.coxswain.server.platform.Sockets;
@@ -87,20 +91,22 @@ public final class ClientGateway {
     String name = InProcessServerBuilder.generateName();
     toServices = channelTo(name);
     waiting = WaitingThreads.open();
-    WaitingCalls calls = new WaitingCalls(toServices, waiting);
+    Users users =
+        new AuthenticatedUsers(
+            new Access(backend, loops), backend.authentication().byCertificate());
+    InboundBudget inbound =
+        new InboundBudget(
+            backend.memory(), clock, Json.bodyBytesMax(api.maxInboundMessageBytes()), users);
+    StreamBudget open = inbound.connections().calls();
+    WaitingCalls calls =
+        new WaitingCalls(toServices, waiting, open.streams(), open.waitingCalls(), api.answers());
     Stream.of(new LockService(calls), new ElectionService(calls))
-        .map(service -> api.guard(service.bindService()))
+        .map(service -> ChunkedResponses.in(api.guard(service.bindService()), _ -> {}))
         .forEach(services::add);
     inProcess =
         InProcessServerBuilder.forName(name).directExecutor().addServices(services).build().start();
     var _ = toServices.getState(true); // connects
-    InboundBudget inbound =
-        new InboundBudget(
-            backend.memory(),
-            clock,
-            Json.bodyBytesMax(api.maxInboundMessageBytes()),
-            new AuthenticatedUsers(
-                new Access(backend, loops), backend.authentication().byCertificate()));
+
     Runnable tick =
         () -> {
           api.tick();
@@ -120,6 +126,25 @@ public final class ClientGateway {
       json = routes;
     }
     surface = new HttpRouter(pages, json, clock, inbound, limits.browsers());
+    bindMetrics(metrics, inbound);
+  }
+
+  private static void bindMetrics(Metrics metrics, InboundBudget inbound) {
+    StreamBudget calls = inbound.connections().calls();
+    Map.of(
+            "streams",
+            calls.streams(),
+            "anonymous_streams",
+            calls.anonymousStreams(),
+            "waiting_calls",
+            calls.waitingCalls(),
+            "open_requests",
+            inbound.openRequests())
+        .forEach((name, pool) -> {
+          metrics.compute(LimitMetric.CLIENT_POOL_BYTES, pool::used, name);
+          metrics.compute(LimitMetric.CLIENT_POOL_LIMIT, pool::capacity, name);
+          metrics.compute(LimitMetric.CLIENT_POOL_REJECTED, pool::rejected, name);
+        });
     metrics.compute(Metric.CLIENT_CONNECTIONS, inbound.connections()::open);
     metrics.compute(Metric.CLIENT_CONNECTIONS_MAX, inbound.connections()::max);
   }

@@ -12,6 +12,7 @@ import java.util.function.LongSupplier;
 public final class FairPool {
   private final LongSupplier capacity;
   private final Holdings<Reservation> holdings = new Holdings<>();
+  private long rejected;
 
   /// @param capacity may change. A pool above its capacity does not grow.
   public FairPool(LongSupplier capacity) {
@@ -31,6 +32,11 @@ public final class FairPool {
 
   public synchronized long used() {
     return holdings.total();
+  }
+
+  /// The number of rejected requests and evicted reservations.
+  public synchronized long rejected() {
+    return rejected;
   }
 
   /// A part of the pool.
@@ -59,6 +65,7 @@ public final class FairPool {
         long missing = Math.min(growth, holdings.total() + growth - limit);
         if (missing > 0) {
           evicted = takeFromLargest(missing, holdings.heldBy(holder) + growth);
+          rejected += Math.max(1, evicted.size());
           if (evicted.isEmpty()) {
             return false;
           }

@@ -7,6 +7,19 @@ import java.util.List;
 
 /// The metric families of tenant limits and fair sharing.
 public enum LimitMetric implements MetricFamily {
+  CLIENT_POOL_BYTES(
+      GAUGE,
+      "coxswain_client_pool_bytes",
+      "Bytes in use in a pool that clients share: streams, anonymous_streams,"
+          + " waiting_calls or open_requests.",
+      "pool"),
+  CLIENT_POOL_LIMIT(
+      GAUGE, "coxswain_client_pool_limit_bytes", "Size of a pool that clients share.", "pool"),
+  CLIENT_POOL_REJECTED(
+      COUNTER,
+      "coxswain_client_pool_rejected_total",
+      "Calls that were rejected or evicted because a pool that clients share was full.",
+      "pool"),
   TENANT_USAGE(
       GAUGE,
       "coxswain_tenant_usage",

@@ -1,5 +1,7 @@
 package io.coxswain.server.watch;
 
+import io.coxswain.server.memory.FairPool;
+import io.coxswain.server.memory.Holder;
 import io.coxswain.server.memory.Ledger;
 import io.coxswain.server.memory.Share;
 import java.util.ArrayList;
@@ -20,13 +22,21 @@ final class OpenStream implements WatchStream {
   /// What a client may have asked without an answer: far more than a client that reads its answers needs.
   static final int ASKS_WAITING_MAX = 4096;
 
+  /// The memory of a pending command, without its keys.
+  private static final int COMMAND_BYTES = 256;
+
+  private record Pending(WatchCommand command, FairPool.Reservation reservation) {}
+
   private final long number;
+  private final WatchAccount account;
+  private final Holder holder;
+  private final FairPool commands;
   private final WatchOutlet outlet;
   private final Consumer<OpenStream> callLane;
   private final Ledger memory;
 
   // The client's side. A stream is in the lane's queue at most once.
-  private final ConcurrentLinkedQueue<WatchCommand> inbox = new ConcurrentLinkedQueue<>();
+  private final ConcurrentLinkedQueue<Pending> inbox = new ConcurrentLinkedQueue<>();
   private final AtomicInteger waiting = new AtomicInteger();
   private final AtomicBoolean called = new AtomicBoolean();
   private volatile boolean closed;
@@ -39,8 +49,17 @@ final class OpenStream implements WatchStream {
   private long progressDueNanos;
 
   /// @param callLane has the lane look at the stream; called at most once until the lane answers
-  /// @param memory bounds the keys that wait to be watched
-  OpenStream(long number, WatchOutlet outlet, Consumer<OpenStream> callLane, Ledger memory) {
+  /// @param memory counts the keys that wait to be watched
+  /// @param commands bounds the pending commands of all streams
+  OpenStream(
+      long number,
+      WatchOutlet outlet,
+      Consumer<OpenStream> callLane,
+      Ledger memory,
+      FairPool commands) {
+    this.commands = commands;
+    this.account = outlet.account();
+    this.holder = account.holder();
     this.number = number;
     this.outlet = outlet;
     this.callLane = callLane;
@@ -74,12 +93,14 @@ final class OpenStream implements WatchStream {
   }
 
   private void ask(WatchCommand ask) {
+    FairPool.Reservation reservation = commands.open(holder, outlet::cutOff);
     if (waiting.incrementAndGet() > ASKS_WAITING_MAX
-        || !memory.tryTake(Share.REQUESTS, ask.bytes())) {
+        || !reservation.tryResize((long) COMMAND_BYTES + ask.bytes())) {
       waiting.decrementAndGet();
       throw new TooManyWatchCommands();
     }
-    inbox.add(ask);
+    memory.take(Share.REQUESTS, ask.bytes());
+    inbox.add(new Pending(ask, reservation));
     call();
   }
 
@@ -95,12 +116,13 @@ final class OpenStream implements WatchStream {
   }
 
   Optional<WatchCommand> nextAsk() {
-    Optional<WatchCommand> ask = Optional.ofNullable(inbox.poll());
+    Optional<Pending> ask = Optional.ofNullable(inbox.poll());
     ask.ifPresent(one -> {
       waiting.decrementAndGet();
-      memory.giveBack(Share.REQUESTS, one.bytes());
+      memory.giveBack(Share.REQUESTS, one.command().bytes());
+      one.reservation().release();
     });
-    return ask;
+    return ask.map(Pending::command);
   }
 
   boolean isClosed() {
@@ -124,6 +146,18 @@ final class OpenStream implements WatchStream {
 
   long unreadNanos() {
     return outlet.unreadNanos();
+  }
+
+  long unreadBytes() {
+    return outlet.unreadBytes();
+  }
+
+  WatchAccount account() {
+    return account;
+  }
+
+  Holder holder() {
+    return holder;
   }
 
   void cutOff() {

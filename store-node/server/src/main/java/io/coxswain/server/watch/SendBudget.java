@@ -1,17 +1,21 @@
 package io.coxswain.server.watch;
 
+import io.coxswain.server.memory.FairQueue;
+import io.coxswain.server.memory.Holder;
 import io.coxswain.server.memory.Ledger;
 import io.coxswain.server.memory.Share;
 import io.coxswain.server.world.Clock;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Iterator;
-import java.util.LinkedHashSet;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
+import java.util.SequencedSet;
 
 /// Lets no more bytes wait for clients than memory has for them ([Share#WATCHES]), however many streams there are. Streams that find
 /// them used up wait in line; a client that reads nothing meanwhile loses its stream, and resumes when it comes back. Watch lane only.
+///
+/// A holder with a backlog of unread bytes has lower limits than the others, so it cannot delay their events.
 final class SendBudget {
   /// How long a client may read nothing while others wait for the bytes that it holds.
   static final long UNREAD_NANOS_MAX = 10_000_000_000L;
@@ -19,41 +23,66 @@ final class SendBudget {
   /// While somebody waits: how often the lane looks whether clients have read.
   private static final long LOOK_NANOS = 10_000_000;
 
+  /// A holder with this many unread bytes has a backlog.
+  private static final long BACKLOG_BYTES = 256 << 10;
+
+  // Limits in percent of the share. Those for responses to commands are higher, so that a new watch
+  // does not wait behind large events.
+  private static final int EVENTS_WITH_BACKLOG = 75;
+  private static final int RESPONSES_WITH_BACKLOG = 85;
+  private static final int EVENTS = 90;
+  private static final int RESPONSES = 100;
+
   private final Ledger memory;
   private final Clock clock;
-  private final Set<OpenStream> waiting = new LinkedHashSet<>();
+  private final Collection<OpenStream> streams;
+  private final FairQueue<OpenStream> waiting = new FairQueue<>();
+
+  /// Measured only while memory is short, and at most once in [#LOOK_NANOS].
+  private final Map<Holder, Long> unread = new HashMap<>();
+
+  private long measuredNanos;
   private long nextLookNanos;
 
-  SendBudget(Ledger memory, Clock clock) {
+  /// @param streams a live view of the open streams
+  SendBudget(Ledger memory, Clock clock, Collection<OpenStream> streams) {
+    this.streams = streams;
     this.memory = memory;
     this.clock = clock;
   }
 
   /// Whether a stream may be sent events now; if not, it stands in line from here on.
   boolean allowsEvents(OpenStream stream) {
-    return allows(stream, forEvents());
+    return allows(stream, EVENTS_WITH_BACKLOG, EVENTS);
   }
 
-  /// The same for answers to what the client asked: a quarter is kept for them, so that a new watch never waits behind large events.
+  /// The same for answers to what the client asked.
   boolean allowsAnswers(OpenStream stream) {
-    return allows(stream, memory.bytesMax(Share.WATCHES));
+    return allows(stream, RESPONSES_WITH_BACKLOG, RESPONSES);
   }
 
-  /// Takes those out of the line that there is room for, the first one first.
+  /// Takes those out of the line that there is room for, holder by holder.
   List<OpenStream> admit() {
     List<OpenStream> admitted = new ArrayList<>();
-    long room = forEvents() - memory.taken(Share.WATCHES);
-    Iterator<OpenStream> line = waiting.iterator();
-    while (room > 0 && line.hasNext()) {
-      admitted.add(line.next());
-      line.remove();
+    long room = roomBelow(EVENTS_WITH_BACKLOG);
+    for (OpenStream next = waiting.peek(); room > 0 && next != null; next = waiting.peek()) {
+      admitted.add(next);
+      waiting.served(next.holder(), next);
       room -= CatchUp.PIECE_BYTES_MAX;
+    }
+    if (admitted.isEmpty() && !waiting.isEmpty() && roomBelow(EVENTS) > 0) {
+      waiting.lines().stream()
+          .map(SequencedSet::getFirst)
+          .filter(stream -> !hasBacklog(stream.holder()))
+          .findFirst()
+          .ifPresent(admitted::add);
+      admitted.forEach(stream -> waiting.served(stream.holder(), stream));
     }
     return admitted;
   }
 
   void forget(OpenStream stream) {
-    waiting.remove(stream);
+    waiting.remove(stream.holder(), stream);
   }
 
   /// When to look next; `Long.MAX_VALUE` if nobody waits.
@@ -62,31 +91,42 @@ final class SendBudget {
   }
 
   /// Cuts off the clients that keep others waiting.
-  void look(Collection<OpenStream> streams) {
+  void look() {
     long now = clock.nanoTime();
     if (waiting.isEmpty() || now - nextLookNanos < 0) {
       return;
     }
     nextLookNanos = now + LOOK_NANOS;
-    if (memory.taken(Share.WATCHES) >= forEvents()) {
+    if (roomBelow(EVENTS_WITH_BACKLOG) <= 0) {
       streams.stream()
           .filter(stream -> stream.unreadNanos() > UNREAD_NANOS_MAX)
           .forEach(OpenStream::cutOff);
     }
   }
 
-  private long forEvents() {
-    return memory.bytesMax(Share.WATCHES) / 4 * 3;
+  private long roomBelow(int percent) {
+    return memory.bytesMax(Share.WATCHES) * percent / 100 - memory.taken(Share.WATCHES);
   }
 
-  private boolean allows(OpenStream stream, long bytesMax) {
-    if (memory.taken(Share.WATCHES) < bytesMax) {
+  private boolean hasBacklog(Holder holder) {
+    long now = clock.nanoTime();
+    if (unread.isEmpty() || now - measuredNanos >= LOOK_NANOS) {
+      measuredNanos = now;
+      unread.clear();
+      streams.forEach(stream -> unread.merge(stream.holder(), stream.unreadBytes(), Long::sum));
+    }
+    return unread.getOrDefault(holder, 0L) >= BACKLOG_BYTES;
+  }
+
+  private boolean allows(OpenStream stream, int percentWithBacklog, int percent) {
+    if (roomBelow(percentWithBacklog) > 0
+        || (roomBelow(percent) > 0 && !hasBacklog(stream.holder()))) {
       return true;
     }
     if (waiting.isEmpty()) {
       nextLookNanos = clock.nanoTime() + LOOK_NANOS;
     }
-    waiting.add(stream);
+    waiting.add(stream.holder(), stream);
     return false;
   }
 }

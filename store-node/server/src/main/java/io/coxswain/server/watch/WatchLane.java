@@ -4,7 +4,9 @@ import io.coxswain.api.error.WireError;
 import io.coxswain.server.keys.KeyRange;
 import io.coxswain.server.lane.Lane;
 import io.coxswain.server.lane.Mailbox;
+import io.coxswain.server.memory.FairPool;
 import io.coxswain.server.memory.Ledger;
+import io.coxswain.server.memory.Share;
 import io.coxswain.server.mvcc.KvReads;
 import io.coxswain.server.world.Clock;
 import java.util.ArrayList;
@@ -66,6 +68,7 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
   private final RevisionRing ring;
   private final KvReads reads;
   private final Ledger memory;
+  private final FairPool commands;
   private final WatcherTable roster;
   private final SendBudget budget;
   private final Delivery delivery;
@@ -94,8 +97,9 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
     this.current = reads.currentRevision();
     this.ring = new RevisionRing(settings.ringBytesMax(), current);
     this.memory = memory;
+    this.commands = new FairPool(() -> memory.bytesMax(Share.REQUESTS) / 3);
     this.roster = new WatcherTable(memory);
-    this.budget = new SendBudget(memory, clock);
+    this.budget = new SendBudget(memory, clock, streams);
     this.delivery = new Delivery(roster, budget, settings.fragmentBytesMax());
     this.catchUp = new CatchUp(roster, delivery, ring, reads, past);
     this.progress = new ProgressNotices(clock, settings.progressIntervalNanos());
@@ -103,7 +107,7 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
 
   @Override
   public WatchStream open(WatchOutlet outlet) {
-    return new OpenStream(numbers.incrementAndGet(), outlet, this::call, memory);
+    return new OpenStream(numbers.incrementAndGet(), outlet, this::call, memory, commands);
   }
 
   @Override
@@ -174,7 +178,7 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
   @Override
   public void onDeadline() {
     progress.sendDue(current);
-    budget.look(streams);
+    budget.look();
     budget.admit().forEach(OpenStream::onReady);
   }
 
@@ -265,7 +269,7 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
     switch (ask) {
       case WatchCommand.Create(long watchId, WatchStream.WatchSpec spec) ->
           create(stream, watchId, spec);
-      case WatchCommand.Cancel(long watchId) -> cancel(stream, watchId);
+      case WatchCommand.Cancel(long watchId) -> cancel(stream, watchId, "");
       case WatchCommand.Progress _ -> progress.ask(stream);
     }
   }
@@ -287,11 +291,12 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
     WatcherState place =
         next > current ? new WatcherState.Synced(next) : new WatcherState.CatchingUp(next);
     Watcher watcher = new Watcher(id, numbers.incrementAndGet(), stream, spec, place);
-    if (!roster.hasRoomFor(watcher)) {
-      refuse(stream, now, WireError.TOO_MANY_REQUESTS.text());
+    Optional<String> rejection =
+        roster.tryAdd(watcher, () -> cancel(stream, id, WireError.TOO_MANY_REQUESTS.text()));
+    if (rejection.isPresent()) {
+      refuse(stream, now, rejection.get());
       return;
     }
-    roster.add(watcher);
     progress.watcherAdded(watcher);
     stream.send(new WatchOutlet.Notice.Created(id, now));
     if (next < reads.compactedRevision()) {
@@ -305,11 +310,11 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
             WatchOutlet.Notice.Cancelled.REFUSED, revision, 0, reason));
   }
 
-  private void cancel(OpenStream stream, long watchId) {
+  private void cancel(OpenStream stream, long watchId, String reason) {
     Watcher watcher = stream.watchers().get(watchId);
     if (watcher != null) {
       roster.remove(watcher);
-      stream.send(new WatchOutlet.Notice.Cancelled(watchId, ring.last(), 0, ""));
+      stream.send(new WatchOutlet.Notice.Cancelled(watchId, ring.last(), 0, reason));
     }
   }
 }

@@ -1,6 +1,7 @@
 package io.coxswain.server.watch;
 
 import io.coxswain.api.mvcc.Event;
+import io.coxswain.server.memory.Holder;
 import java.util.List;
 
 /// Receives the responses of a watch stream (a gRPC stream, a JSON stream, the simulation). Bounded by [#isReady()].
@@ -17,7 +18,16 @@ public interface WatchOutlet {
   /// For how long something has waited for a client that takes nothing; 0 if nothing does.
   long unreadNanos();
 
-  /// Ends the stream and forgets what waits for the client.
+  /// The memory that unread notices keep, including events that other streams share.
+  default long unreadBytes() {
+    return 0;
+  }
+
+  default WatchAccount account() {
+    return () -> Holder.INTERNAL;
+  }
+
+  /// Ends the stream and forgets what waits for the client. Any thread.
   void cutOff();
 
   /// The client's address, for people; empty if it has none.

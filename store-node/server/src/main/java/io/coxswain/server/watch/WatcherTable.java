@@ -1,26 +1,41 @@
 package io.coxswain.server.watch;
 
+import io.coxswain.api.error.WireError;
+import io.coxswain.server.memory.FairPool;
 import io.coxswain.server.memory.Ledger;
 import io.coxswain.server.memory.Share;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /// All watchers by state. The only class that moves them between being synced, catching up and blocked, so
 /// that index, queue and stream can't disagree. Watch lane only.
 final class WatcherTable {
+  private static final String TENANT_LIMIT =
+      WireError.TOO_MANY_REQUESTS.text()
+          + ": the tenant has reached its limit of watchers on this member;"
+          + " cancel a watch or raise the limit";
+
   private final WatcherGroup synced = new WatcherGroup();
 
   /// Ordered by how far they are behind: neighbours catch up together.
   private final TreeMap<Spot, Watcher> catchingUp = new TreeMap<>();
 
   private final Ledger memory;
-  private int watchers;
-  private long bytes;
+
+  /// Watchers may take half of their share: the rest is for what they are sent.
+  private final FairPool pool;
+
+  private final Map<Watcher, FairPool.Reservation> reservations = new HashMap<>();
 
   WatcherTable(Ledger memory) {
     this.memory = memory;
+    this.pool = new FairPool(() -> memory.bytesMax(Share.WATCHES) / 2);
   }
 
   /// Watchers that hear live events.
@@ -40,26 +55,33 @@ final class WatcherTable {
   }
 
   int watchers() {
-    return watchers;
+    return reservations.size();
   }
 
-  /// Whether memory has room for one more. Watchers may take half of their share: the rest is for what they are sent.
-  boolean hasRoomFor(Watcher watcher) {
-    return bytes + watcher.bytes() <= memory.bytesMax(Share.WATCHES) / 2;
-  }
-
-  /// Takes in a new watcher at its place.
-  void add(Watcher watcher) {
-    watchers++;
-    bytes += watcher.bytes();
+  /// Adds a watcher if its tenant's limit and its holder's share allow it.
+  ///
+  /// @param evict cancels this watcher when a smaller holder needs its memory
+  /// @return the reason if it is rejected
+  Optional<String> tryAdd(Watcher watcher, Runnable evict) {
+    WatchAccount account = watcher.stream().account();
+    if (!account.tryOpenWatcher()) {
+      return Optional.of(TENANT_LIMIT);
+    }
+    FairPool.Reservation reservation = pool.open(watcher.stream().holder(), evict);
+    if (!reservation.tryResize(watcher.bytes())) {
+      account.closeWatcher();
+      return Optional.of(WireError.TOO_MANY_REQUESTS.text());
+    }
+    reservations.put(watcher, reservation);
     memory.take(Share.WATCHES, watcher.bytes());
     watcher.stream().watchers().put(watcher.id(), watcher);
     settle(watcher);
+    return Optional.empty();
   }
 
   void remove(Watcher watcher) {
-    watchers--;
-    bytes -= watcher.bytes();
+    Objects.requireNonNull(reservations.remove(watcher)).release();
+    watcher.stream().account().closeWatcher();
     memory.giveBack(Share.WATCHES, watcher.bytes());
     watcher.stream().watchers().remove(watcher.id());
     unsettle(watcher);

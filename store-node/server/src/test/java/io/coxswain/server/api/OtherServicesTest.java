@@ -162,7 +162,7 @@ class OtherServicesTest {
           return confirmed;
         };
     int perStream = 1 + KeepAliveStream.BORROWED_MAX;
-    int streams = KeepAliveStream.POOL_SIZE / KeepAliveStream.BORROWED_MAX;
+    int streams = RenewalPool.SIZE / KeepAliveStream.BORROWED_MAX;
     StreamObserver<LeaseKeepAliveRequest> first = renew(Caught.all(), perStream + 5);
     assertThat(begun).hasValue(perStream);
     for (int i = 1; i < streams; i++) {

@@ -1,6 +1,7 @@
 package io.coxswain.server.watch;
 
 import io.coxswain.api.mvcc.Event;
+import io.coxswain.server.memory.Holder;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -8,6 +9,19 @@ import java.util.List;
 final class RecordingOutlet implements WatchOutlet {
   private final List<Notice> heard = new ArrayList<>();
   private int room = Integer.MAX_VALUE;
+
+  private Holder holder = Holder.INTERNAL;
+
+  static RecordingOutlet ofUser(String user) {
+    RecordingOutlet outlet = new RecordingOutlet();
+    outlet.holder = Holder.user(user);
+    return outlet;
+  }
+
+  @Override
+  public WatchAccount account() {
+    return () -> holder;
+  }
 
   /// Takes `notices` more, then is not ready.
   void takeOnly(int notices) {

@@ -82,6 +82,58 @@ class WatchMemoryTest {
   }
 
   @Test
+  void unreadEventsOfOneUserDoNotDelayAnother() {
+    IntStream.range(0, CLIENTS).forEach(_ -> client("a"));
+    world.settle();
+    clients.forEach(Client::read);
+    world.putOf("v".repeat(MIB), "a");
+    world.settle();
+
+    RecordingOutlet quiet = RecordingOutlet.ofUser("quiet");
+    world.open(quiet).create(0, key("b", 0));
+    world.settle();
+    world.put("b");
+
+    assertThat(quiet.eventsOf(0)).hasSize(1);
+    assertThat(clients).anyMatch(client -> client.events() == 0);
+  }
+
+  @Test
+  void theLargestHolderLosesAWatcherToAnotherUser() {
+    RecordingOutlet flood = RecordingOutlet.ofUser("flood");
+    WatchStream stream = world.open(flood);
+    for (int i = 0; i < bound() / MIB; i++) {
+      stream.create(0, key("k".repeat(MIB), 0));
+      world.settle();
+    }
+    long newest = flood.takeHeard().stream().mapToLong(Notice::watchId).max().orElseThrow();
+
+    RecordingOutlet quiet = RecordingOutlet.ofUser("quiet");
+    world.open(quiet).create(0, key("k".repeat(MIB), 0));
+    world.settle();
+
+    assertThat(quiet.heard()).containsExactly(new Notice.Created(0, 1));
+    assertThat(flood.heard())
+        .containsExactly(new Notice.Cancelled(newest, 1, 0, WireError.TOO_MANY_REQUESTS.text()));
+  }
+
+  @Test
+  void pendingCommandsOfAllStreamsAreBoundedAndShared() {
+    assertThatThrownBy(
+            () -> {
+              for (int i = 0; i < CLIENTS; i++) {
+                WatchStream stream = client("a").stream;
+                IntStream.range(0, 1000).forEach(_ -> stream.requestProgress());
+              }
+            })
+        .isInstanceOf(TooManyWatchCommands.class);
+
+    world.open(RecordingOutlet.ofUser("quiet")).create(0, key("b", 0));
+
+    assertThat(clients).filteredOn(client -> client.cutOff).hasSize(1);
+  }
+
+  @Test
   void keysOfWatchersAreBounded() {
     RecordingOutlet outlet = new RecordingOutlet();
     WatchStream stream = world.open(outlet);
@@ -172,6 +224,11 @@ class WatchMemoryTest {
     @Override
     public long unreadNanos() {
       return unread == 0 ? 0 : world.nanoTime() - unreadSince;
+    }
+
+    @Override
+    public long unreadBytes() {
+      return unread;
     }
 
     @Override

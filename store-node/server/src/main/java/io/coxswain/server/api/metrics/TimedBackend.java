@@ -10,6 +10,7 @@ import io.coxswain.server.mvcc.RangeAnswer;
 import io.coxswain.server.mvcc.RangeQuery;
 import io.coxswain.server.mvcc.RangeScan;
 import io.coxswain.server.mvcc.ReadCost;
+import io.coxswain.server.watch.WatchAccount;
 import io.coxswain.server.watch.WatchHub;
 import io.coxswain.server.watch.WatchOutlet;
 import io.coxswain.server.watch.WatchStream;
@@ -160,6 +161,16 @@ public final class TimedBackend {
             @Override
             public long unreadNanos() {
               return outlet.unreadNanos();
+            }
+
+            @Override
+            public long unreadBytes() {
+              return outlet.unreadBytes();
+            }
+
+            @Override
+            public WatchAccount account() {
+              return outlet.account();
             }
 
             @Override

@@ -4,15 +4,18 @@ import static java.util.Comparator.comparingLong;
 
 import io.coxswain.api.error.WireError;
 import io.coxswain.server.contract.RequestFailed;
+import io.coxswain.server.memory.FairQueue;
+import io.coxswain.server.memory.Holder;
+import io.coxswain.server.memory.Holdings;
 import io.coxswain.server.memory.Ledger;
 import io.coxswain.server.memory.Share;
 import io.coxswain.server.world.Clock;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -21,6 +24,8 @@ import org.jspecify.annotations.Nullable;
 /// The bytes that answers may take at a time, from when they are built until their clients have taken them. Small answers and large
 /// ones have half of the share each, so that neither waits for the other; within a half those who find it taken wait in turn. While
 /// somebody waits, a client that has stopped reading loses its answer soon. Thread-safe, never blocks.
+///
+/// Holders take turns. One that holds more than an eighth of a half cannot use its last quarter, so the others rarely wait for it.
 public final class AnswerBudget {
   /// Answers up to this size are built whole.
   static final int SMALL_BYTES_MAX = 256 << 10;
@@ -79,13 +84,14 @@ public final class AnswerBudget {
     private final long bytesMax;
 
     /// Those whose answer has begun and those whose has not take turns: neither can hold up the others, however many there are.
-    private final Deque<Waiting> begun = new ArrayDeque<>();
+    private final FairQueue<Waiting> begun = new FairQueue<>();
 
-    private final Deque<Waiting> newcomers = new ArrayDeque<>();
-
+    private final FairQueue<Waiting> newcomers = new FairQueue<>();
+    private final SequencedSet<Waiting> newcomersByAge = new LinkedHashSet<>();
     private final Set<Grant> granted = new LinkedHashSet<>();
+    private final Holdings<Grant> taken = new Holdings<>();
     private boolean newcomersTurn;
-    private long taken;
+    private boolean newestTurn;
 
     private Queue(long bytesMax) {
       this.bytesMax = bytesMax;
@@ -96,30 +102,61 @@ public final class AnswerBudget {
       return bytesMax;
     }
 
-    /// Whether somebody would have to wait now.
-    synchronized boolean isFull() {
-      return !newcomers.isEmpty() || !begun.isEmpty() || taken >= bytesMax;
+    /// Whether this holder would have to wait now.
+    synchronized boolean isFull(Holder holder) {
+      return taken.total() >= bytesMax
+          || exceedsShare(holder, SMALL_BYTES_MAX)
+          || nextLine(newcomers) != null
+          || nextLine(begun) != null;
+    }
+
+    private boolean exceedsShare(Holder holder, long more) {
+      return taken.total() + more > bytesMax / 4 * 3 && taken.heldBy(holder) > bytesMax / 8;
     }
 
     /// Takes bytes that are there already.
-    ///
-    /// @param stalled takes the answer from a client that doesn't read it
-    Grant takeNow(long bytes, Runnable stalled) {
-      return grant(bytes, stalled);
+    Grant takeNow(long bytes, ChunkedCall<?, ?> call) {
+      return grant(call.origin().holder(), bytes, call::reset);
+    }
+
+    /// Waits for a turn for a call, or until the call ends.
+    public CompletableFuture<Grant> take(long bytes, boolean hasBegun, ChunkedCall<?, ?> call) {
+      Waiting next = enqueue(call.origin().holder(), bytes, hasBegun, call::reset);
+      if (!hasBegun && !next.future.isDone()) {
+        call.whenEnded(() -> {
+          if (removeNewcomer(next)) {
+            next.future.completeExceptionally(new RequestFailed(WireError.CANCELED));
+          }
+        });
+      }
+      return next.future;
     }
 
     /// Waits for a turn.
     ///
     /// @param hasBegun whether the client has a part of the answer already: it waits for as long as it takes
-    /// @param stalled as above
+    /// @param stalled takes the answer from a client that doesn't read it
     /// @return fails with [WireError#TOO_MANY_REQUESTS] if no turn comes in time
-    public CompletableFuture<Grant> take(long bytes, boolean hasBegun, Runnable stalled) {
-      Waiting next = new Waiting(bytes, stalled, clock.nanoTime());
+    public CompletableFuture<Grant> take(
+        Holder holder, long bytes, boolean hasBegun, Runnable stalled) {
+      return enqueue(holder, bytes, hasBegun, stalled).future;
+    }
+
+    private Waiting enqueue(Holder holder, long bytes, boolean hasBegun, Runnable stalled) {
+      Waiting next = new Waiting(holder, bytes, stalled, clock.nanoTime());
       synchronized (this) {
-        (hasBegun ? begun : newcomers).add(next);
+        (hasBegun ? begun : newcomers).add(holder, next);
+        if (!hasBegun) {
+          newcomersByAge.add(next);
+        }
       }
       serve();
-      return next.future;
+      return next;
+    }
+
+    private synchronized boolean removeNewcomer(Waiting waiting) {
+      newcomers.remove(waiting.holder, waiting);
+      return newcomersByAge.remove(waiting);
     }
 
     private void serve() {
@@ -130,31 +167,48 @@ public final class AnswerBudget {
     }
 
     private synchronized @Nullable Waiting nextThatFits() {
-      boolean newcomer = begun.isEmpty() || (newcomersTurn && !newcomers.isEmpty());
-      Waiting next = newcomer ? nextNewcomer() : begun.getFirst();
-      if (next == null || (taken > 0 && taken + next.bytes > bytesMax)) {
+      SequencedSet<Waiting> continuing = nextLine(begun);
+      Waiting next = continuing == null || newcomersTurn ? nextNewcomer() : null;
+      if (next == null && continuing != null) {
+        next = continuing.getFirst();
+      }
+      if (next == null || (taken.total() > 0 && taken.total() + next.bytes > bytesMax)) {
         return null;
       }
+      boolean newcomer = newcomersByAge.remove(next);
       newcomersTurn = !newcomer;
-      (newcomer ? newcomers : begun).remove(next);
-      next.grant = grant(next.bytes, next.stalled);
+      newestTurn ^= newcomer;
+      (newcomer ? newcomers : begun).served(next.holder, next);
+      next.grant = grant(next.holder, next.bytes, next.stalled);
       return next;
     }
 
-    /// The first come, unless they wait for long: then many are likely to be of the kind that doesn't read, and who comes behind them
-    /// would be refused before its turn.
-    private @Nullable Waiting nextNewcomer() {
-      Waiting first = newcomers.peekFirst();
-      return first != null && clock.nanoTime() - first.sinceNanos >= CROWDED_NANOS
-          ? newcomers.peekLast()
-          : first;
+    /// The line of the next holder that is within its share.
+    private @Nullable SequencedSet<Waiting> nextLine(FairQueue<Waiting> queue) {
+      for (SequencedSet<Waiting> line : queue.lines()) {
+        if (!exceedsShare(line.getFirst().holder, line.getFirst().bytes)) {
+          return line;
+        }
+      }
+      return null;
     }
 
-    private synchronized Grant grant(long bytes, Runnable stalled) {
-      Grant grant = new Grant(this, stalled, clock.nanoTime());
-      grant.bytes = bytes;
-      taken += bytes;
-      ledger.take(Share.ANSWERS, bytes);
+    /// The first come, unless they wait for long: then many are likely to be of the kind that doesn't read, and who comes behind them
+    /// would be refused before its turn. Those may be many holders, so every second turn then goes to the newest of all.
+    private @Nullable Waiting nextNewcomer() {
+      SequencedSet<Waiting> line = nextLine(newcomers);
+      if (line == null) {
+        return null;
+      }
+      Waiting first = line.getFirst();
+      Waiting newest = (newestTurn ? newcomersByAge : line).getLast();
+      boolean crowded = clock.nanoTime() - first.sinceNanos >= CROWDED_NANOS;
+      return crowded && !exceedsShare(newest.holder, newest.bytes) ? newest : first;
+    }
+
+    private synchronized Grant grant(Holder holder, long bytes, Runnable stalled) {
+      Grant grant = new Grant(this, holder, stalled, clock.nanoTime());
+      grant.change(bytes);
       granted.add(grant);
       return grant;
     }
@@ -165,13 +219,39 @@ public final class AnswerBudget {
       List<Grant> unread;
       synchronized (this) {
         late = newcomers.stream().filter(each -> now - each.sinceNanos >= WAIT_NANOS_MAX).toList();
-        newcomers.removeAll(late);
+        late.forEach(this::removeNewcomer);
         unread = unread(now);
+        unread.addAll(slowOfLargestHolder(now));
       }
       late.forEach(each ->
           each.future.completeExceptionally(new RequestFailed(WireError.TOO_MANY_REQUESTS)));
       unread.forEach(each -> each.stalled.run());
       serve();
+    }
+
+    /// A client that reads very slowly is never silent. The largest holder loses such responses before a holder with nothing is rejected.
+    private List<Grant> slowOfLargestHolder(long now) {
+      Optional<Waiting> starved =
+          newcomersByAge.stream()
+              .filter(each ->
+                  now - each.sinceNanos >= WAIT_NANOS_MAX / 2 && taken.heldBy(each.holder) == 0)
+              .findFirst();
+      List<Grant> slow = new ArrayList<>();
+      if (starved.isPresent()) {
+        long wanted = starved.get().bytes;
+        long missing = taken.total() + wanted - bytesMax;
+        for (Grant grant : taken.itemsOfLargestAbove(Math.max(wanted, bytesMax / 8))) {
+          if (missing > 0
+              && !grant.takenBack
+              && !grant.building
+              && now - grant.grantedNanos >= WAIT_NANOS_MAX / 2) {
+            grant.takenBack = true;
+            slow.add(grant);
+          }
+          missing -= grant.takenBack ? grant.bytes : 0;
+        }
+      }
+      return slow;
     }
 
     /// Grants to be taken back: those that were silent for too long, and as many others as it takes to serve those who wait, the most
@@ -207,6 +287,8 @@ public final class AnswerBudget {
   /// Bytes that an answer has.
   public final class Grant implements ResponsePermit {
     private final Queue queue;
+    private final Holder holder;
+    private final long grantedNanos;
     private final Runnable stalled;
     private long sinceNanos;
     private long bytes;
@@ -218,7 +300,9 @@ public final class AnswerBudget {
     private boolean takenBack;
     private boolean released;
 
-    private Grant(Queue queue, Runnable stalled, long sinceNanos) {
+    private Grant(Queue queue, Holder holder, Runnable stalled, long sinceNanos) {
+      this.holder = holder;
+      this.grantedNanos = sinceNanos;
       this.queue = queue;
       this.stalled = stalled;
       this.sinceNanos = sinceNanos;
@@ -263,7 +347,7 @@ public final class AnswerBudget {
 
     /// Waits for a turn with more of the same answer, for as long as it takes.
     CompletableFuture<Grant> another(long bytes) {
-      return queue.take(bytes, true, stalled);
+      return queue.take(holder, bytes, true, stalled);
     }
 
     /// The client has taken it, or has gone. More than once is fine.
@@ -281,7 +365,7 @@ public final class AnswerBudget {
     }
 
     private void change(long now) {
-      queue.taken += now - bytes;
+      queue.taken.set(holder, this, now);
       if (now > bytes) {
         ledger.take(Share.ANSWERS, now - bytes);
       } else {
@@ -293,12 +377,14 @@ public final class AnswerBudget {
 
   private static final class Waiting {
     private final CompletableFuture<Grant> future = new CompletableFuture<>();
+    private final Holder holder;
     private final long bytes;
     private final Runnable stalled;
     private final long sinceNanos;
     private @Nullable Grant grant;
 
-    private Waiting(long bytes, Runnable stalled, long sinceNanos) {
+    private Waiting(Holder holder, long bytes, Runnable stalled, long sinceNanos) {
+      this.holder = holder;
       this.bytes = bytes;
       this.stalled = stalled;
       this.sinceNanos = sinceNanos;

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/// A call whose one message may be sent in pieces, and that tells when it is over. Used on the client's loop only.
+/// A call whose one message may be sent in pieces, and that tells when it is over. Sends on the client's loop only.
 public final class ChunkedCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
   private final MethodDescriptor<Q, R> method;
   private final @Nullable ChunkSink outlet;
@@ -20,7 +20,7 @@ public final class ChunkedCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
   private final CallOrigin origin = ChunkSink.openingOrigin();
   private final List<Runnable> whenEnded = new ArrayList<>();
   private @Nullable Pieces pieces;
-  private boolean ended;
+  private volatile boolean ended;
 
   /// The bytes of a message, prefix included, on their way.
   public interface Pieces {
@@ -72,9 +72,13 @@ public final class ChunkedCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
   }
 
   private void end() {
-    ended = true;
-    whenEnded.forEach(Runnable::run);
-    whenEnded.clear();
+    List<Runnable> actions;
+    synchronized (whenEnded) {
+      ended = true;
+      actions = List.copyOf(whenEnded);
+      whenEnded.clear();
+    }
+    actions.forEach(Runnable::run);
   }
 
   /// Whether the client has the whole answer, or has gone.
@@ -84,11 +88,13 @@ public final class ChunkedCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
 
   /// Runs something when the client has the whole answer, or has gone; at once if it has gone already.
   public void whenEnded(Runnable action) {
-    if (ended) {
-      action.run();
-    } else {
-      whenEnded.add(action);
+    synchronized (whenEnded) {
+      if (!ended) {
+        whenEnded.add(action);
+        return;
+      }
     }
+    action.run();
   }
 
   /// Whether the call has a stream of its own to write chunks to.

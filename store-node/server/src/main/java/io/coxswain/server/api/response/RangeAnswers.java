@@ -35,17 +35,22 @@ public final class RangeAnswers {
   /// @param request already checked, and readable now
   public CompletableFuture<RangeResult> answer(RangeRequest request, ChunkedCall<?, ?> call) {
     RangeQuery query = RangeTranslation.query(request);
-    if (!budget.small().isFull()) {
+    if (!budget.small().isFull(call.origin().holder())) {
       return small(query, call);
     }
     // How small it is will only be known when it is built.
     return budget
         .small()
-        .take(AnswerBudget.SMALL_BYTES_MAX, false, call::reset)
-        .thenCompose(turn -> {
-          turn.release();
-          return small(query, call);
-        });
+        .take(AnswerBudget.SMALL_BYTES_MAX, false, call)
+        .thenComposeAsync(
+            turn -> {
+              try {
+                return small(query, call);
+              } finally {
+                turn.release();
+              }
+            },
+            loops.current());
   }
 
   private CompletableFuture<RangeResult> small(RangeQuery query, ChunkedCall<?, ?> call) {
@@ -54,7 +59,7 @@ public final class RangeAnswers {
       RangeResponse response = RangeTranslation.response(found, headers.at(found.revision()));
       int bytes = response.getSerializedSize();
       if (bytes > AnswerBudget.TINY_BYTES_MAX) {
-        call.whenEnded(budget.small().takeNow(bytes, call::reset)::release);
+        call.whenEnded(budget.small().takeNow(bytes, call)::release);
       }
       return CompletableFuture.completedFuture(new RangeResult.Whole(response));
     } catch (KvReads.AnswerTooLarge _) {
@@ -66,7 +71,7 @@ public final class RangeAnswers {
     Executor loop = loops.current();
     return budget
         .large()
-        .take(RangePieces.PIECE_BYTES, false, call::reset)
+        .take(RangePieces.PIECE_BYTES, false, call)
         .thenComposeAsync(
             turn -> {
               call.whenEnded(turn::release);

@@ -133,7 +133,7 @@ public final class RangeChunks {
       CompletableFuture<AnswerBudget.Grant> turn =
           budget
               .queueFor(scan.summary().messageBytes())
-              .take(Math.max(lastBytes, CHUNK_BYTES), lastBytes > 0, call::reset);
+              .take(Math.max(lastBytes, CHUNK_BYTES), lastBytes > 0, call);
       boolean later = !turn.isDone();
       waiting = later;
       replies.onLoop(

@@ -82,7 +82,7 @@ public final class TxnAnswers {
   public CompletableFuture<ResponsePermit> reserve(long bytes, ChunkedCall<?, ?> call) {
     return budget
         .queueFor(bytes)
-        .take(bytes, false, call::reset)
+        .take(bytes, false, call)
         .thenApplyAsync(
             grant -> {
               call.whenEnded(grant::release);

@@ -27,7 +27,7 @@ public final class WholeAnswers {
     }
     return budget
         .queueFor(bytes)
-        .take(bytes, false, call::reset)
+        .take(bytes, false, call)
         .thenComposeAsync(
             turn -> {
               call.whenEnded(turn::release);

@@ -4,6 +4,7 @@ import io.coxswain.api.etcd.WatchResponse;
 import io.coxswain.server.api.metrics.SampledCall;
 import io.coxswain.server.api.response.Headers;
 import io.coxswain.server.contract.Faults;
+import io.coxswain.server.watch.WatchAccount;
 import io.coxswain.server.watch.WatchOutlet;
 import io.grpc.stub.ServerCallStreamObserver;
 import java.util.List;
@@ -19,6 +20,7 @@ public final class GrpcWatchOutlet implements WatchOutlet {
   private final Headers headers;
   private final UnreadBytes unread;
   private final SharedEvent.Pool sharedEvents;
+  private final WatchAccount account;
 
   /// Null if the client is inside the process.
   private final @Nullable WatchCall<?, ?> call = WatchCall.current();
@@ -30,7 +32,9 @@ public final class GrpcWatchOutlet implements WatchOutlet {
       ServerCallStreamObserver<WatchResponse> client,
       Headers headers,
       UnreadBytes unread,
-      SharedEvent.Pool sharedEvents) {
+      SharedEvent.Pool sharedEvents,
+      WatchAccount account) {
+    this.account = account;
     this.client = client;
     this.headers = headers;
     this.unread = unread;
@@ -78,6 +82,16 @@ public final class GrpcWatchOutlet implements WatchOutlet {
   @Override
   public long unreadNanos() {
     return unread.waitingNanos();
+  }
+
+  @Override
+  public long unreadBytes() {
+    return unread.total();
+  }
+
+  @Override
+  public WatchAccount account() {
+    return account;
   }
 
   @Override

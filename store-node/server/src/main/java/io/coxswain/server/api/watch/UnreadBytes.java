@@ -110,6 +110,14 @@ public final class UnreadBytes {
     return bytes.get() == 0 ? 0 : clock.nanoTime() - sinceNanos;
   }
 
+  long total() {
+    long sum = bytes.get() + socketBytes.get();
+    for (SharedEvent event : large) {
+      sum += event.bytes().size();
+    }
+    return sum;
+  }
+
   void cutOff() {
     if (call != null) {
       call.reset();

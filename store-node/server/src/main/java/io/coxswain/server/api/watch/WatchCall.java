@@ -6,6 +6,7 @@ import com.google.protobuf.UnsafeByteOperations;
 import io.coxswain.api.etcd.WatchResponse;
 import io.coxswain.server.api.backend.CallerLoop;
 import io.coxswain.server.api.response.ChunkSink;
+import io.coxswain.server.memory.Holder;
 import io.grpc.Context;
 import io.grpc.Contexts;
 import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
@@ -28,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 /// come while others wait, to each of which it would give a buffer. Everything outside sees an ordinary call. Thread-safe.
 public final class WatchCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
   private static final Context.Key<WatchCall<?, ?>> CURRENT = Context.key("watch call");
+  private static final Context.Key<Holder> HOLDER = Context.key("watch holder");
   private static final int PREFIX_BYTES = 5;
 
   /// Messages below this size may leave together.
@@ -66,11 +68,12 @@ public final class WatchCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
       public <Q, R> ServerCall.Listener<Q> interceptCall(
           ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
         ChunkSink outlet = ChunkSink.OPENING.get();
+        Context held = Context.current().withValue(HOLDER, ChunkSink.openingOrigin().holder());
         if (outlet == null) {
-          return next.startCall(call, headers);
+          return Contexts.interceptCall(held, call, headers, next);
         }
         WatchCall<Q, R> watch = new WatchCall<>(call, outlet, loops.current(), sentBytes);
-        Context context = Context.current().withValue(CURRENT, watch);
+        Context context = held.withValue(CURRENT, watch);
         return watch.listening(Contexts.interceptCall(context, watch, headers, next));
       }
     };
@@ -79,6 +82,11 @@ public final class WatchCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
   /// The call that is being opened on this thread; null if it came from inside the process.
   static @Nullable WatchCall<?, ?> current() {
     return CURRENT.get();
+  }
+
+  /// The holder of the call that is being opened on this thread.
+  public static Holder currentHolder() {
+    return HOLDER.get();
   }
 
   private ServerCall.Listener<Q> listening(ServerCall.Listener<Q> next) {

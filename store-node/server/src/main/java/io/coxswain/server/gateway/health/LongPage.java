@@ -4,6 +4,7 @@ import io.coxswain.server.api.response.ResponsePermit;
 import io.coxswain.server.gateway.http.Exchange;
 import io.coxswain.server.gateway.http.Handler;
 import io.coxswain.server.gateway.http.HttpReply;
+import io.coxswain.server.memory.Holder;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
@@ -17,14 +18,14 @@ public record LongPage(Permits permits, long bytes, Supplier<HttpReply> text) im
   public interface Permits {
     /// @param stalled takes the answer from a client that doesn't read it
     /// @return fails if there is none in time
-    CompletableFuture<ResponsePermit> turn(long bytes, Runnable stalled);
+    CompletableFuture<ResponsePermit> turn(Holder holder, long bytes, Runnable stalled);
   }
 
   @Override
   public void handle(Exchange exchange) {
     var _ =
         permits
-            .turn(bytes, exchange::cut)
+            .turn(exchange.origin().holder(), bytes, exchange::cut)
             .whenComplete((turn, refused) ->
                 exchange.onLoop(() -> {
                   if (refused == null) {

@@ -7,6 +7,7 @@ import io.coxswain.server.world.Clock;
 import io.netty.channel.Channel;
 import io.netty.util.AsciiString;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -70,7 +71,7 @@ public final class StreamBudget {
   /// Ends the anonymous calls that are too old.
   void tick() {
     long now = clock.nanoTime();
-    for (Slot slot : expiring) {
+    for (Slot slot : List.copyOf(expiring)) {
       if (now - slot.openedNanos >= ANONYMOUS_LIFETIME.toNanos() && expiring.remove(slot)) {
         slot.evict();
       }

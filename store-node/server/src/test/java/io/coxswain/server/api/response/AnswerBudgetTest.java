@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coxswain.api.error.WireError;
 import io.coxswain.server.contract.RequestFailed;
+import io.coxswain.server.memory.Holder;
 import io.coxswain.server.memory.Ledger;
 import io.coxswain.server.memory.MemoryPlan;
 import io.coxswain.server.memory.Share;
@@ -23,6 +24,7 @@ class AnswerBudgetTest {
   private final AnswerBudget budget = new AnswerBudget(ledger, clock);
   private final AnswerBudget.Queue large = budget.large();
   private final AtomicInteger resets = new AtomicInteger();
+  private int clients;
 
   @Test
   void thoseWhoDoNotFitWaitInTurn() {
@@ -44,15 +46,16 @@ class AnswerBudgetTest {
   @Test
   void smallAnswersDoNotWaitForLargeOnes() {
     take(large.bytesMax()).join();
-    assertThat(budget.small().isFull()).isFalse();
-    assertThat(budget.small().take(1, false, () -> {})).isCompleted();
+    assertThat(budget.small().isFull(newClient())).isFalse();
+    assertThat(budget.small().take(newClient(), 1, false, () -> {})).isCompleted();
   }
 
   @Test
   void whoHasWaitedForTenSecondsIsToldToComeBackLater() {
     take(large.bytesMax()).join();
     CompletableFuture<AnswerBudget.Grant> waiting = take(1);
-    CompletableFuture<AnswerBudget.Grant> begun = large.take(1, true, resets::incrementAndGet);
+    CompletableFuture<AnswerBudget.Grant> begun =
+        large.take(newClient(), 1, true, resets::incrementAndGet);
     clock.pass(Duration.ofSeconds(9));
     assertThat(waiting).isNotDone();
 
@@ -134,11 +137,39 @@ class AnswerBudgetTest {
     assertThat(waiting).isCompletedExceptionally();
   }
 
+  @Test
+  void aUserWithManyResponsesLeavesRoomForOthers() {
+    Holder flood = Holder.user("flood");
+    for (int i = 0; i < 500; i++) {
+      var _ = take(flood, AnswerBudget.SMALL_BYTES_MAX);
+    }
+
+    assertThat(large.isFull(flood)).isTrue();
+    assertThat(large.isFull(Holder.user("quiet"))).isFalse();
+    assertThat(take(Holder.user("quiet"), 2 << 20)).isCompleted();
+  }
+
+  @Test
+  void theLargestHolderLosesASlowResponseBeforeAnotherIsRejected() {
+    AnswerBudget.Grant slow = take(Holder.user("slow"), large.bytesMax()).join();
+    CompletableFuture<AnswerBudget.Grant> quiet = take(Holder.user("quiet"), 1);
+
+    for (int second = 0; second < 6; second++) {
+      slow.step(1);
+      clock.pass(Duration.ofSeconds(1));
+    }
+
+    assertThat(resets).hasValue(1);
+    slow.release();
+    assertThat(quiet).isCompleted();
+  }
+
   /// Takes bytes for a client that reads nothing, and gives them back when it loses them.
   private void takeToLose(String name, long bytes, Map<String, AnswerBudget.Grant> unread) {
     var _ =
         large
             .take(
+                newClient(),
                 bytes,
                 false,
                 () -> {
@@ -151,7 +182,15 @@ class AnswerBudgetTest {
   }
 
   private CompletableFuture<AnswerBudget.Grant> take(long bytes) {
-    return large.take(bytes, false, resets::incrementAndGet);
+    return take(newClient(), bytes);
+  }
+
+  private CompletableFuture<AnswerBudget.Grant> take(Holder holder, long bytes) {
+    return large.take(holder, bytes, false, resets::incrementAndGet);
+  }
+
+  private Holder newClient() {
+    return Holder.connection(++clients);
   }
 
   private final class ToldClock implements Clock {

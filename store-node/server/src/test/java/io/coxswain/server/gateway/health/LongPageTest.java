@@ -28,7 +28,7 @@ class LongPageTest {
   private Runnable stalled = () -> {};
   private final LongPage page =
       new LongPage(
-          (_, cut) -> {
+          (_, _, cut) -> {
             stalled = cut;
             return room;
           },
