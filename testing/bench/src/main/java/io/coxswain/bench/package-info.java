@@ -1,7 +1,7 @@
-/// **bench: microbenchmarks of single parts of a member.**
+/// **bench: microbenchmarks of single parts of a member, and clients for benchmarks of a cluster.**
 ///
-/// Each class is one workload, run by a script in `testing/bench`. A run prints its settings before its results, and every result has a
-/// unit. No other module depends on this one, and a smoke test keeps each benchmark working.
+/// Each public class is one workload, run by a script in `testing/bench`. A microbenchmark prints its settings before its results, and every result has a
+/// unit. No other module depends on this one, and a smoke test keeps each microbenchmark working.
 ///
 /// Start reading at: `MvccBench`.
 @NullMarked
