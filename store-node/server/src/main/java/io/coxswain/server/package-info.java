@@ -30,7 +30,7 @@
 /// | `txn` | all operations on keys, inside and outside of a transaction | lease contract mvcc |
 /// | `validation` | checks of a request that need no state | contract keys world |
 /// | `lease` | leases and their expiry | contract lane memory world |
-/// | `auth` | users, roles and permissions | contract keys tls config world |
+/// | `auth` | users, roles and permissions | contract keys tls config memory world |
 /// | `membership` | the member list | contract |
 /// | `peer` | the connections to the other members | timing version tls grpc lane platform metrics fault wire world |
 /// | `contract` | interfaces between the client API and the member | watch mvcc tenant version |

@@ -47,13 +47,15 @@ import io.coxswain.server.api.response.Headers;
 import io.coxswain.server.api.response.Replies;
 import io.coxswain.server.api.response.WholeAnswers;
 import io.coxswain.server.auth.AuthReads;
+import io.coxswain.server.auth.FailedLoginLog;
+import io.coxswain.server.auth.PasswordCall;
 import io.coxswain.server.auth.PasswordHasher;
 import io.coxswain.server.contract.Proposals.Applied;
 import io.coxswain.server.contract.Reads;
 import io.coxswain.server.contract.RequestFailed;
 import io.coxswain.server.contract.RequestKind;
 import io.coxswain.server.metrics.Metric;
-import io.coxswain.server.metrics.Metrics;
+import io.grpc.Context;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -81,17 +83,17 @@ final class AuthService extends AuthGrpc.AuthImplBase {
       Writes writes,
       Replies replies,
       WholeAnswers answers,
-      Metrics metrics) {
+      ClientApi.Measuring measuring) {
     this.auth = backend.auth();
     this.access = access;
     this.passwords = backend.authentication().passwords();
-    this.logins = new Logins(backend);
+    this.logins = new Logins(backend, new FailedLoginLog(measuring.clock()));
     this.reads = backend.reads();
     this.writes = writes;
     this.headers = new Headers(backend.facts(), backend.kv());
     this.replies = replies;
     this.answers = answers;
-    metrics.compute(Metric.AUTH_REVISION, () -> auth.get().revision());
+    measuring.metrics().compute(Metric.AUTH_REVISION, () -> auth.get().revision());
   }
 
   @Override
@@ -121,7 +123,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
       AuthenticateRequest request, StreamObserver<AuthenticateResponse> client) {
     replies.reply(
         client,
-        logins.logIn(request),
+        logins.logIn(currentCall(), request),
         token ->
             AuthenticateResponse.newBuilder().setHeader(headers.now()).setToken(token).build());
   }
@@ -220,6 +222,10 @@ final class AuthService extends AuthGrpc.AuthImplBase {
     read(client, request, AuthReads::roles);
   }
 
+  private static PasswordCall currentCall() {
+    return new PasswordCall(ChunkedResponses.current().origin(), Context.current());
+  }
+
   /// Proposes a request with the hash of a password; whoever may not is turned away before that is worked out.
   private <R extends Message> void hashed(
       StreamObserver<R> client,
@@ -227,6 +233,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
       String password,
       Function<String, Message> request) {
     CallerIdentity caller = CallerIdentity.current();
+    PasswordCall call = currentCall();
     write(
         client,
         access.ifAllowed(
@@ -234,7 +241,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
             request.apply(""),
             () ->
                 passwords
-                    .hash(password)
+                    .hash(call, password)
                     .thenCompose(hash -> writes.propose(caller, kind, request.apply(hash)))));
   }
 

@@ -98,7 +98,7 @@ public final class ClientApi {
                     ServerInterceptors.intercept(
                         new MaintenanceService(backend, hashes, writes, replies), hashes),
                 new AuthService(
-                    backend, access, writes, replies, new WholeAnswers(answers, loops), metrics),
+                    backend, access, writes, replies, new WholeAnswers(answers, loops), measuring),
                 new HealthStatusManager().getHealthService())
             .map(BindableService::bindService)
             .toList();

@@ -12,7 +12,7 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /// Passwords that were right lately, as hashes under a key that never leaves this process. Clients log in again for each of their watches, all
-/// at once after a restart, and bcrypt is slow on purpose. A wrong password still costs all of it. Thread-safe.
+/// at once after a restart, and bcrypt is slow on purpose. Thread-safe.
 final class RightPasswords {
   private static final int COUNT_MAX = 10_000;
   private static final String ALGORITHM = "HmacSHA256";
@@ -45,6 +45,18 @@ final class RightPasswords {
     }
   }
 
+  /// Checks a password for a caller that has not waited for its turn. A wrong one removes the entry, which only a run of bcrypt restores. A caller
+  /// could otherwise test guesses for free, by cancelling every login that does not succeed at once.
+  boolean containsOrForget(String hash, byte[] password) {
+    byte[] digest = digest(hash, password);
+    synchronized (byHash) {
+      return byHash.computeIfPresent(
+              hash, (_, known) -> MessageDigest.isEqual(known, digest) ? known : null)
+          != null;
+    }
+  }
+
+  /// Only for a caller that runs bcrypt if the result is false.
   boolean contains(String hash, byte[] password) {
     byte[] known;
     synchronized (byHash) {

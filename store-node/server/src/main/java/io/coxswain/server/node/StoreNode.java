@@ -38,7 +38,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
@@ -48,8 +47,8 @@ import org.slf4j.LoggerFactory;
 public final class StoreNode {
   private static final Logger LOG = LoggerFactory.getLogger(StoreNode.class);
 
-  /// Passwords are hashed one after the other, some ten a second. Logins wait: a client gives up a watch whose login is refused.
-  private static final Lanes.Bounds HASHING = new Lanes.Bounds(1000, 1, 1);
+  /// Logins wait in `PasswordHasher`, which submits one task at a time.
+  private static final Lanes.Bounds HASHING = new Lanes.Bounds(2, 1, 1);
 
   private static final Lanes.Bounds EXPORTS = new Lanes.Bounds(64, 1, 64);
 
@@ -234,9 +233,7 @@ public final class StoreNode {
     return new Authentication(
         new PasswordHasher(
             task -> {
-              if (!hashing.offer(task)) {
-                throw new RejectedExecutionException("too many passwords are waiting to be hashed");
-              }
+              var _ = hashing.offer(task); // It fails only while the member stops.
             },
             secret,
             config.bcryptCost()),

@@ -157,8 +157,9 @@ public final class Access {
             || refused.error() == WireError.USER_EMPTY);
   }
 
-  /// Lets go of tokens that have expired. To be called several times a second.
+  /// Expires tokens and responds to rejected logins. To be called several times a second.
   public void tick() {
     authentication.tokens().tick(auth.get());
+    authentication.passwords().tick();
   }
 }

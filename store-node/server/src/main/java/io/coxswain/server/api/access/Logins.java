@@ -6,14 +6,18 @@ import io.coxswain.server.api.backend.ApiBackend;
 import io.coxswain.server.auth.AuthReads;
 import io.coxswain.server.auth.AuthReads.Password;
 import io.coxswain.server.auth.Authentication;
+import io.coxswain.server.auth.FailedLoginLog;
+import io.coxswain.server.auth.PasswordCall;
 import io.coxswain.server.contract.Caller;
 import io.coxswain.server.contract.Causes;
 import io.coxswain.server.contract.Proposals;
 import io.coxswain.server.contract.Reads;
 import io.coxswain.server.contract.RequestFailed;
 import io.grpc.Status;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// Gives out tokens for passwords.
 ///
@@ -26,8 +30,10 @@ public final class Logins {
   private final Authentication authentication;
   private final Proposals proposals;
   private final Reads reads;
+  private final FailedLoginLog failures;
 
-  public Logins(ApiBackend backend) {
+  public Logins(ApiBackend backend, FailedLoginLog failures) {
+    this.failures = failures;
     this.auth = backend.auth();
     this.authentication = backend.authentication();
     this.proposals = backend.proposals();
@@ -35,36 +41,53 @@ public final class Logins {
   }
 
   /// @return the token; fails alike for a wrong name and a wrong password
-  public CompletableFuture<String> logIn(AuthenticateRequest request) {
-    return logIn(request, AGAIN_MAX);
+  public CompletableFuture<String> logIn(PasswordCall call, AuthenticateRequest request) {
+    return logIn(call, request, AGAIN_MAX);
   }
 
-  private CompletableFuture<String> logIn(AuthenticateRequest request, int againMax) {
+  private CompletableFuture<String> logIn(
+      PasswordCall call, AuthenticateRequest request, int againMax) {
     return RequestFailed.attempt(reads::linearizable)
-        .thenCompose(_ -> compare(request, auth.get()))
+        .thenCompose(_ -> compare(call, request, auth.get()))
         .exceptionallyCompose(failure ->
             againMax > 0
                     && Causes.of(failure) instanceof RequestFailed refused
                     && refused.error() == WireError.AUTH_OLD_REVISION
-                ? logIn(request, againMax - 1)
+                ? logIn(call, request, againMax - 1)
                 : CompletableFuture.failedFuture(failure));
   }
 
-  private CompletableFuture<String> compare(AuthenticateRequest request, AuthReads users) {
+  private CompletableFuture<String> compare(
+      PasswordCall call, AuthenticateRequest request, AuthReads users) {
     RequestFailed.refuseIf(!users.isEnabled(), WireError.AUTH_NOT_ENABLED);
     Caller user = new Caller(request.getName(), users.revision());
     Password password = users.password(request.getName()).orElse(new Password("", false));
     if (password.none()) {
+      failures.record(call, request.getName(), "the user has no password");
       throw Status.UNKNOWN
           .withDescription("auth: authentication failed, password was given for no password user")
           .asRuntimeException();
     }
     return authentication
         .passwords()
-        .matches(request.getPassword(), password.hash())
+        .matches(call, request.getPassword(), password.hash())
+        .whenComplete((matches, failure) -> {
+          if (failure != null || !matches) {
+            failures.record(call, request.getName(), reason(failure));
+          }
+        })
         .thenCompose(matches -> {
           RequestFailed.refuseIf(!matches, WireError.AUTH_FAILED);
           return authentication.tokens().assign(user, proposals);
         });
+  }
+
+  private static String reason(@Nullable Throwable failure) {
+    return switch (failure) {
+      case null -> "the user name or password is wrong";
+      case CancellationException _ -> "the client cancelled the login or timed out";
+      case RequestFailed _ -> "too many logins are waiting";
+      default -> "the user's stored password hash is malformed";
+    };
   }
 }

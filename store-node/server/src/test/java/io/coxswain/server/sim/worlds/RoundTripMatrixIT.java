@@ -16,6 +16,8 @@ import io.coxswain.api.etcd.TxnRequest;
 import io.coxswain.api.etcd.TxnResponse;
 import io.coxswain.server.api.access.Logins;
 import io.coxswain.server.auth.Authentication;
+import io.coxswain.server.auth.FailedLoginLog;
+import io.coxswain.server.auth.PasswordCall;
 import io.coxswain.server.auth.PasswordHasher;
 import io.coxswain.server.auth.SimpleTokenProvider;
 import io.coxswain.server.contract.Membership;
@@ -23,6 +25,7 @@ import io.coxswain.server.contract.Membership.Change;
 import io.coxswain.server.contract.Proposals;
 import io.coxswain.server.contract.RequestKind;
 import io.coxswain.server.gateway.health.MemberHealth;
+import io.coxswain.server.memory.CallOrigin;
 import io.coxswain.server.node.Backends;
 import io.coxswain.server.node.MemberCore;
 import io.coxswain.server.sim.SimulatedClock;
@@ -30,6 +33,8 @@ import io.coxswain.server.sim.cluster.SimulatedHost;
 import io.coxswain.server.watch.WatchOutlet;
 import io.coxswain.server.watch.WatchStream;
 import io.coxswain.server.watch.WatchStream.WatchSpec;
+import io.coxswain.server.world.FakeClock;
+import io.grpc.Context;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,6 +52,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 ///
 /// The lock service blocks threads and cannot be simulated, so its transaction stands for it here. `testing/bench/distance` calls the service.
 class RoundTripMatrixIT {
+  private static final PasswordCall CALL = new PasswordCall(CallOrigin.INTERNAL, Context.ROOT);
   private static final ByteString KEY = ByteString.copyFromUtf8("key");
   private static final int OVERLAPPING = 10;
   private static final String ROOT = "root";
@@ -139,10 +145,12 @@ class RoundTripMatrixIT {
     assertThat(((TxnResponse) locked.response()).getSucceeded()).isTrue();
 
     // A login reads the user and then writes the token.
-    Logins logins = new Logins(Backends.of(member, authentication));
+    Logins logins =
+        new Logins(Backends.of(member, authentication), new FailedLoginLog(new FakeClock()));
     AuthenticateRequest login =
         AuthenticateRequest.newBuilder().setName(ROOT).setPassword("secret").build();
-    assertThat(far.takes(2.0 * roundTrips, "a login" + at, () -> logins.logIn(login))).isNotEmpty();
+    assertThat(far.takes(2.0 * roundTrips, "a login" + at, () -> logins.logIn(CALL, login)))
+        .isNotEmpty();
   }
 
   private static TxnRequest.Builder createIfAbsent(ByteString key, long lease) {
@@ -162,7 +170,7 @@ class RoundTripMatrixIT {
     var user =
         AuthUserAddRequest.newBuilder()
             .setName(ROOT)
-            .setHashedPassword(passwords.hash("secret").join());
+            .setHashedPassword(passwords.hash(CALL, "secret").join());
     var grant = AuthUserGrantRoleRequest.newBuilder().setUser(ROOT).setRole(ROOT);
     far.complete("a user", propose(leader, RequestKind.AUTH_USER_ADD, user.build()));
     far.complete("a role", propose(leader, RequestKind.AUTH_USER_GRANT_ROLE, grant.build()));

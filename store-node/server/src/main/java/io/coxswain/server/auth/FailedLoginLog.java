@@ -1,0 +1,36 @@
+package io.coxswain.server.auth;
+
+import io.coxswain.api.text.SafeText;
+import io.coxswain.server.world.Clock;
+import io.coxswain.server.world.RecentKeys;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Logs failed logins: in 10 seconds at most one for each address, and 10 in all. Each line has the total since the member started. Thread-safe.
+public final class FailedLoginLog {
+  private static final Logger LOG = LoggerFactory.getLogger(FailedLoginLog.class);
+  private static final Duration INTERVAL = Duration.ofSeconds(10);
+  private static final int ADDRESSES_MAX = 10;
+  private static final int USER_CHARS_MAX = 128;
+
+  private final RecentKeys logged;
+  private final AtomicLong failures = new AtomicLong();
+
+  public FailedLoginLog(Clock clock) {
+    this.logged = new RecentKeys(clock, INTERVAL, ADDRESSES_MAX);
+  }
+
+  public void record(PasswordCall call, String user, String reason) {
+    long total = failures.incrementAndGet();
+    if (logged.add(call.host())) {
+      LOG.atWarn()
+          .addKeyValue("user", SafeText.truncate(user, USER_CHARS_MAX))
+          .addKeyValue("address", call.origin().address())
+          .addKeyValue("reason", reason)
+          .addKeyValue("failed-logins", total)
+          .log("a login failed");
+    }
+  }
+}

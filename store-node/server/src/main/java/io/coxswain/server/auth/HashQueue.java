@@ -1,0 +1,156 @@
+package io.coxswain.server.auth;
+
+import io.coxswain.api.error.WireError;
+import io.coxswain.server.contract.RequestFailed;
+import io.coxswain.server.memory.FairQueue;
+import io.coxswain.server.memory.Holder;
+import io.grpc.Context;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+import java.util.function.ToIntFunction;
+import org.jspecify.annotations.Nullable;
+
+/// Runs bcrypt for one call at a time. Client addresses take turns, and so do the connections of one address. A full queue rejects the newest
+/// call of the largest connection of the largest address. Thread-safe.
+final class HashQueue {
+  /// Generous, because etcd's client logs in for each watch, and gives up a watch whose login is rejected.
+  static final int WAITING_MAX = 1000;
+
+  private final Executor executor;
+
+  // Guarded by `this`. A job stays in the queue while it runs.
+  private final LinkedHashMap<String, FairQueue<Job<?>>> byAddress = new LinkedHashMap<>();
+  private final List<CompletableFuture<?>> rejected = new ArrayList<>();
+  private int waiting;
+  private boolean running;
+
+  private static final class Job<T> {
+    private final String address;
+    private final Holder connection;
+    private final Supplier<Optional<T>> cached;
+    private final Supplier<T> hashing;
+    private final CompletableFuture<T> result = new CompletableFuture<>();
+    private boolean removed;
+
+    Job(PasswordCall call, Supplier<Optional<T>> cached, Supplier<T> hashing) {
+      this.address = call.host();
+      this.connection = call.origin().connection();
+      this.cached = cached;
+      this.hashing = hashing;
+    }
+
+    /// Returns whether it had to hash.
+    boolean run() {
+      Optional<T> known = cached.get();
+      try {
+        result.complete(known.orElseGet(hashing));
+      } catch (RuntimeException malformedHash) {
+        result.completeExceptionally(malformedHash);
+      }
+      return known.isEmpty();
+    }
+  }
+
+  /// @param executor is given one task at a time
+  HashQueue(Executor executor) {
+    this.executor = executor;
+  }
+
+  /// @param cached asked when the call's turn has come; a cached result does not use up the turn
+  /// @return fails if the call is cancelled or rejected
+  <T> CompletableFuture<T> submit(
+      PasswordCall call, Supplier<Optional<T>> cached, Supplier<T> hashing) {
+    Job<T> job = new Job<>(call, cached, hashing);
+    boolean wasIdle = add(job);
+    Context.CancellationListener drop =
+        _ -> {
+          remove(job);
+          job.result.cancel(false);
+        };
+    call.context().addListener(drop, Runnable::run);
+    if (wasIdle) {
+      executor.execute(this::runNext);
+    }
+    return job.result;
+  }
+
+  /// Fails the calls that were rejected since the last tick. The delay keeps a client that retries at once from spinning.
+  void tick() {
+    List<CompletableFuture<?>> due;
+    synchronized (this) {
+      due = List.copyOf(rejected);
+      rejected.clear();
+    }
+    due.forEach(
+        result -> result.completeExceptionally(new RequestFailed(WireError.TOO_MANY_REQUESTS)));
+  }
+
+  private synchronized boolean add(Job<?> job) {
+    byAddress.computeIfAbsent(job.address, _ -> new FairQueue<>()).add(job.connection, job);
+    if (++waiting > WAITING_MAX) {
+      FairQueue<Job<?>> address =
+          largest(
+              byAddress.values(), queue -> queue.lines().stream().mapToInt(Collection::size).sum());
+      Job<?> newest = largest(address.lines(), Collection::size).getLast();
+      remove(newest);
+      rejected.add(newest.result);
+    }
+    boolean wasIdle = !running;
+    running = true;
+    return wasIdle;
+  }
+
+  /// Of equals it picks the last, whose turn is furthest away.
+  private static <T> T largest(Collection<T> holders, ToIntFunction<T> size) {
+    T largest = holders.iterator().next();
+    int sizeMax = 0;
+    for (T holder : holders) {
+      int held = size.applyAsInt(holder);
+      if (held >= sizeMax) {
+        largest = holder;
+        sizeMax = held;
+      }
+    }
+    return largest;
+  }
+
+  private synchronized void remove(Job<?> job) {
+    FairQueue<Job<?>> queue = byAddress.get(job.address);
+    if (queue != null && !job.removed) {
+      job.removed = true;
+      waiting--;
+      queue.remove(job.connection, job);
+      if (queue.isEmpty()) {
+        byAddress.remove(job.address);
+      }
+    }
+  }
+
+  private void runNext() {
+    Job<?> job = next();
+    if (job != null) {
+      finish(job, job.run());
+      executor.execute(this::runNext);
+    }
+  }
+
+  private synchronized @Nullable Job<?> next() {
+    running = !byAddress.isEmpty();
+    return running ? byAddress.firstEntry().getValue().peek() : null;
+  }
+
+  private synchronized void finish(Job<?> job, boolean usedTurn) {
+    remove(job);
+    FairQueue<Job<?>> queue = byAddress.get(job.address);
+    if (usedTurn && queue != null) {
+      queue.served(job.connection, job);
+      byAddress.putLast(job.address, queue);
+    }
+  }
+}
