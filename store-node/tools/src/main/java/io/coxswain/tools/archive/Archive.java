@@ -116,16 +116,20 @@ public final class Archive {
 
   /// Fetches a snapshot file, and checks it against its manifest.
   public void getSnapshot(Manifest backup, Path file) throws IOException {
-    if (!backup.getKeyId().equals(keyId())) {
-      throw new IOException(
-          "backup %s was written with %s, but %s is configured"
-              .formatted(backup.getId(), describeKey(backup.getKeyId()), describeKey(keyId())));
-    }
+    requireKeyOf(backup);
     get(snapshotKey(backup.getId()), file);
     if (!sha256(file).equals(backup.getSha256())) {
       throw new IOException(
           "backup %s is damaged: it does not match the checksum in its manifest; restore another backup"
               .formatted(backup.getId()));
+    }
+  }
+
+  void requireKeyOf(Manifest backup) throws IOException {
+    if (!backup.getKeyId().equals(keyId())) {
+      throw new IOException(
+          "backup %s was written with %s, but %s is configured"
+              .formatted(backup.getId(), describeKey(backup.getKeyId()), describeKey(keyId())));
     }
   }
 

@@ -33,14 +33,68 @@ public final class PointInTimeRestore {
   /// @throws IOException also if that moment can't be had, with those that can
   public Result run(Replica.Loader replicas, Scratch scratch, Path file) throws IOException {
     List<Manifest> backups = archive.backups();
+    Manifest base = fetchBase(backups, file);
+    if (target.isBackupAlone()) {
+      return new Result(base, base.getRevision(), Times.instant(base.getTakenAt()));
+    }
+    return replay(
+        backups,
+        base,
+        replicas,
+        scratch,
+        file,
+        (replica, _, _) -> {
+          progress.accept("writing the state of revision " + replica.revision());
+          try (OutputStream out = Files.newOutputStream(file)) {
+            replica.save(out);
+          }
+        });
+  }
+
+  /// Uses the rebuilt state, which is deleted afterwards.
+  public interface StateReader {
+    /// @param moment nothing in the state was written later
+    /// @param reachedTarget false if the archived log ends before the target time
+    void read(Replica state, Instant moment, boolean reachedTarget) throws IOException;
+  }
+
+  /// Passes the state at the target's time or revision to `reader`, without writing a snapshot file.
+  public void read(Replica.Loader replicas, Scratch scratch, StateReader reader)
+      throws IOException {
+    List<Manifest> backups = archive.backups();
+    try (Scratch work = scratch.child()) {
+      Path file = work.file("snapshot");
+      var _ =
+          replay(
+              backups,
+              fetchBase(backups, file),
+              replicas,
+              work,
+              file,
+              (state, moment, reachedTarget) -> {
+                Files.delete(file);
+                reader.read(state, moment, reachedTarget);
+              });
+    }
+  }
+
+  private Manifest fetchBase(List<Manifest> backups, Path file) throws IOException {
     Manifest base = chooseBase(backups);
     progress.accept(
         "fetching backup %s (%d MiB)"
             .formatted(base.getId(), Math.ceilDiv(base.getStoredBytes(), 1 << 20)));
     archive.getSnapshot(base, file);
-    if (target.isBackupAlone()) {
-      return new Result(base, base.getRevision(), Times.instant(base.getTakenAt()));
-    }
+    return base;
+  }
+
+  private Result replay(
+      List<Manifest> backups,
+      Manifest base,
+      Replica.Loader replicas,
+      Scratch scratch,
+      Path file,
+      StateReader reader)
+      throws IOException {
     Archive.Chain chain = archive.chainAfter(base.getIndex());
     Optional<Manifest> beyond =
         backups.stream().filter(later -> later.getIndex() > chain.end()).findFirst();
@@ -56,10 +110,7 @@ public final class PointInTimeRestore {
       if (!replay.hasReachedTarget()) {
         requireEndOfArchive(chain, beyond, replica.revision(), replay.moment());
       }
-      progress.accept("writing the state of revision " + replica.revision());
-      try (OutputStream out = Files.newOutputStream(file)) {
-        replica.save(out);
-      }
+      reader.read(replica, replay.moment(), replay.hasReachedTarget());
       return new Result(base, replica.revision(), replay.moment());
     }
   }

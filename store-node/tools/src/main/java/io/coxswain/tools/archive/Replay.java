@@ -67,6 +67,10 @@ final class Replay {
 
   /// @param segment the next one of an [Archive.Chain]
   void apply(Segment segment) throws IOException {
+    apply(segment, (state, entries, _) -> state.apply(entries));
+  }
+
+  void apply(Segment segment, LogScan.Applier applier) throws IOException {
     try (SegmentReader reader = archive.open(segment)) {
       while (!isFinished()) {
         LogBatch batch = reader.next();
@@ -75,7 +79,7 @@ final class Replay {
         }
         pastTargetTime = !target.allows(batch.getReadAt());
         if (!pastTargetTime) {
-          apply(segment, batch);
+          apply(segment, batch, applier);
         }
       }
     } catch (Mismatch mismatch) {
@@ -86,7 +90,7 @@ final class Replay {
     }
   }
 
-  private void apply(Segment segment, LogBatch batch) throws IOException {
+  private void apply(Segment segment, LogBatch batch, LogScan.Applier applier) throws IOException {
     long last = batch.getFirstIndex() + batch.getEntriesCount() - 1;
     if (last > replica.index()) {
       checkIncarnation(segment, batch);
@@ -101,7 +105,7 @@ final class Replay {
               target.revisionMax() - replica.revision());
       List<ByteString> entries = batch.getEntriesList().subList(from, from + (int) count);
       digest = digest.append(replica.index() + 1, entries);
-      replica.apply(entries);
+      applier.apply(replica, entries, Times.instant(batch.getReadAt()));
       moment = Times.instant(batch.getReadAt());
     }
     if (replica.index() == last

@@ -2,6 +2,7 @@
 ///
 /// [Archives], [Archive] and [Codec] define the object names and formats, [Retention] decides which backups to keep, and
 /// [PointInTimeRestore] rebuilds the state at a time or revision. [Replay] checks that each batch continues the state before it.
+/// [LogScan] replays a period and reports its gaps.
 ///
 /// Invariants:
 /// - A snapshot is a backup only once its manifest is stored.

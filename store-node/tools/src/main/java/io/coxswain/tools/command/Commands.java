@@ -1,9 +1,12 @@
 package io.coxswain.tools.command;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.coxswain.api.schedule.Schedule;
 import io.coxswain.api.text.SafeText;
 import io.coxswain.client.Failures;
 import io.coxswain.server.node.ToolSupport;
+import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
 import picocli.CommandLine;
@@ -39,7 +42,10 @@ public final class Commands {
             .addSubcommand(new RunCommand())
             .addSubcommand(new ListCommand())
             .addSubcommand(new ExportCommand())
-            .addSubcommand(new RestoreBackupCommand());
+            .addSubcommand(new RestoreBackupCommand())
+            .addSubcommand(new HistoryCommand())
+            .addSubcommand(new RestorePrefixCommand())
+            .addSubcommand(new IdleCommand());
     CommandSpec program =
         CommandSpec.create()
             .name("coxswain-store")
@@ -53,6 +59,9 @@ public final class Commands {
         .addSubcommand(new ExportDataDirectoryCommand())
         .addSubcommand(new RebuildCommand())
         .addSubcommand(new FeatureLevelCommand())
+        .setOut(new PrintWriter(System.out, true, UTF_8))
+        .setErr(new PrintWriter(System.err, true, UTF_8))
+        .setCaseInsensitiveEnumValuesAllowed(true)
         .setExpandAtFiles(false)
         .registerConverter(Schedule.class, Commands::schedule)
         .registerConverter(Duration.class, Commands::duration)
@@ -62,7 +71,10 @@ public final class Commands {
                     .formatted(
                         wrong.getMessage(),
                         wrong.getCommandLine().getCommandSpec().qualifiedName())))
-        .setExecutionExceptionHandler((failed, _, _) -> fail(Failures.words(failed)));
+        .setExecutionExceptionHandler((failed, command, _) -> {
+          command.getErr().println(Failures.words(failed));
+          return 1;
+        });
   }
 
   private static Schedule schedule(String text) {

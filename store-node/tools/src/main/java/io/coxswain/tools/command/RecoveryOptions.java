@@ -13,7 +13,6 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -90,7 +89,7 @@ final class RecoveryOptions implements SnapshotSource {
       return new Fetched("the file " + file, 0);
     }
     List<Archive> all = new Archives(store, storage.codec(), scratch).withBackups();
-    Archive archive = choose(all, store);
+    Archive archive = new ArchiveSelector(clusterId, backup).choose(all, store);
     PointInTimeRestore.Result result =
         new PointInTimeRestore(archive, wanted, progress::tell)
             .run(ToolSupport::load, scratch, target);
@@ -98,7 +97,7 @@ final class RecoveryOptions implements SnapshotSource {
     for (Archive other : all) {
       if (!other.equals(archive)) {
         long revision =
-            newest(other)
+            ArchiveSelector.newest(other)
                 .filter(newest -> newest.getClusterName().equals(result.base().getClusterName()))
                 .map(Manifest::getRevision)
                 .orElse(0L);
@@ -109,10 +108,6 @@ final class RecoveryOptions implements SnapshotSource {
         "cluster %s at revision %d, as of %s"
             .formatted(Archives.nameOf(archive, all), result.revision(), result.moment()),
         highest - result.revision());
-  }
-
-  private static Optional<Manifest> newest(Archive archive) throws IOException {
-    return archive.backups().reversed().stream().findFirst();
   }
 
   private ObjectStore store() throws IOException {
@@ -136,53 +131,12 @@ final class RecoveryOptions implements SnapshotSource {
     if (Stream.of(time, revision, file).filter(Objects::nonNull).count() > 1) {
       throw new IOException("specify only one of --time, --revision and --file");
     }
-    if (time != null && time.isAfter(Instant.now())) {
-      throw new IOException(time + " is in the future; check the time zone");
+    if (time != null) {
+      TimeArguments.requirePast(time);
     }
     return new RecoveryTarget(
         Optional.ofNullable(backup),
         Optional.ofNullable(time),
         revision == null ? OptionalLong.empty() : OptionalLong.of(revision));
-  }
-
-  private Archive choose(List<Archive> all, ObjectStore store) throws IOException {
-    if (all.isEmpty()) {
-      throw new IOException(
-          "there is no backup in %s; check that the prefix is the parent of the cluster ID directories"
-              .formatted(store.locate("")));
-    }
-    List<Archive> meant = all.stream().filter(this::matchesClusterId).toList();
-    if (meant.size() == 1) {
-      return meant.getFirst();
-    }
-    boolean oneCluster = meant.stream().map(Archive::clusterId).distinct().count() == 1;
-    List<String> known = new ArrayList<>();
-    for (Archive one : oneCluster ? meant : all) {
-      if (oneCluster && one.backups().stream().anyMatch(found -> found.getId().equals(backup))) {
-        return one;
-      }
-      known.add(
-          "%s (%s)"
-              .formatted(
-                  Archives.nameOf(one, all),
-                  newest(one)
-                      .map(last -> last.getClusterName() + ", last backup " + last.getId())
-                      .orElse("no usable backup")));
-    }
-    throw new IOException(
-        "%s in %s: %s"
-            .formatted(
-                oneCluster
-                    ? "the cluster was bootstrapped again or rolled back; name a backup, or specify"
-                        + " one of its histories as the cluster ID"
-                    : "specify one of the cluster IDs",
-                store.locate(""),
-                String.join(", ", known)));
-  }
-
-  private boolean matchesClusterId(Archive archive) {
-    return clusterId == null
-        || clusterId.equals(archive.clusterId())
-        || clusterId.equals(archive.clusterId() + "." + archive.number());
   }
 }

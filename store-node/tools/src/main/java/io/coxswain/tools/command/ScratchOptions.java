@@ -1,7 +1,10 @@
 package io.coxswain.tools.command;
 
+import io.coxswain.client.Failures;
 import io.coxswain.tools.archive.Scratch;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import picocli.CommandLine.Option;
 
@@ -20,6 +23,28 @@ final class ScratchOptions {
           "Delete the temporary files that earlier runs left in --scratch. Use it only if no other"
               + " command shares that directory.")
   boolean ownScratch;
+
+  /// For commands that users often interrupt: the decrypted data is also removed on Ctrl-C.
+  Scratch openUntilExit() throws IOException {
+    Scratch opened = open();
+    Runtime.getRuntime()
+        .addShutdownHook(
+            new Thread(() -> {
+              try {
+                // After the rename, the running command cannot add files.
+                if (Files.exists(opened.directory())) {
+                  new Scratch(
+                          Files.move(opened.directory(), Path.of(opened.directory() + "-closed")))
+                      .close();
+                }
+              } catch (IOException | UncheckedIOException failed) {
+                System.err.printf(
+                    "the temporary files in %s could not be removed: %s%n",
+                    scratch, Failures.words(failed));
+              }
+            }));
+    return opened;
+  }
 
   Scratch open() throws IOException {
     if (ownScratch) {

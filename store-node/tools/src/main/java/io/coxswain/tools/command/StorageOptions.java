@@ -1,6 +1,9 @@
 package io.coxswain.tools.command;
 
+import io.coxswain.tools.archive.Archive;
+import io.coxswain.tools.archive.Archives;
 import io.coxswain.tools.archive.Codec;
+import io.coxswain.tools.archive.Scratch;
 import io.coxswain.tools.storage.DirectoryStore;
 import io.coxswain.tools.storage.ObjectStore;
 import io.coxswain.tools.storage.S3Settings;
@@ -82,6 +85,13 @@ final class StorageOptions {
       throw new IOException("--storage must be s3://BUCKET/PREFIX or a directory, was " + storage);
     }
     return new DirectoryStore(Path.of(storage).toAbsolutePath());
+  }
+
+  /// @param clusterId null selects the only archive
+  Archive archive(@Nullable String clusterId, Scratch work) throws IOException {
+    ObjectStore store = store();
+    return new ArchiveSelector(clusterId, null)
+        .choose(new Archives(store, codec(), work).withBackups(), store);
   }
 
   Codec codec() throws IOException {

@@ -1,0 +1,153 @@
+package io.coxswain.tools.keys;
+
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
+import com.google.common.util.concurrent.Uninterruptibles;
+import com.google.protobuf.ByteString;
+import io.coxswain.api.backup.LogGrpc;
+import io.coxswain.api.backup.ReadLogRequest;
+import io.coxswain.api.backup.ReadLogResponse;
+import io.coxswain.api.error.WireError;
+import io.coxswain.api.etcd.KVGrpc;
+import io.coxswain.api.etcd.LeaseGrpc;
+import io.coxswain.api.etcd.LeaseTimeToLiveRequest;
+import io.coxswain.api.etcd.RangeRequest;
+import io.coxswain.api.etcd.RangeResponse;
+import io.coxswain.api.etcd.TxnRequest;
+import io.coxswain.api.etcd.TxnResponse;
+import io.coxswain.api.mvcc.KeyValue;
+import io.coxswain.client.Connection;
+import io.coxswain.client.Endpoints;
+import io.grpc.Channel;
+import io.grpc.Status;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+
+/// The requests of a prefix restore to the running cluster. After a transient failure it tries the next member. For one thread.
+public final class LiveCluster implements AutoCloseable {
+  private static final Duration CALL_MAX = Duration.ofSeconds(30);
+  private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
+  private static final int ATTEMPTS = 8;
+  private static final int PAGE_KEYS_MAX = 1024;
+  private static final int PAGE_BYTES_MAX = 8 << 20;
+  private static final int LEASES_CACHED = 10_000;
+  private static final Set<Status.Code> TRANSIENT =
+      Set.of(Status.Code.UNAVAILABLE, Status.Code.DEADLINE_EXCEEDED, Status.Code.UNAUTHENTICATED);
+
+  private final Connection connection;
+  private final Cache<Long, Boolean> leases =
+      CacheBuilder.newBuilder().maximumSize(LEASES_CACHED).build();
+  private int pageKeys = 4;
+  private boolean retried;
+
+  public LiveCluster(Endpoints endpoints) {
+    this.connection = new Connection("the request to " + endpoints.urls() + " failed", endpoints);
+  }
+
+  /// The cluster's identity, applied index and revision.
+  public ReadLogResponse position() throws IOException {
+    return call(member ->
+        LogGrpc.newBlockingStub(member)
+            .withDeadlineAfter(CALL_MAX)
+            .read(ReadLogRequest.getDefaultInstance()));
+  }
+
+  /// The current number of keys, with the revision in the header.
+  RangeResponse count(KeyRange range) throws IOException {
+    return call(member ->
+        kv(member)
+            .range(
+                RangeRequest.newBuilder()
+                    .setKey(range.key())
+                    .setRangeEnd(range.end())
+                    .setCountOnly(true)
+                    .build()));
+  }
+
+  /// Returns the first keys of a range. A request can limit only their number, so that follows the size of the responses.
+  List<KeyValue> page(ByteString from, ByteString end, long revision) throws IOException {
+    RangeRequest.Builder request =
+        RangeRequest.newBuilder().setKey(from).setRangeEnd(end).setRevision(revision);
+    while (true) {
+      try {
+        RangeResponse page =
+            call(member ->
+                kv(member)
+                    .withMaxInboundMessageSize(pageKeys == 1 ? Integer.MAX_VALUE : PAGE_BYTES_MAX)
+                    .range(request.setLimit(pageKeys).build()));
+        if (page.getMore() && page.getSerializedSize() < PAGE_BYTES_MAX / 4) {
+          pageKeys = Math.min(2 * pageKeys, PAGE_KEYS_MAX);
+        }
+        return page.getKvsList();
+      } catch (IOException failed) {
+        if (pageKeys == 1
+            || Status.fromThrowable(failed).getCode() != Status.Code.RESOURCE_EXHAUSTED) {
+          throw failed;
+        }
+        pageKeys = 1;
+      }
+    }
+  }
+
+  boolean hasLease(long id) throws IOException {
+    Boolean exists = leases.getIfPresent(id);
+    if (exists == null) {
+      LeaseTimeToLiveRequest request = LeaseTimeToLiveRequest.newBuilder().setID(id).build();
+      exists =
+          call(member ->
+              LeaseGrpc.newBlockingStub(member)
+                      .withDeadlineAfter(CALL_MAX)
+                      .leaseTimeToLive(request)
+                      .getTTL()
+                  >= 0);
+      leases.put(id, exists);
+    }
+    return exists;
+  }
+
+  /// @param txn its comparisons must fail once it has been applied, which makes a retry safe
+  TxnResponse commit(TxnRequest txn) throws IOException {
+    TxnResponse response = call(member -> kv(member).txn(txn));
+    if (retried && !response.getSucceeded()) {
+      throw new IOException(
+          "a transaction was interrupted, and either it or another client has changed the prefix");
+    }
+    return response;
+  }
+
+  static boolean is(IOException failure, WireError error) {
+    return error.text().equals(Status.fromThrowable(failure).getDescription());
+  }
+
+  private static KVGrpc.KVBlockingStub kv(Channel member) {
+    return KVGrpc.newBlockingStub(member).withDeadlineAfter(CALL_MAX);
+  }
+
+  private <T> T call(Connection.Calls<T> calls) throws IOException {
+    for (int attempt = 1; ; attempt++) {
+      retried = attempt > 1;
+      try {
+        return connection.call(calls);
+      } catch (IOException failed) {
+        if (is(failed, WireError.USER_EMPTY) || is(failed, WireError.PERMISSION_DENIED)) {
+          throw new IOException(
+              failed.getMessage() + "; pass --credentials of a user with the role root", failed);
+        }
+        boolean retriable =
+            TRANSIENT.contains(Status.fromThrowable(failed).getCode())
+                || is(failed, WireError.TOO_MANY_REQUESTS);
+        if (!retriable || attempt == ATTEMPTS) {
+          throw failed;
+        }
+        Uninterruptibles.sleepUninterruptibly(RETRY_PAUSE);
+      }
+    }
+  }
+
+  @Override
+  public void close() {
+    connection.close();
+  }
+}

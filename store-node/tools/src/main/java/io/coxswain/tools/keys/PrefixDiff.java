@@ -1,0 +1,121 @@
+package io.coxswain.tools.keys;
+
+import com.google.protobuf.ByteString;
+import io.coxswain.api.mvcc.KeyValue;
+import io.coxswain.server.backup.Replica;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+
+/// Compares a prefix in a past state with the running cluster, page by page.
+///
+/// @param detachExpired whether a key whose lease is gone is restored without a lease, instead of being skipped
+record PrefixDiff(KeyRange prefix, Replica past, LiveCluster cluster, boolean detachExpired) {
+  private static final int PAGE_BYTES = 256 << 10;
+
+  enum Action {
+    CREATE,
+    UPDATE,
+    DELETE,
+    SKIP,
+    KEEP
+  }
+
+  /// @param current the default instance, with revision 0, if the cluster lacks the key
+  /// @param wanted the key with the value and lease to write
+  /// @param expiredLease the key's former lease if that is gone, or 0
+  record Difference(Action action, KeyValue current, KeyValue wanted, long expiredLease) {
+    boolean needsWrite() {
+      return action != Action.SKIP && action != Action.KEEP;
+    }
+  }
+
+  interface Visitor {
+    void visit(Difference difference) throws IOException;
+  }
+
+  /// Visits every key that exists in the past state or at this revision of the cluster, in key order.
+  void visit(long revision, Visitor visitor) throws IOException {
+    Cursor before = new Cursor(prefix.key(), this::pastPage);
+    Cursor live = new Cursor(prefix.key(), from -> cluster.page(from, prefix.end(), revision));
+    while (before.hasNext() || live.hasNext()) {
+      int order = order(before, live);
+      KeyValue current = order < 0 ? KeyValue.getDefaultInstance() : live.next();
+      visitor.visit(
+          order > 0
+              ? new Difference(Action.DELETE, current, current, 0)
+              : compare(before.next(), current));
+    }
+  }
+
+  private static int order(Cursor left, Cursor right) {
+    if (left.hasNext() && right.hasNext()) {
+      return ByteString.unsignedLexicographicalComparator().compare(left.key(), right.key());
+    }
+    return left.hasNext() ? -1 : 1;
+  }
+
+  private Difference compare(KeyValue before, KeyValue current) throws IOException {
+    long lease = before.getLease();
+    boolean expired = lease != 0 && lease != current.getLease() && !cluster.hasLease(lease);
+    KeyValue wanted = expired ? before.toBuilder().clearLease().build() : before;
+    Action action;
+    if (expired && !detachExpired) {
+      action = Action.SKIP;
+    } else if (current.getModRevision() == 0) {
+      action = Action.CREATE;
+    } else if (current.getValue().equals(wanted.getValue())
+        && current.getLease() == wanted.getLease()) {
+      action = Action.KEEP;
+    } else {
+      action = Action.UPDATE;
+    }
+    return new Difference(action, current, wanted, expired ? lease : 0);
+  }
+
+  private List<KeyValue> pastPage(ByteString from) {
+    List<KeyValue> page = new ArrayList<>();
+    long[] bytes = {0};
+    past.visitKeys(
+        from,
+        prefix.end(),
+        found -> {
+          page.add(found);
+          bytes[0] += found.getSerializedSize();
+          return bytes[0] < PAGE_BYTES;
+        });
+    return page;
+  }
+
+  private interface Pages {
+    List<KeyValue> from(ByteString key) throws IOException;
+  }
+
+  private static final class Cursor {
+    private final Pages pages;
+    private final Deque<KeyValue> page;
+
+    Cursor(ByteString first, Pages pages) throws IOException {
+      this.pages = pages;
+      this.page = new ArrayDeque<>(pages.from(first));
+    }
+
+    boolean hasNext() {
+      return !page.isEmpty();
+    }
+
+    ByteString key() {
+      return page.getFirst().getKey();
+    }
+
+    KeyValue next() throws IOException {
+      KeyValue next = page.removeFirst();
+      if (page.isEmpty()) {
+        page.addAll(pages.from(KeyRange.successor(next.getKey())));
+      }
+      return next;
+    }
+  }
+}

@@ -1,0 +1,194 @@
+package io.coxswain.tools.keys;
+
+import com.google.common.collect.EnumMultiset;
+import com.google.common.collect.Multiset;
+import io.coxswain.api.etcd.RangeResponse;
+import io.coxswain.api.etcd.TxnRequest;
+import io.coxswain.client.Failures;
+import io.coxswain.server.backup.Replica;
+import io.coxswain.tools.archive.Scratch;
+import io.coxswain.tools.keys.PrefixDiff.Action;
+import io.coxswain.tools.keys.PrefixDiff.Difference;
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.function.Consumer;
+
+/// Returns one prefix of a running cluster to a past state by writing new revisions. For one use.
+///
+/// It plans all changes before the first write, and compares the prefix again after the last. It keeps no state between runs: a repeated
+/// restore finds the remaining differences.
+public final class PrefixRestore {
+  private final LiveCluster cluster;
+  private final KeyRange prefix;
+  private final boolean detachExpired;
+  private final Output output;
+  private final RangeResponse start;
+  private final Multiset<Action> counts = EnumMultiset.create(Action.class);
+
+  /// Each consumer receives whole lines.
+  ///
+  /// @param progress may drop lines
+  public record Output(
+      Consumer<String> changes, Consumer<String> messages, Consumer<String> progress) {}
+
+  /// Any write to the prefix from here on counts as concurrent, so call this before the slow replay.
+  ///
+  /// @param detachExpired whether a key whose lease is gone is restored without a lease, instead of being skipped
+  public PrefixRestore(LiveCluster cluster, KeyRange prefix, boolean detachExpired, Output output)
+      throws IOException {
+    this.cluster = cluster;
+    this.prefix = prefix;
+    this.detachExpired = detachExpired;
+    this.output = output;
+    this.start = cluster.count(prefix);
+  }
+
+  /// Lists the changes without writing.
+  public void dryRun(Replica past) throws IOException {
+    new PrefixDiff(prefix, past, cluster, detachExpired)
+        .visit(cluster.count(prefix).getHeader().getRevision(), this::list);
+    summarize();
+    output.messages().accept("This was a dry run: nothing was changed.");
+  }
+
+  public void run(Replica past, Scratch scratch) throws IOException {
+    PrefixDiff diff = new PrefixDiff(prefix, past, cluster, detachExpired);
+    Path deletes = scratch.file("deletes");
+    Path puts = scratch.file("puts");
+    try {
+      plan(diff, deletes, puts);
+    } catch (IOException failed) {
+      throw new IOException("nothing was restored: " + Failures.words(failed), failed);
+    }
+    summarize();
+    if (changes() == 0) {
+      output.messages().accept("There is nothing to change.");
+      return;
+    }
+    output
+        .messages()
+        .accept("To undo this restore, restore the same prefix with --revision " + startRevision());
+    GuardedWriter writer = new GuardedWriter(cluster, prefix, counts.size(), startRevision());
+    try {
+      // Deletions come first, so that a tenant at its key limit has room for the puts.
+      write(deletes, writer);
+      write(puts, writer);
+      writer.flush();
+      verify(diff, writer.revision());
+    } catch (IOException failed) {
+      throw new IOException(
+          "the restore is incomplete after %d of %d changes: %s. Run the command again to finish it, or with --revision %d to undo it"
+              .formatted(writer.written(), changes(), Failures.words(failed), startRevision()),
+          failed);
+    }
+    output
+        .messages()
+        .accept("Restored and verified the prefix at revision %d.".formatted(writer.revision()));
+  }
+
+  private long startRevision() {
+    return start.getHeader().getRevision();
+  }
+
+  /// Reads the current revision, because the starting one may have been compacted during the replay.
+  private void plan(PrefixDiff diff, Path deleteFile, Path putFile) throws IOException {
+    RangeResponse now = cluster.count(prefix);
+    if (now.getCount() != start.getCount()) {
+      throw new ConcurrentWrite("the prefix");
+    }
+    try (OutputStream deletes = new BufferedOutputStream(Files.newOutputStream(deleteFile));
+        OutputStream puts = new BufferedOutputStream(Files.newOutputStream(putFile))) {
+      diff.visit(
+          now.getHeader().getRevision(),
+          difference -> {
+            if (difference.current().getModRevision() > startRevision()) {
+              throw new ConcurrentWrite(KeyText.name(difference.wanted().getKey()));
+            }
+            list(difference);
+            if (difference.needsWrite()) {
+              GuardedWriter.change(difference)
+                  .writeDelimitedTo(difference.action() == Action.DELETE ? deletes : puts);
+            }
+          });
+    }
+  }
+
+  private void write(Path file, GuardedWriter writer) throws IOException {
+    try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
+      for (TxnRequest change = TxnRequest.parseDelimitedFrom(in);
+          change != null;
+          change = TxnRequest.parseDelimitedFrom(in)) {
+        writer.add(change);
+        output.progress().accept("wrote " + writer.written() + " of " + changes() + " changes");
+      }
+    }
+  }
+
+  /// The transactions cannot see the deletion of other keys, nor any write to other keys of a large prefix.
+  private void verify(PrefixDiff diff, long revision) throws IOException {
+    diff.visit(
+        revision,
+        difference -> {
+          output.progress().accept("verifying the prefix");
+          if (difference.needsWrite()
+              || (difference.action() == Action.SKIP
+                  && difference.current().getModRevision() > startRevision())) {
+            throw new ConcurrentWrite(KeyText.name(difference.wanted().getKey()));
+          }
+        });
+  }
+
+  private void list(Difference difference) {
+    counts.add(difference.action());
+    output.progress().accept("comparing the prefix");
+    if (difference.action() != Action.KEEP) {
+      output
+          .changes()
+          .accept(
+              "%-6s  %s%s"
+                  .formatted(
+                      difference.action().name().toLowerCase(Locale.ROOT),
+                      KeyText.name(difference.wanted().getKey()),
+                      leaseNote(difference)));
+    }
+  }
+
+  private static String leaseNote(Difference difference) {
+    if (difference.expiredLease() != 0) {
+      return "  (lease %x is gone)".formatted(difference.expiredLease());
+    }
+    long lease = difference.wanted().getLease();
+    return lease == 0 ? "" : "  (lease %x)".formatted(lease);
+  }
+
+  private int changes() {
+    return counts.size() - counts.count(Action.KEEP) - counts.count(Action.SKIP);
+  }
+
+  private void summarize() {
+    Consumer<String> messages = output.messages();
+    messages.accept(
+        "%d to create, %d to update, %d to delete, %d skipped, %d unchanged."
+            .formatted(
+                counts.count(Action.CREATE),
+                counts.count(Action.UPDATE),
+                counts.count(Action.DELETE),
+                counts.count(Action.SKIP),
+                counts.count(Action.KEEP)));
+    if (counts.isEmpty()) {
+      messages.accept(
+          "Neither the backup nor the cluster has a key with this prefix. Check the prefix and the"
+              + " time.");
+    }
+    if (counts.contains(Action.SKIP)) {
+      messages.accept(
+          "Keys whose lease is gone are skipped. --detach-expired restores them without a lease.");
+    }
+  }
+}

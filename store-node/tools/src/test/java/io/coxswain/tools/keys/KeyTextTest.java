@@ -1,0 +1,34 @@
+package io.coxswain.tools.keys;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class KeyTextTest {
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "app/größe",
+        "a\\x20b\\x0a\\x1b[2J\\x7f",
+        "\\xff\\x00a",
+        "\\x5cx41",
+        "\\xe2\\x80\\xae\\xc2\\x9b"
+      })
+  void aPrintedKeyIsAValidArgument(String printed) {
+    assertThat(KeyText.name(KeyText.parse(printed))).isEqualTo(printed);
+  }
+
+  @Test
+  void aLongKeyIsTruncated() {
+    assertThat(KeyText.name(KeyText.parse("k".repeat(5000))))
+        .isEqualTo("k".repeat(1024) + "...(5000-bytes)");
+  }
+
+  @Test
+  void aPrefixMayEndWithTheHighestByte() {
+    assertThat(KeyRange.prefix(KeyText.parse("a\\xff")).end()).isEqualTo(KeyText.parse("b"));
+    assertThat(KeyRange.prefix(KeyText.parse("\\xff")).end()).isEqualTo(KeyText.parse("\\x00"));
+  }
+}
