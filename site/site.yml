@@ -34,6 +34,7 @@ nav:
       - Security: docs/security.md
       - Monitoring: docs/monitoring.md
       - Backup and restore: docs/backup.md
+      - Key history and prefix restore: docs/history.md
       - S3 storage: docs/s3.md
       - Migrate from etcd: docs/migrate-from-etcd.md
       - Timeout tuning: docs/timing.md

@@ -149,6 +149,8 @@ class BackupTest {
     store.etcdctl("put", "app/a", "1").ok();
     Instant moment = writeTheTimeFor(Duration.ofSeconds(3));
     store.etcdctl("del", "--prefix", "app/").ok();
+    thePluginRestoresThePrefixAndListsTheDeletion(moment);
+    store.etcdctl("del", "--prefix", "app/").ok();
 
     List<String> asking = Runbook.steps(DELETED, "## In place").subList(0, 3);
     String pods =
@@ -168,6 +170,15 @@ class BackupTest {
     assertThat(store.awaitSettled(3).clusterId()).isNotEqualTo(before);
     assertThat(value(store, "app/a")).isEqualTo("1");
     store.awaitReason("BackupReady", "BackupCurrent");
+  }
+
+  /// The restore comes first, because it waits until the deletion is archived.
+  private void thePluginRestoresThePrefixAndListsTheDeletion(Instant moment) {
+    assertThat(PluginTest.plugin("restore config --prefix app/ --yes --time " + moment).ok())
+        .contains("create  app/a", "Restored and verified");
+    assertThat(value(store, "app/a")).isEqualTo("1");
+    assertThat(PluginTest.plugin("history config app/a").ok())
+        .contains("delete-range  app/a", "Covered");
   }
 
   /// Answers the last one that was written.

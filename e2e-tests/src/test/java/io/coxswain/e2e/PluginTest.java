@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -63,7 +64,7 @@ class PluginTest {
   }
 
   /// Through kubectl, which finds the plugin on the PATH.
-  private static Commands.Answer plugin(String line) {
+  static Commands.Answer plugin(String line) {
     List<String> command = new ArrayList<>(List.of("kubectl", "coxswain", "-n", TestBed.NAMESPACE));
     command.addAll(List.of(line.split(" ", -1)));
     return Commands.run(command);
@@ -76,7 +77,10 @@ class PluginTest {
         .doesNotContain("MemberSilent", "NotReachedFromHere", "\033");
     assertThat(plugin("status plug").text()).contains("no StoreCluster plug ", "plugged");
 
+    Instant beforePut = Instant.now();
     plugin("connect plugged --user app -- etcdctl put hush/key hush").ok();
+    assertThat(plugin("restore plugged --prefix hush/ --dry-run --time " + beforePut).ok())
+        .contains("delete  hush/key");
     assertThat(plugin("connect plugged --user app -- etcdctl put other x").text())
         .contains("permission denied");
     assertThat(plugin("top plugged --seconds 1").ok()).contains("hush/key");

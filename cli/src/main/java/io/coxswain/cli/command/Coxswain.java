@@ -13,7 +13,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/// The program. Exit codes: 0; 1 if a command has failed; 2 if `diagnose` has found harm.
+/// The program. Exit codes: 0; 1 if a command has failed; 2 if `diagnose` has found harm, or `history` a gap.
 @Command(
     description = "Inspect and manage Coxswain clusters.",
     scope = ScopeType.INHERIT,
@@ -34,6 +34,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
       RecoverCommand.class,
       BackupCommand.class,
       RestoreCommand.class,
+      HistoryCommand.class,
       CompleteCommand.class
     })
 public final class Coxswain {

@@ -28,7 +28,8 @@ import picocli.CommandLine.Parameters;
     name = "restore",
     description =
         "Stop all members and restore the cluster to a backup or a point in time. Lists the backups"
-            + " if neither is specified.")
+            + " if neither is specified. With --prefix, restore only those keys and stop no"
+            + " member.")
 final class RestoreCommand extends Subcommand {
   private static final int LISTED_MAX = 10;
 
@@ -47,11 +48,15 @@ final class RestoreCommand extends Subcommand {
   @Option(names = "--revision", paramLabel = "N", description = "Restore exactly this revision.")
   @Nullable Long revision;
 
+  @Mixin PrefixRestoreOptions prefix = new PrefixRestoreOptions();
   @Mixin Consent consent = new Consent();
   @Mixin Requests requests = new Requests();
 
   @Override
   public Integer call() throws IOException, InterruptedException {
+    if (prefix.isRequested()) {
+      return restorePrefix();
+    }
     try (KubernetesCluster cluster =
         target().kubernetes(name, "Use coxswain-store restore instead; see docs/backup.md.")) {
       StoreCluster resource = cluster.resource();
@@ -82,11 +87,29 @@ final class RestoreCommand extends Subcommand {
     return 0;
   }
 
+  private int restorePrefix() throws IOException, InterruptedException {
+    if (backup != null || requests.noWait || (time == null) == (revision == null)) {
+      throw new UserError(
+          "--prefix takes exactly one of --time and --revision, and neither --backup nor"
+              + " --no-wait.");
+    }
+    try (KubernetesCluster cluster =
+        target()
+            .kubernetes(
+                name, "Use coxswain-store backup restore-prefix instead; see docs/history.md.")) {
+      target().requireNoCredentials();
+      return prefix.run(cluster, at(), consent, terminal());
+    }
+  }
+
+  private RestoreSpec.At at() {
+    return new RestoreSpec.At(time == null ? null : parse(time).toString(), revision);
+  }
+
   private RestoreSpec spec() {
     return backup != null
         ? new RestoreSpec(new RestoreSpec.From(backup, null, null, null), null, null)
-        : new RestoreSpec(
-            null, new RestoreSpec.At(time == null ? null : parse(time).toString(), revision), null);
+        : new RestoreSpec(null, at(), null);
   }
 
   private String ofBackup(String backup, KubernetesCluster cluster, StoreCluster resource) {

@@ -112,6 +112,14 @@ final class TargetOptions {
         opened, name == null ? opened.onlyCluster() : withoutKind(name), credentials(Map.of()));
   }
 
+  /// For commands that would otherwise seem to be limited to a user's permissions.
+  void requireNoCredentials() {
+    if (user != null || certificate != null) {
+      throw new UserError(
+          "this command uses the backup agent's credentials. Omit --user and --cert.");
+    }
+  }
+
   /// The connection for a command about all namespaces.
   Namespace anyNamespace() {
     if (endpoints != null) {

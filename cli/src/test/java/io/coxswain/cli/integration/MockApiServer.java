@@ -49,7 +49,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// A Kubernetes API server on loopback with what the command line uses: get, list, create, delete, dry-run patch, pod logs and port forwarding.
+/// A Kubernetes API server on loopback with what the command line uses: get, list, create, delete, dry-run patch, pod logs, exec and port forwarding.
 /// It has no validation, defaults or controllers.
 final class MockApiServer implements AutoCloseable {
   private static final Pattern PATH =
@@ -64,6 +64,7 @@ final class MockApiServer implements AutoCloseable {
   private final Queue<JsonNode> statuses = new ArrayDeque<>();
   private final List<Write> writes = new ArrayList<>();
   private final Channel server;
+  final MockExec exec = new MockExec();
   private Consumer<Write> reaction = _ -> {};
 
   private record Key(String resource, @Nullable String namespace, String name) {}
@@ -165,6 +166,9 @@ final class MockApiServer implements AutoCloseable {
                   requireNonNull(failures.get(resource(path))), resource(path) + " is not allowed");
         } else if (resource(path).equals("pods/portforward")) {
           PortForward.open(context, request, requireNonNull(ports.get(path.group("name"))));
+          return;
+        } else if (resource(path).equals("pods/exec")) {
+          exec.open(context, request);
           return;
         } else if (request.method().equals(HttpMethod.GET)) {
           response = read(path, uri);

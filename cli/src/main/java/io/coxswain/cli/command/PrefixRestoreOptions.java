@@ -1,0 +1,77 @@
+package io.coxswain.cli.command;
+
+import static java.util.Objects.requireNonNull;
+
+import io.coxswain.cli.cluster.ArchivePod;
+import io.coxswain.cli.cluster.KubernetesCluster;
+import io.coxswain.cli.cluster.UserError;
+import io.coxswain.cli.screen.Terminal;
+import io.coxswain.crd.v1alpha1.RestoreSpec;
+import io.coxswain.operator.backup.Flags;
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/// The flags and steps of `restore --prefix`.
+final class PrefixRestoreOptions {
+  @Option(
+      names = "--prefix",
+      paramLabel = "PREFIX",
+      description =
+          "Restore only the keys with this prefix, while the cluster keeps serving. Write any byte"
+              + " as \\xNN.")
+  @Nullable String prefix;
+
+  @Option(
+      names = "--dry-run",
+      description = "With --prefix: list the changes without writing them.")
+  boolean dryRun;
+
+  @Option(
+      names = "--detach-expired",
+      description =
+          "With --prefix: restore keys whose lease is gone without a lease. Default: skip them.")
+  boolean detachExpired;
+
+  @Option(
+      names = "--cluster-id",
+      paramLabel = "ID",
+      description =
+          "With --prefix: read the backups of this cluster ID, such as the one before a restore.")
+  @Nullable String clusterId;
+
+  /// Fails on a missing or empty prefix, which must not turn into a restore of the whole cluster.
+  boolean isRequested() {
+    if (prefix == null && (dryRun || detachExpired || clusterId != null)) {
+      throw new UserError("--dry-run, --detach-expired and --cluster-id require --prefix.");
+    }
+    if (prefix != null && prefix.isEmpty()) {
+      throw new UserError("--prefix is empty. Specify the start of the keys, such as app/.");
+    }
+    return prefix != null;
+  }
+
+  /// Returns the exit code.
+  int run(KubernetesCluster cluster, RestoreSpec.At at, Consent consent, Terminal terminal)
+      throws IOException, InterruptedException {
+    ArchivePod pod = new ArchivePod(cluster);
+    if (!dryRun) {
+      consent.require(
+          terminal,
+          "This returns all keys of %s that start with '%s' to their state at %s, and deletes those that were created later. --dry-run lists the changes."
+              .formatted(
+                  cluster.title(),
+                  prefix,
+                  at.time() != null ? at.time() : "revision " + at.revision()),
+          cluster.names().name());
+    }
+    Flags command =
+        new Flags("restore-prefix", dryRun ? "--dry-run" : "--yes")
+            .add("time", at.time())
+            .add("revision", at.revision())
+            .add("detach-expired", detachExpired)
+            .add("cluster-id", clusterId)
+            .addAll(pod.memberFlags());
+    return pod.run(command.list(), requireNonNull(prefix), terminal.out(), terminal.err());
+  }
+}
