@@ -10,8 +10,8 @@
 /// | `monitor` | periodic checks: disk space, corruption, cluster version, feature level, compaction | forward consensus state apply lease membership contract mvcc version disk lane config fault world |
 /// | `forward` | requests that are forwarded to another member | consensus lease membership peer contract timing mvcc |
 /// | `consensus` | the only caller of `RaftNode`; proposals, reads and leader transfers in flight | state apply lease membership contract timing wal version disk lane world |
-/// | `bootstrap` | bootstrap, join, restart, quorum recovery and restore | backup state apply auth membership peer contract timing wal version disk config memory fault world |
-/// | `backup` | export and import of etcd's snapshot file | state apply lease auth membership contract watch wal mvcc bbolt version lane memory fault wire world |
+/// | `bootstrap` | bootstrap, join, restart, quorum recovery and restore | backup state apply auth membership peer contract timing wal mvcc version disk config memory fault world |
+/// | `backup` | export and import of etcd's snapshot file | state apply lease auth membership contract watch wal mvcc tenant bbolt version lane memory fault wire world |
 /// | `state` | the applied state: apply lane, flushes, sending and installing snapshots | apply lease auth membership peer contract watch wal mvcc tenant version disk lane memory fault wire world |
 /// | `gateway` | one port for gRPC, HTTP/1.1 and JSON | gateway.health gateway.json gateway.http gateway.limits concurrency api api.response api.backend auth contract tls grpc platform config metrics world |
 /// | `gateway.health` | health probes and status pages | gateway.json gateway.http api.response contract mvcc metrics |
@@ -19,15 +19,15 @@
 /// | `gateway.http` | HTTP/1.1, HTTP/2 and WebSocket | gateway.limits contract config world |
 /// | `gateway.limits` | memory limits for connections and incoming requests | memory world |
 /// | `concurrency` | etcd's Lock and Election services | api.access |
-/// | `api` | etcd's gRPC services | api.watch api.access api.metrics api.response api.backend txn validation lease auth contract usage watch mvcc version memory metrics world |
+/// | `api` | etcd's gRPC services | api.watch api.access api.metrics api.response api.backend txn validation lease auth contract usage watch mvcc tenant version memory metrics world |
 /// | `api.watch` | gRPC watch streams | api.access api.metrics api.response api.backend contract watch mvcc memory world |
 /// | `api.access` | authentication, authorization and other checks before a call | api.metrics api.backend lease auth contract tls grpc metrics |
 /// | `api.metrics` | counts and durations of calls | api.response api.backend txn usage watch mvcc metrics world |
 /// | `api.response` | responses within a memory budget | api.backend txn lease contract mvcc memory world |
 /// | `api.backend` | what a member supplies to its services | lease auth contract watch mvcc memory |
-/// | `admin` | Coxswain's own gRPC services | apply auth contract timing version config world |
-/// | `apply` | the state machine | txn validation lease auth membership contract watch mvcc version metrics fault wire world |
-/// | `txn` | all operations on keys, inside and outside of a transaction | lease contract mvcc |
+/// | `admin` | Coxswain's own gRPC services | apply auth contract timing tenant version config world |
+/// | `apply` | the state machine | txn validation lease auth membership contract watch mvcc tenant version metrics fault wire world |
+/// | `txn` | all operations on keys, inside and outside of a transaction | lease contract mvcc tenant keys |
 /// | `validation` | checks of a request that need no state | contract keys world |
 /// | `lease` | leases and their expiry | contract lane memory world |
 /// | `auth` | users, roles and permissions | contract keys tls config memory world |
@@ -38,7 +38,7 @@
 /// | `watch` | watchers and their events | mvcc mvcc.index keys lane memory world |
 /// | `timing` | measurements of round trips, fsync and pauses, and the deadlines that follow them | lane world |
 /// | `wal` | the write-ahead log | lane fault wire world |
-/// | `mvcc` | the multi-version key-value store | mvcc.index keys memory fault world |
+/// | `mvcc` | the multi-version key-value store | mvcc.index tenant keys memory fault world |
 /// | `mvcc.index` | the in-memory key index | keys memory |
 /// | `tenant` | limits and weights for users and prefixes | keys |
 /// | `keys` | ranges of keys |  |

@@ -35,6 +35,7 @@ public record AdminBackend(
     Timings timings,
     LeaderFeed leaders,
     SpaceControl space,
+    TenantAdmin tenants,
     Supplier<FeatureLevel> featureLevel,
     Function<FeatureLevel, CompletableFuture<FeatureLevel>> raiseFeatureLevel,
     Supplier<AuthReads> auth,

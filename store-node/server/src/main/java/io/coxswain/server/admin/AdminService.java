@@ -5,12 +5,18 @@ import io.coxswain.api.admin.ChangeMembershipRequest;
 import io.coxswain.api.admin.ChangeMembershipResponse;
 import io.coxswain.api.admin.ConfigureSpaceRequest;
 import io.coxswain.api.admin.ConfigureSpaceResponse;
+import io.coxswain.api.admin.DeleteTenantRequest;
+import io.coxswain.api.admin.DeleteTenantResponse;
 import io.coxswain.api.admin.DescribeAuthRequest;
 import io.coxswain.api.admin.DescribeAuthResponse;
 import io.coxswain.api.admin.DescribeRequest;
 import io.coxswain.api.admin.DescribeResponse;
 import io.coxswain.api.admin.DescribeTimingHistoryRequest;
 import io.coxswain.api.admin.DescribeTimingHistoryResponse;
+import io.coxswain.api.admin.ListTenantsRequest;
+import io.coxswain.api.admin.ListTenantsResponse;
+import io.coxswain.api.admin.PutTenantRequest;
+import io.coxswain.api.admin.PutTenantResponse;
 import io.coxswain.api.admin.RaiseFeatureLevelRequest;
 import io.coxswain.api.admin.RaiseFeatureLevelResponse;
 import io.coxswain.api.admin.SetTimingPolicyRequest;
@@ -245,6 +251,22 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
                         "cannot raise the feature level to %d: the called member supports only level %d; upgrade it first"
                             .formatted(FeatureLevel.numberOf(level), FeatureLevel.HIGHEST.number()))
                     .asRuntimeException());
+  }
+
+  @Override
+  public void putTenant(PutTenantRequest request, StreamObserver<PutTenantResponse> client) {
+    Answers.send(client, backend.tenants().put(request));
+  }
+
+  @Override
+  public void deleteTenant(
+      DeleteTenantRequest request, StreamObserver<DeleteTenantResponse> client) {
+    Answers.send(client, backend.tenants().delete(request));
+  }
+
+  @Override
+  public void listTenants(ListTenantsRequest request, StreamObserver<ListTenantsResponse> client) {
+    Answers.send(client, backend.tenants().list(request));
   }
 
   @Override

@@ -40,6 +40,7 @@ final class Description {
         .setMembership(membership(backend.membership().current(), raft))
         .setSpace(backend.space().status())
         .setAuth(AuthDescription.summary(backend.auth().get()))
+        .setTenants(backend.tenants().tenants().get().all().size())
         .addAllPlaintextClients(backend.plaintextClients().get())
         .build();
   }

@@ -86,7 +86,8 @@ public final class ClientApi {
     Quota quota = new Quota(backend.facts(), backend.reads(), writes, backend.memory(), loops);
     TxnAnswers txns =
         new TxnAnswers(backend.kv(), new Headers(backend.facts(), backend.kv()), answers, loops);
-    WritePipeline pipeline = new WritePipeline(access, quota, txns, writes);
+    WritePipeline pipeline =
+        new WritePipeline(access, quota, new TenantQuota(backend, access, loops), txns, writes);
     RememberedHashes hashes = new RememberedHashes(backend.hashes(), backend.facts());
     List<ServerServiceDefinition> plain =
         Stream.<BindableService>of(

@@ -17,23 +17,26 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// Takes a write that may use storage or return keys through its steps: validate, authorize, check the quota, reserve memory for the response, propose.
+/// Takes a write that may use storage or return keys through its steps: validate, authorize, check the tenants' limits and the quota, reserve memory for the response, propose.
 ///
 /// The steps run on the caller's event loop. A step that need not wait returns a completed future, so the usual write passes them in one plain loop.
 final class WritePipeline {
   private static final CompletableFuture<Void> PASSED = CompletableFuture.completedFuture(null);
 
   private final List<Function<Write, CompletableFuture<Void>>> steps =
-      List.of(this::validate, this::authorize, this::checkQuota, this::reserve);
+      List.of(this::validate, this::authorize, this::checkTenants, this::checkQuota, this::reserve);
 
   private final Access access;
   private final Quota quota;
+  private final TenantQuota tenants;
   private final TxnAnswers responses;
   private final Writes writes;
 
-  WritePipeline(Access access, Quota quota, TxnAnswers responses, Writes writes) {
+  WritePipeline(
+      Access access, Quota quota, TenantQuota tenants, TxnAnswers responses, Writes writes) {
     this.access = access;
     this.quota = quota;
+    this.tenants = tenants;
     this.responses = responses;
     this.writes = writes;
   }
@@ -80,6 +83,10 @@ final class WritePipeline {
 
   private CompletableFuture<Void> authorize(Write write) {
     return access.isOpen() ? PASSED : access.ifAllowed(write.caller, write.request, () -> PASSED);
+  }
+
+  private CompletableFuture<Void> checkTenants(Write write) {
+    return tenants.check(write.caller, write.request);
   }
 
   private CompletableFuture<Void> checkQuota(Write write) {

@@ -13,6 +13,7 @@ import io.coxswain.api.membership.ClusterMemberAttrSetRequest;
 import io.coxswain.api.membership.ClusterVersionSetRequest;
 import io.coxswain.api.migration.ImportRequest;
 import io.coxswain.api.raftpb.FeatureLevelChange;
+import io.coxswain.api.raftpb.TenantChange;
 import io.coxswain.server.contract.RequestKind;
 import java.util.List;
 
@@ -36,6 +37,7 @@ sealed interface Command {
       case ChangeAuth(var kind, _) -> kind;
       case Import _ -> RequestKind.IMPORT;
       case RaiseFeatureLevel _ -> RequestKind.FEATURE_LEVEL;
+      case ChangeTenants _ -> RequestKind.TENANT;
     };
   }
 
@@ -61,6 +63,8 @@ sealed interface Command {
   record SetClusterVersion(ClusterVersionSetRequest request) implements Command {}
 
   record RaiseFeatureLevel(FeatureLevelChange request) implements Command {}
+
+  record ChangeTenants(TenantChange request) implements Command {}
 
   /// A change of users or roles, or a login.
   ///

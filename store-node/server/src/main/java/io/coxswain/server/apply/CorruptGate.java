@@ -27,6 +27,7 @@ record CorruptGate(Predicate<AlarmType> raised, Executor next) implements Execut
                   Command.Alarm _,
                   Command.SetClusterVersion _,
                   Command.RaiseFeatureLevel _,
+                  Command.ChangeTenants _,
                   Command.PublishMember _,
                   Command.ChangeAuth _ ->
                   false;

@@ -71,6 +71,11 @@ final class Group implements AutoCloseable {
     return answer;
   }
 
+  /// Whether a client of this member waits for the present request.
+  boolean isAwaited() {
+    return !answer.equals(AnswerSpace.NONE);
+  }
+
   /// Whether the present request is to be written in pieces.
   boolean isLarge() {
     return large;

@@ -124,6 +124,7 @@ public final class ImportGate implements Executor {
           false;
       case Command.SetClusterVersion _,
           Command.RaiseFeatureLevel _,
+          Command.ChangeTenants _,
           Command.PublishMember _,
           Command.Import _ ->
           throw new IllegalArgumentException(command.kind() + " can't be imported");

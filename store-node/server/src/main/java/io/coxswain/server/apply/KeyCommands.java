@@ -23,16 +23,21 @@ final class KeyCommands {
   private final KvWrites kv;
   private final LeaseStore leases;
   private final KeyOperations operations;
+  private final TenantCommands tenants;
 
-  KeyCommands(KvWrites kv, LeaseStore leases) {
+  KeyCommands(KvWrites kv, LeaseStore leases, TenantCommands tenants) {
     this.kv = kv;
     this.leases = leases;
+    this.tenants = tenants;
     this.operations = new KeyOperations(leases);
   }
 
   Result put(PutRequest request, Group group) {
     WriteTxn txn = begin(group);
     Optional<WireError> refusal = operations.refusal(txn, request);
+    if (refusal.isEmpty() && tenants.rejects(request, group)) {
+      return refused(txn, group, WireError.NO_SPACE);
+    }
     return refusal.isPresent()
         ? refused(txn, group, refusal.get())
         : done(txn, group, operations.put(txn, request, group.answer()));
@@ -47,6 +52,9 @@ final class KeyCommands {
     WriteTxn txn = begin(group);
     TxnPlan plan = TxnPlan.choose(txn, request);
     Optional<WireError> refusal = plan.refusal(txn, operations);
+    if (refusal.isEmpty() && tenants.rejects(plan, group)) {
+      return refused(txn, group, WireError.NO_SPACE);
+    }
     return refusal.isPresent()
         ? refused(txn, group, refusal.get())
         : done(txn, group, plan.execute(txn, operations, group.answer()));

@@ -33,6 +33,7 @@ final class LargeRequests {
           Command.Alarm _,
           Command.SetClusterVersion _,
           Command.RaiseFeatureLevel _,
+          Command.ChangeTenants _,
           Command.PublishMember _,
           Command.ChangeAuth _ ->
           false;

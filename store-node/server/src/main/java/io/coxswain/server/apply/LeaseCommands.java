@@ -9,6 +9,7 @@ import io.coxswain.api.etcd.LeaseRevokeRequest;
 import io.coxswain.api.etcd.LeaseRevokeResponse;
 import io.coxswain.raft.Timing;
 import io.coxswain.server.lease.LeaseStore;
+import io.coxswain.server.version.FeatureLevel;
 
 /// The commands on leases. Source: etcd `server/lease/lessor.go`.
 final class LeaseCommands {
@@ -21,14 +22,16 @@ final class LeaseCommands {
 
   private final LeaseStore leases;
   private final KeyCommands keys;
+  private final TenantCommands tenants;
 
-  LeaseCommands(LeaseStore leases, KeyCommands keys) {
+  LeaseCommands(LeaseStore leases, KeyCommands keys, TenantCommands tenants) {
     this.leases = leases;
     this.keys = keys;
+    this.tenants = tenants;
   }
 
   /// @param timing the replicated timing in force at this entry
-  Result grant(LeaseGrantRequest request, Timing timing, Group group) {
+  Result grant(LeaseGrantRequest request, Timing timing, FeatureLevel level, Group group) {
     long id = request.getID();
     if (id == 0) {
       return new Result.Refused(WireError.LEASE_NOT_FOUND);
@@ -39,8 +42,11 @@ final class LeaseCommands {
     if (leases.exists(id)) {
       return new Result.Refused(WireError.LEASE_EXIST);
     }
+    if (tenants.rejectsLease(group)) {
+      return new Result.Refused(WireError.NO_SPACE);
+    }
     long ttlSeconds = Math.max(request.getTTL(), ttlSecondsMin(timing));
-    leases.grant(group.batch(), id, ttlSeconds);
+    leases.grant(group.batch(), id, ttlSeconds, tenants.ownerOfLease(level, group));
     return new Result.Done(
         LeaseGrantResponse.newBuilder().setID(id).setTTL(ttlSeconds).build(), keys.revision(group));
   }

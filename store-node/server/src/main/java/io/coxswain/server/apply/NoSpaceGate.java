@@ -32,6 +32,7 @@ record NoSpaceGate(Predicate<AlarmType> raised, Executor next) implements Execut
           Command.Alarm _,
           Command.SetClusterVersion _,
           Command.RaiseFeatureLevel _,
+          Command.ChangeTenants _,
           Command.PublishMember _,
           Command.ChangeAuth _ ->
           false;

@@ -3,12 +3,14 @@ package io.coxswain.server.apply;
 import io.coxswain.api.backup.ReplayStart;
 import io.coxswain.raft.Timing;
 import io.coxswain.raft.TimingHistory;
+import io.coxswain.server.mvcc.TenantRecords;
 import io.coxswain.server.version.ClusterLevel;
 import io.coxswain.server.version.FeatureLevel;
 import io.coxswain.server.world.StateStore;
 import java.io.IOException;
 
 /// The parts of the state that a restore drops although they decide about later entries: alarms refuse writes, and the timing sets the shortest lease.
+/// The tenants travel with them, because etcd's file has no other place for them.
 public final class ReplayStarts {
   private ReplayStarts() {}
 
@@ -19,10 +21,11 @@ public final class ReplayStarts {
         .setTiming(toWire(applied.timing().current()))
         .setFeatureLevel(applied.features().level().number())
         .setIncarnation(applied.features().incarnation())
+        .addAllTenants(TenantRecords.load(view))
         .build();
   }
 
-  /// Writes them into a state that was just restored.
+  /// Writes all but the tenants into a state that was just restored.
   public static void put(StateStore.Batch batch, AppliedMetadata empty, ReplayStart start) {
     var wire = start.getTiming();
     TimingHistory timing =

@@ -8,6 +8,7 @@ import io.coxswain.api.etcd.EmptyResponse;
 import io.coxswain.api.membership.ClusterMemberAttrSetRequest;
 import io.coxswain.api.migration.ImportState;
 import io.coxswain.api.raftpb.FeatureLevelChange;
+import io.coxswain.api.raftpb.TenantChange;
 import io.coxswain.raft.Bytes;
 import io.coxswain.raft.ConfChange;
 import io.coxswain.raft.Entry;
@@ -22,6 +23,7 @@ import io.coxswain.server.lease.LeaseStore;
 import io.coxswain.server.membership.ConfigChangeContext;
 import io.coxswain.server.membership.MemberList;
 import io.coxswain.server.mvcc.KvWrites;
+import io.coxswain.server.tenant.TenantMeters;
 import io.coxswain.server.version.FeatureLevel;
 import io.coxswain.server.watch.WatchFeed;
 import io.coxswain.server.world.StateStore;
@@ -60,6 +62,7 @@ public final class ReplicatedState implements StateMachine {
   private final Executor executor;
   private final ImportGate imports;
   private final KeyCommands keys;
+  private final TenantCommands tenants;
   private final LeaseCommands leaseCommands;
   private final LargeRequests largeRequests;
   private volatile AppliedMetadata standing;
@@ -77,8 +80,9 @@ public final class ReplicatedState implements StateMachine {
     this.callers = neighbours.callers();
     this.alarms = loaded.alarms();
     this.auth = loaded.auth();
-    this.keys = new KeyCommands(kv, leases);
-    this.leaseCommands = new LeaseCommands(leases, keys);
+    this.tenants = new TenantCommands(kv.tenantAccounts(), leases, neighbours.tenantMeters());
+    this.keys = new KeyCommands(kv, leases, tenants);
+    this.leaseCommands = new LeaseCommands(leases, keys, tenants);
     this.largeRequests = new LargeRequests(kv, leases);
     // The order in which a command is judged.
     this.imports =
@@ -100,8 +104,17 @@ public final class ReplicatedState implements StateMachine {
   /// @param watchers told of every revision
   /// @param work looks on
   /// @param callers get answers
+  /// @param tenantMeters count the requests that exceed a limit
   public record Neighbours(
-      LeaseStore leases, WatchFeed watchers, WorkObserver work, Callers callers) {}
+      LeaseStore leases,
+      WatchFeed watchers,
+      WorkObserver work,
+      Callers callers,
+      TenantMeters tenantMeters) {
+    public Neighbours(LeaseStore leases, WatchFeed watchers, WorkObserver work, Callers callers) {
+      this(leases, watchers, work, callers, new TenantMeters());
+    }
+  }
 
   /// Opens what the store holds, the leases into the neighbours' book.
   ///
@@ -274,7 +287,8 @@ public final class ReplicatedState implements StateMachine {
       case Command.Txn(var request) -> keys.txn(request, group);
       case Command.Compact(var request) -> keys.compact(request, group);
       case Command.GrantLease(var request) ->
-          leaseCommands.grant(request, working.timing().current(), group);
+          leaseCommands.grant(
+              request, working.timing().current(), working.features().level(), group);
       case Command.RevokeLease(var request) -> leaseCommands.revoke(request, group);
       case Command.CheckpointLeases(var request) -> leaseCommands.checkpoint(request, group);
       case Command.Alarm(var request) ->
@@ -285,10 +299,17 @@ public final class ReplicatedState implements StateMachine {
         yield nothing(group);
       }
       case Command.RaiseFeatureLevel(var request) -> raise(request, group);
+      case Command.ChangeTenants(var request) -> changeTenants(request, group);
       case Command.PublishMember(var request) -> publish(request, group);
       case Command.ChangeAuth(_, var request) -> changeAuth(request, group);
       case Command.Import changes -> imports.carryOut(changes, group);
     };
+  }
+
+  private Result changeTenants(TenantChange request, Group group) {
+    // The history is counted in the store, so the earlier entries of the group must be there.
+    publish(group);
+    return new Result.Done(tenants.change(request, group.batch()), keys.revision(group));
   }
 
   private Result changeAuth(MessageLite request, Group group) {

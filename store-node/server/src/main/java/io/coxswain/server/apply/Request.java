@@ -124,6 +124,8 @@ record Request(long proposer, long requestId, Caller caller, Command command) {
       return new Command.PublishMember(message.getClusterMemberAttrSet());
     } else if (message.hasCoxswainFeatureLevel()) {
       return new Command.RaiseFeatureLevel(message.getCoxswainFeatureLevel());
+    } else if (message.hasCoxswainTenant()) {
+      return new Command.ChangeTenants(message.getCoxswainTenant());
     } else if (message.hasCoxswainImport()) {
       ImportRequest request = message.getCoxswainImport();
       return new Command.Import(

@@ -20,6 +20,7 @@ import io.coxswain.server.mvcc.HashAnswer;
 import io.coxswain.server.mvcc.MvccStore;
 import io.coxswain.server.mvcc.RangeQuery;
 import io.coxswain.server.mvcc.StoreStats;
+import io.coxswain.server.mvcc.TenantAccounts;
 import io.coxswain.server.watch.AppliedRevision;
 import io.coxswain.server.watch.WatchFeed;
 import io.coxswain.server.wire.PayloadCodec;
@@ -51,7 +52,9 @@ public final class LoadedSnapshot implements Replica {
   public LoadedSnapshot(Disk.File source, StateStore store, MemoryPlan memory, Closeable resources)
       throws IOException {
     SnapshotFile file = SnapshotFile.open(source, false);
-    ReplayStart start = SnapshotImport.run(file, store, memory, 0).start();
+    SnapshotImport.Summary content = SnapshotImport.run(file, store, memory, 0);
+    TenantAccounts.restore(store, content.tenants());
+    ReplayStart start = content.start();
     try (StateStore.Batch batch = store.newBatch()) {
       ReplayStarts.put(batch, ReplicatedState.standingOf(store, UNUSED), start);
       store.write(batch);

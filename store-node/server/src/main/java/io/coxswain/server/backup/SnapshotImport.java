@@ -2,11 +2,13 @@ package io.coxswain.server.backup;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.coxswain.api.admin.Tenant;
 import io.coxswain.api.auth.Role;
 import io.coxswain.api.auth.User;
 import io.coxswain.api.backup.ReplayStart;
 import io.coxswain.api.leasepb.Lease;
 import io.coxswain.api.mvcc.KeyValue;
+import io.coxswain.api.raftpb.StoredTenant;
 import io.coxswain.server.apply.ReplayStarts;
 import io.coxswain.server.auth.StoredAuth;
 import io.coxswain.server.bbolt.BoltReader;
@@ -18,10 +20,13 @@ import io.coxswain.server.fault.StoreFault;
 import io.coxswain.server.lease.LeaseStore;
 import io.coxswain.server.memory.MemoryPlan;
 import io.coxswain.server.mvcc.HistoryImport;
+import io.coxswain.server.tenant.TenantRules;
 import io.coxswain.server.world.StateStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteOrder;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
@@ -49,6 +54,7 @@ public final class SnapshotImport {
   ///
   /// @param appliedIndex where the member stood that the file is from; 0: unknown
   /// @param start empty unless that was one of ours
+  /// @param tenants validated, but not written to the store
   public record Summary(
       long revision,
       long keys,
@@ -56,7 +62,8 @@ public final class SnapshotImport {
       int users,
       boolean authEnabled,
       long appliedIndex,
-      ReplayStart start) {}
+      ReplayStart start,
+      List<StoredTenant> tenants) {}
 
   private SnapshotImport(
       BoltReader buckets, StateStore store, MemoryPlan memory, UnaryOperator<Lease> adjustLease) {
@@ -98,6 +105,7 @@ public final class SnapshotImport {
   private Summary readAll(long bump) throws IOException {
     read(EtcdSchema.META, this::takeMeta);
     var _ = ReplayStarts.levelOf(start);
+    List<StoredTenant> tenants = isOurs() ? validTenants() : List.of();
     read(EtcdSchema.AUTH, this::takeAuth);
     read(EtcdSchema.ROLES, this::takeRole);
     read(EtcdSchema.USERS, this::takeUser);
@@ -126,7 +134,36 @@ public final class SnapshotImport {
         auth.users().size(),
         authEnabled,
         appliedIndex,
-        start);
+        start,
+        tenants);
+  }
+
+  /// False also if etcd has run on one of our files: it carries our additions along, and they become stale.
+  private boolean isOurs() {
+    return start.getIndex() == appliedIndex;
+  }
+
+  private List<StoredTenant> validTenants() {
+    List<Tenant> valid = new ArrayList<>();
+    try {
+      for (StoredTenant stored : start.getTenantsList()) {
+        Tenant tenant = stored.getTenant();
+        boolean inOrder =
+            valid.isEmpty() || valid.getLast().getName().compareTo(tenant.getName()) < 0;
+        if (!TenantRules.validate(tenant).equals(tenant)
+            || !inOrder
+            || stored.getCountedTo() < 0
+            || TenantRules.conflict(valid, tenant).isPresent()) {
+          throw new IllegalArgumentException(
+              "tenant %s is malformed or conflicts with another".formatted(tenant.getName()));
+        }
+        valid.add(tenant);
+      }
+    } catch (IllegalArgumentException invalid) {
+      throw refused(
+          String.valueOf(invalid.getMessage()), "The file is corrupt. Use another snapshot.");
+    }
+    return start.getTenantsList();
   }
 
   private interface EntryReader {
@@ -210,7 +247,9 @@ public final class SnapshotImport {
   private void takeLease(BucketEntry entry) throws InvalidProtocolBufferException {
     Lease lease = adjustLease.apply(Lease.parseFrom(entry.value()));
     long seconds = Math.clamp(lease.getTTL(), 1, LeaseStore.TTL_SECONDS_MAX);
-    leases.grant(batch, lease.getID(), seconds);
+    String owner = lease.getCoxswainOwner();
+    leases.grant(
+        batch, lease.getID(), seconds, isOurs() && TenantRules.isUserName(owner) ? owner : "");
     leases.checkpoint(batch, lease.getID(), Math.clamp(lease.getRemainingTTL(), 0, seconds));
     requireMemory(0);
   }

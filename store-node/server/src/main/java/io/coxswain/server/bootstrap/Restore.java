@@ -22,6 +22,7 @@ import io.coxswain.server.fault.FaultCode;
 import io.coxswain.server.fault.StoreFault;
 import io.coxswain.server.membership.MemberList;
 import io.coxswain.server.memory.MemoryPlan;
+import io.coxswain.server.mvcc.TenantAccounts;
 import io.coxswain.server.state.StateDirectory;
 import io.coxswain.server.version.FeatureLevel;
 import io.coxswain.server.version.FormatFile;
@@ -108,6 +109,8 @@ public final class Restore {
     List<String> locked;
     try (StateStore store = stores.open(new StateDirectory(disk).current(0))) {
       content = SnapshotImport.run(file, store, memory, request.bumpRevision());
+      // An import must accept every write that its source has accepted, so it runs without limits.
+      TenantAccounts.restore(store, request.importing() ? List.of() : content.tenants());
       try (StateStore.View view = store.view();
           StateStore.Batch batch = store.newBatch()) {
         locked = resetUsers(new StoredAuth(view), batch, request.users());
@@ -126,6 +129,10 @@ public final class Restore {
   /// A restore keeps the level of the cluster that the snapshot is from, so that it does not rule out a rollback. With a snapshot of
   /// etcd there is no release to go back to.
   private static FeatureLevel initialLevel(ReplayStart start) {
+    // A cluster that was just restored has its tenants before it has raised its level again.
+    if (start.getTenantsCount() > 0 && ReplayStarts.levelOf(start).isBelow(FeatureLevel.TWO)) {
+      return FeatureLevel.TWO;
+    }
     return start.equals(ReplayStart.getDefaultInstance())
         ? FeatureLevel.HIGHEST
         : ReplayStarts.levelOf(start);

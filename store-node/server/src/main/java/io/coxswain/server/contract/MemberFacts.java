@@ -1,6 +1,8 @@
 package io.coxswain.server.contract;
 
+import io.coxswain.api.admin.Tenant;
 import io.coxswain.api.etcd.AlarmMember;
+import io.coxswain.server.mvcc.TenantSpace;
 import io.coxswain.server.tenant.TenantMeters;
 import io.coxswain.server.tenant.Tenants;
 import io.coxswain.server.version.FeatureLevel;
@@ -47,6 +49,12 @@ public interface MemberFacts {
 
   /// The tenants that this member has applied. The instance stays the same until they change.
   Tenants tenants();
+
+  /// The tenants with the bytes and keys that they use.
+  TenantSpace tenantSpace();
+
+  /// The number of leases of a tenant's users.
+  long leasesOf(Tenant tenant);
 
   /// The same instance for the life of the process.
   TenantMeters tenantMeters();

@@ -33,7 +33,9 @@ public enum RequestKind {
   /// Ours: changes of the etcd that this cluster takes over from.
   IMPORT(20001),
   /// Ours: raises the feature level.
-  FEATURE_LEVEL(20002);
+  FEATURE_LEVEL(20002),
+  /// Ours: changes the tenants.
+  TENANT(20003);
 
   private final int fieldNumber;
 
@@ -44,7 +46,7 @@ public enum RequestKind {
   /// The lowest feature level whose members can apply it.
   public FeatureLevel level() {
     return switch (this) {
-      case FEATURE_LEVEL -> FeatureLevel.TWO;
+      case FEATURE_LEVEL, TENANT -> FeatureLevel.TWO;
       default -> FeatureLevel.ONE;
     };
   }

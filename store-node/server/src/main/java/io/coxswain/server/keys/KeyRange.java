@@ -35,6 +35,18 @@ public record KeyRange(ByteString from, Optional<ByteString> to) {
     return new KeyRange(key, Optional.of(key.concat(ZERO_BYTE)));
   }
 
+  /// The range of all keys that start with a prefix.
+  public static KeyRange ofPrefix(ByteString prefix) {
+    for (int last = prefix.size() - 1; last >= 0; last--) {
+      if (prefix.byteAt(last) != (byte) 0xFF) {
+        byte[] end = prefix.substring(0, last + 1).toByteArray();
+        end[last]++;
+        return new KeyRange(prefix, Optional.of(ByteString.copyFrom(end)));
+      }
+    }
+    return new KeyRange(prefix, Optional.empty());
+  }
+
   /// The rest of this range after one of its keys.
   public KeyRange after(byte[] key) {
     return startingAt(Arrays.copyOf(key, key.length + 1));

@@ -4,6 +4,7 @@ import com.google.common.collect.Range;
 import com.google.common.collect.RangeSet;
 import com.google.common.collect.TreeRangeSet;
 import com.google.protobuf.ByteString;
+import java.util.List;
 import java.util.Optional;
 
 /// A set of keys made of ranges. Ranges that touch are merged, so several together can cover a range that none covers alone.
@@ -36,13 +37,7 @@ public final class KeyRangeSet {
 
   /// The merged range that holds a key, or empty if the key is not in the set.
   public Optional<KeyRange> rangeContaining(ByteString key) {
-    return Optional.ofNullable(ranges.rangeContaining(new Key(key)))
-        .map(range ->
-            new KeyRange(
-                range.lowerEndpoint().bytes(),
-                range.hasUpperBound()
-                    ? Optional.of(range.upperEndpoint().bytes())
-                    : Optional.empty()));
+    return Optional.ofNullable(ranges.rangeContaining(new Key(key))).map(KeyRangeSet::keysOf);
   }
 
   /// Whether the set holds every key of a range. For an empty range it must hold the first key.
@@ -50,9 +45,20 @@ public final class KeyRangeSet {
     return range.isEmpty() ? contains(range.from()) : ranges.encloses(bounds(range));
   }
 
+  /// The parts of this set that lie in a range, which must not be empty. They do not overlap.
+  public List<KeyRange> within(KeyRange range) {
+    return ranges.subRangeSet(bounds(range)).asRanges().stream().map(KeyRangeSet::keysOf).toList();
+  }
+
   /// The number of ranges after merging.
   public int size() {
     return ranges.asRanges().size();
+  }
+
+  private static KeyRange keysOf(Range<Key> range) {
+    return new KeyRange(
+        range.lowerEndpoint().bytes(),
+        range.hasUpperBound() ? Optional.of(range.upperEndpoint().bytes()) : Optional.empty());
   }
 
   private static Range<Key> bounds(KeyRange range) {

@@ -1,5 +1,7 @@
 package io.coxswain.server.lease;
 
+import com.google.common.collect.Interner;
+import com.google.common.collect.Interners;
 import com.google.protobuf.ByteString;
 import java.util.Collections;
 import java.util.NavigableSet;
@@ -10,8 +12,12 @@ import java.util.concurrent.ConcurrentSkipListSet;
 final class Lease {
   private static final NavigableSet<ByteString> NO_KEYS = Collections.emptyNavigableSet();
 
+  /// The leases of one user share its name.
+  private static final Interner<String> OWNERS = Interners.newWeakInterner();
+
   private final long id;
   private final long ttlSeconds;
+  private final String owner;
 
   /// In bytewise order: the order in which a revocation deletes them on every member. There may be very many leases without keys.
   private volatile NavigableSet<ByteString> keys = NO_KEYS;
@@ -27,7 +33,8 @@ final class Lease {
 
   private boolean seen;
 
-  Lease(long id, long ttlSeconds, long remainingSeconds) {
+  Lease(long id, long ttlSeconds, long remainingSeconds, String owner) {
+    this.owner = OWNERS.intern(owner);
     this.id = id;
     this.ttlSeconds = ttlSeconds;
     this.remainingSeconds = remainingSeconds;
@@ -35,6 +42,11 @@ final class Lease {
 
   long id() {
     return id;
+  }
+
+  /// The user who was granted it; empty if that is unknown.
+  String owner() {
+    return owner;
   }
 
   long ttlSeconds() {

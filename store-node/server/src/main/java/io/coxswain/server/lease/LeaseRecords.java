@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.coxswain.server.world.StateStore;
 import io.coxswain.server.world.StateStore.Family;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Optional;
 
@@ -11,7 +12,7 @@ import java.util.Optional;
 ///
 /// | key | value |
 /// |---|---|
-/// | id, 8 bytes big-endian | TTL and remaining seconds, 8 bytes each |
+/// | id, 8 bytes big-endian | TTL and remaining seconds, 8 bytes each; from feature level 2 on, then the owner's name |
 /// | id, 8 bytes big-endian, then a key (never empty) | nothing: the lease holds that key |
 public final class LeaseRecords {
   private static final byte[] NOTHING = new byte[0];
@@ -22,10 +23,12 @@ public final class LeaseRecords {
   private LeaseRecords() {}
 
   static void putLease(StateStore.Batch batch, Lease lease) {
+    byte[] owner = lease.owner().getBytes(StandardCharsets.UTF_8);
     byte[] value =
-        ByteBuffer.allocate(2 * Long.BYTES)
+        ByteBuffer.allocate(2 * Long.BYTES + owner.length)
             .putLong(lease.ttlSeconds())
             .putLong(lease.remainingSeconds())
+            .put(owner)
             .array();
     batch.put(Family.LEASE, keyOf(lease.id()), value);
   }
@@ -64,6 +67,7 @@ public final class LeaseRecords {
             .setID(lease.id())
             .setTTL(lease.ttlSeconds())
             .setRemainingTTL(lease.remainingSeconds())
+            .setCoxswainOwner(lease.owner())
             .build()
             .toByteString());
   }
@@ -82,7 +86,11 @@ public final class LeaseRecords {
 
   static Lease leaseOf(byte[] key, byte[] value) {
     ByteBuffer fields = ByteBuffer.wrap(value);
-    return new Lease(leaseIdOf(key), fields.getLong(), fields.getLong());
+    return new Lease(
+        leaseIdOf(key),
+        fields.getLong(),
+        fields.getLong(),
+        StandardCharsets.UTF_8.decode(fields).toString());
   }
 
   private static byte[] keyOf(long leaseId) {

@@ -2,7 +2,10 @@ package io.coxswain.server.lease;
 
 import static java.util.Objects.requireNonNull;
 
+import com.google.common.collect.ConcurrentHashMultiset;
+import com.google.common.collect.Multiset;
 import com.google.protobuf.ByteString;
+import io.coxswain.api.admin.Tenant;
 import io.coxswain.server.memory.MemoryPlan;
 import io.coxswain.server.world.StateStore;
 import io.coxswain.server.world.StateStore.Family;
@@ -44,6 +47,7 @@ public final class LeaseStore {
   private final MemoryPlan memory;
   private final AtomicLong bytes = new AtomicLong();
   private volatile Map<Long, Lease> leases = new ConcurrentHashMap<>();
+  private volatile Multiset<String> owners = ConcurrentHashMultiset.create();
 
   /// Ids that changed since the lessor last looked; each at most once, so never more than there are leases
   /// and fresh revocations.
@@ -79,12 +83,18 @@ public final class LeaseStore {
       throw new UncheckedIOException("the stored leases cannot be read", broken);
     }
     leases = loaded;
+    owners = ConcurrentHashMultiset.create(loaded.values().stream().map(Lease::owner).toList());
     bytes.set(loadedBytes);
   }
 
   /// Whether a key may be attached to it.
   public boolean exists(long id) {
     return leases.containsKey(id);
+  }
+
+  /// The number of leases that were granted to the users of a tenant. Any thread.
+  public long countOf(Tenant tenant) {
+    return tenant.getUsersList().stream().mapToLong(owners::count).sum();
   }
 
   public int size() {
@@ -99,12 +109,14 @@ public final class LeaseStore {
   /// Adds a lease.
   ///
   /// @param id not 0 and not taken
-  public void grant(StateStore.Batch batch, long id, long ttlSeconds) {
-    Lease lease = new Lease(id, ttlSeconds, 0);
+  /// @param owner the user whom it counts against; empty for nobody
+  public void grant(StateStore.Batch batch, long id, long ttlSeconds, String owner) {
+    Lease lease = new Lease(id, ttlSeconds, 0, owner);
     if (id == 0 || leases.putIfAbsent(id, lease) != null) {
       throw new IllegalArgumentException("lease %d can't be granted".formatted(id));
     }
     bytes.addAndGet(LEASE_BYTES);
+    owners.add(lease.owner());
     LeaseRecords.putLease(batch, lease);
     note(id);
   }
@@ -125,6 +137,7 @@ public final class LeaseStore {
   public void revoke(StateStore.Batch batch, long id) {
     Lease lease = leases.remove(id);
     if (lease != null) {
+      owners.remove(lease.owner());
       LeaseRecords.deleteLease(batch, lease);
       bytes.addAndGet(-LEASE_BYTES - lease.keys().stream().mapToLong(this::bytesOf).sum());
       note(id);

@@ -7,6 +7,7 @@ import io.coxswain.api.etcd.AlarmType;
 import io.coxswain.api.membership.Attributes;
 import io.coxswain.api.membership.ClusterMemberAttrSetRequest;
 import io.coxswain.api.membership.ClusterVersionSetRequest;
+import io.coxswain.api.raftpb.TenantChange;
 import io.coxswain.raft.Bytes;
 import io.coxswain.raft.MemberId;
 import io.coxswain.raft.Payload;
@@ -28,7 +29,7 @@ import org.slf4j.LoggerFactory;
 
 /// The lane that sees to what must become true sooner or later: that this member's announcement is in the
 /// log, that a cluster has a replicated timing, version and feature level, that no full disk of a removed member keeps it
-/// from writing, that streams which demand a leader end when there is none. Looks again twice a second; what it proposes may be lost and is proposed again.
+/// from writing, that the history of new tenants is counted, that streams which demand a leader end when there is none. Looks again twice a second; what it proposes may be lost and is proposed again.
 public final class ClusterMonitor implements Lane<ClusterMonitor.Event> {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterMonitor.class);
   private static final long ROUND_NANOS = 500_000_000L;
@@ -47,6 +48,7 @@ public final class ClusterMonitor implements Lane<ClusterMonitor.Event> {
   private long patienceNanos = ROUND_NANOS;
   private boolean catchingUp;
   private boolean readConfirmed;
+  private boolean countingHistory;
   private long actingTerm;
   private long roundAtNanos = Long.MAX_VALUE;
 
@@ -66,6 +68,9 @@ public final class ClusterMonitor implements Lane<ClusterMonitor.Event> {
 
     /// The first read of this start was answered, or failed.
     record Read(boolean confirmed) implements Event {}
+
+    /// A step of counting the history of new tenants was applied, or failed.
+    record HistoryCounted(boolean applied) implements Event {}
   }
 
   /// The member it serves.
@@ -118,6 +123,12 @@ public final class ClusterMonitor implements Lane<ClusterMonitor.Event> {
           published.complete(null);
         }
       }
+      case Event.HistoryCounted(boolean applied) -> {
+        countingHistory = false;
+        if (applied) {
+          countTenantHistory();
+        }
+      }
       case Event.Read(boolean confirmed) -> {
         catchingUp = false;
         readConfirmed |= confirmed;
@@ -146,6 +157,7 @@ public final class ClusterMonitor implements Lane<ClusterMonitor.Event> {
       catchUp();
     }
     proposeWhatIsMissing();
+    countTenantHistory();
     endStreamsOfTheLeaderless();
   }
 
@@ -215,6 +227,20 @@ public final class ClusterMonitor implements Lane<ClusterMonitor.Event> {
         .filter(alarm -> alarm.getAlarm() == AlarmType.NOSPACE)
         .filter(alarm -> member.state().standing().members().isRemoved(alarm.getMemberID()))
         .forEach(this::disarm);
+  }
+
+  /// The leader proposes one step at a time, so that the requests of clients are applied between the steps.
+  private void countTenantHistory() {
+    if (actingTerm == 0 || countingHistory || !member.state().tenantSpace().isCounting()) {
+      return;
+    }
+    countingHistory = true;
+    var _ =
+        member
+            .requests()
+            .propose(RequestKind.TENANT, TenantChange.newBuilder().setCountHistory(true).build())
+            .whenComplete(
+                (_, failure) -> own.offerUrgent(new Event.HistoryCounted(failure == null)));
   }
 
   /// Alarms under ids that were never members are left to who has raised them, as in etcd.

@@ -53,6 +53,9 @@ public interface KvWrites {
   /// Whether [#compactStep] has work.
   boolean compactionPending();
 
+  /// The tenants and their usage, which are sealed and published with the keys.
+  TenantAccounts tenantAccounts();
+
   /// Writes revision and counters into the batch. A batch that was written without it is a bug that
   /// [#publish()] reports.
   void seal(StateStore.Batch batch);

@@ -48,6 +48,7 @@ public final class MvccStore implements KvReads, KvWrites {
   private final OpenScans scans = new OpenScans();
   private final RangeReader valuesNow = new RangeReader(this::valueNow);
   private volatile Published published;
+  private volatile TenantSpace tenantSpace;
 
   private MvccStore(
       StateStore store,
@@ -55,13 +56,16 @@ public final class MvccStore implements KvReads, KvWrites {
       IndexBytes index,
       Counters counters,
       long cacheBytesMax,
-      StoreStats tally) {
+      StoreStats tally)
+      throws IOException {
     KeyTree keys = loaded.build();
     this.store = store;
     this.published = Published.of(keys, counters);
     this.history = new History(store, new ValueCache(cacheBytesMax), () -> published.compacted());
     this.recent = new RecentTrees(history, index);
     this.working = new Working(store, history, keys, index, counters, tally);
+    working.tenants().load();
+    this.tenantSpace = working.tenants().publish(keys);
   }
 
   /// Opens what the state store holds; an empty one is a store at revision 1. Reads every key once.
@@ -349,6 +353,17 @@ public final class MvccStore implements KvReads, KvWrites {
   public void publish() {
     published = working.publish();
     recent.published(published.revision());
+    tenantSpace = working.tenants().publish(published.keys());
+  }
+
+  @Override
+  public TenantAccounts tenantAccounts() {
+    return working.tenants();
+  }
+
+  /// The tenants and their usage as of the last publish. Any thread.
+  public TenantSpace tenantSpace() {
+    return tenantSpace;
   }
 
   @Override

@@ -188,6 +188,8 @@ final class Txn implements WriteTxn {
 
   private void write(byte[] key, @Nullable KeyMeta before, KeyMeta meta, KeyValue stored) {
     Counters counters = HistoryRecord.write(batch, working.counters(), key, before, meta, stored);
+    long superseded = counters.supersededBytes() - working.counters().supersededBytes();
+    working.tenants().change(stored.getKey(), before, meta, superseded);
     working.wrote(counters);
     working
         .pending()

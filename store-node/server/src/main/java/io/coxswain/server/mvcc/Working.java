@@ -20,6 +20,7 @@ final class Working {
   private final RangeReader ranges = new RangeReader(this::value);
   private final IndexBytes index;
   private final StoreStats tally;
+  private final TenantAccounts tenants;
   private Counters counters;
   private Counters sealed;
   private Published published;
@@ -44,6 +45,7 @@ final class Working {
     this.counters = counters;
     this.sealed = counters;
     this.published = Published.of(keys, counters);
+    this.tenants = new TenantAccounts(store, this.keys, this::counters);
   }
 
   IndexBytes index() {
@@ -69,6 +71,10 @@ final class Working {
 
   KeyTreeEditor keys() {
     return keys;
+  }
+
+  TenantAccounts tenants() {
+    return tenants;
   }
 
   Pending pending() {
@@ -148,6 +154,7 @@ final class Working {
       throw new KvReads.RevisionInFuture(revision, counters.revision());
     }
     counters = counters.compactedAt(revision, supersededBytesAt(revision));
+    tenants.compact(revision);
   }
 
   private long supersededBytesAt(long revision) {
@@ -179,6 +186,7 @@ final class Working {
       throw new IllegalStateException("a transaction has not ended");
     }
     batch.put(Family.META, Counters.key(), counters.encode());
+    tenants.seal(batch);
     sealed = counters;
   }
 

@@ -12,9 +12,11 @@ import io.coxswain.server.admin.AdminBackend;
 import io.coxswain.server.admin.AdminService;
 import io.coxswain.server.admin.ImportService;
 import io.coxswain.server.admin.LogService;
+import io.coxswain.server.admin.TenantAdmin;
 import io.coxswain.server.admin.Timings;
 import io.coxswain.server.config.Version;
 import io.coxswain.server.memory.Ledger;
+import io.coxswain.server.state.AppliedState;
 import io.coxswain.server.timing.Meters;
 import io.coxswain.server.timing.QuorumDistance;
 import io.coxswain.server.timing.TimingFloor;
@@ -91,12 +93,24 @@ final class Administration {
                 new Retimer(),
                 core.leaders(),
                 new SpaceReport(core.space(), core.state(), memory),
+                tenants(),
                 () -> core.state().standing().features().level(),
                 core.levels()::raise,
                 core.state()::auth,
                 plaintextClients::recent,
                 clock))
         .bindService();
+  }
+
+  private TenantAdmin tenants() {
+    AppliedState state = core.state();
+    return new TenantAdmin(
+        core.requests(),
+        core.requests(),
+        () -> state.standing().features().level(),
+        state::isImporting,
+        () -> state.tenantSpace().tenants(),
+        new TenantReport(state)::statuses);
   }
 
   private final class Retimer implements Timings {

@@ -142,6 +142,7 @@ final class MemberMetrics {
       Supplier<Map<Long, LinkFigures>> links) {
     bindConsensus(core);
     bindState(core);
+    new TenantReport(core.state()).bind(metrics);
     bindFeatures(config.features());
     bindWatches(core);
     bindPeers(core, links);

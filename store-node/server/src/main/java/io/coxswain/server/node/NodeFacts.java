@@ -1,9 +1,11 @@
 package io.coxswain.server.node;
 
+import io.coxswain.api.admin.Tenant;
 import io.coxswain.api.etcd.AlarmMember;
 import io.coxswain.server.consensus.ConsensusLoop;
 import io.coxswain.server.contract.MemberFacts;
 import io.coxswain.server.monitor.DiskSpaceMonitor;
+import io.coxswain.server.mvcc.TenantSpace;
 import io.coxswain.server.state.AppliedState;
 import io.coxswain.server.tenant.TenantMeters;
 import io.coxswain.server.tenant.Tenants;
@@ -65,7 +67,17 @@ record NodeFacts(
 
   @Override
   public Tenants tenants() {
-    return Tenants.NONE;
+    return state.tenantSpace().tenants();
+  }
+
+  @Override
+  public TenantSpace tenantSpace() {
+    return state.tenantSpace();
+  }
+
+  @Override
+  public long leasesOf(Tenant tenant) {
+    return state.leasesOf(tenant);
   }
 
   @Override

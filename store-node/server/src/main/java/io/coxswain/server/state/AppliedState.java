@@ -1,6 +1,7 @@
 package io.coxswain.server.state;
 
 import com.google.protobuf.ByteString;
+import io.coxswain.api.admin.Tenant;
 import io.coxswain.api.etcd.AlarmMember;
 import io.coxswain.api.mvcc.KeyValue;
 import io.coxswain.raft.Entry;
@@ -26,6 +27,7 @@ import io.coxswain.server.mvcc.RangeScan;
 import io.coxswain.server.mvcc.ReadCost;
 import io.coxswain.server.mvcc.Scan;
 import io.coxswain.server.mvcc.StoreStats;
+import io.coxswain.server.mvcc.TenantSpace;
 import io.coxswain.server.tenant.TenantMeters;
 import io.coxswain.server.version.ClusterLevel;
 import io.coxswain.server.watch.PastChanges;
@@ -52,7 +54,6 @@ public final class AppliedState implements StateMachine, KvReads, PastChanges, A
   private final MemoryPlan memory;
   private final LongAdder ranges = new LongAdder();
   private final StoreStats tally = new StoreStats();
-  private final TenantMeters tenantMeters = new TenantMeters();
   private volatile Open open;
   private volatile boolean replacing;
 
@@ -221,7 +222,15 @@ public final class AppliedState implements StateMachine, KvReads, PastChanges, A
   }
 
   public TenantMeters tenantMeters() {
-    return tenantMeters;
+    return neighbours.tenantMeters();
+  }
+
+  public TenantSpace tenantSpace() {
+    return open.kv.tenantSpace();
+  }
+
+  public long leasesOf(Tenant tenant) {
+    return neighbours.leases().countOf(tenant);
   }
 
   public String clusterVersion() {

@@ -21,7 +21,7 @@ public final class TenantMeters {
   public synchronized boolean tryOpenWatcher(Tenants tenants, String user) {
     Tenant tenant = tenants.ofUser(user).orElse(null);
     if (tenant != null && TenantResource.WATCHERS.exceeds(tenant, watchersOf(tenant) + 1)) {
-      countExceeded(tenant, TenantResource.WATCHERS);
+      countExceeded(new TenantExcess(tenant, TenantResource.WATCHERS));
       if (tenant.getMode() == TenantMode.TENANT_MODE_ENFORCE) {
         return false;
       }
@@ -39,8 +39,10 @@ public final class TenantMeters {
   }
 
   /// Counts a request that was rejected, or that would have been if the tenant were not in observe mode.
-  public void countExceeded(Tenant tenant, TenantResource resource) {
-    exceeded.merge(new Series(tenant.getName(), resource, tenant.getMode()), 1L, Long::sum);
+  public void countExceeded(TenantExcess excess) {
+    Tenant tenant = excess.tenant();
+    exceeded.merge(
+        new Series(tenant.getName(), excess.resource(), tenant.getMode()), 1L, Long::sum);
   }
 
   /// An amount in use, together with the counts of requests that exceeded its limit.

@@ -3,6 +3,7 @@ package io.coxswain.server.tenant;
 import com.google.protobuf.ByteString;
 import io.coxswain.api.admin.Tenant;
 import io.coxswain.server.keys.KeyRange;
+import io.coxswain.server.keys.KeyRangeSet;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -44,6 +45,13 @@ public final class Tenants {
   /// @param tenants no two of them share a name, a user or a prefix
   public static Tenants of(Collection<Tenant> tenants) {
     return new Tenants(tenants);
+  }
+
+  /// The keys of a tenant, as ranges that do not overlap.
+  public static List<KeyRange> rangesOf(Tenant tenant) {
+    KeyRangeSet keys = new KeyRangeSet();
+    tenant.getPrefixesList().forEach(prefix -> keys.add(KeyRange.ofPrefix(prefix)));
+    return keys.within(KeyRange.ALL);
   }
 
   public boolean isEmpty() {

@@ -73,7 +73,7 @@ public record TxnPlan(boolean succeeded, List<Step> steps) {
   }
 
   /// In the order of execution.
-  private Stream<RequestOp> operations() {
+  public Stream<RequestOp> operations() {
     return steps.stream()
         .flatMap(step ->
             switch (step) {

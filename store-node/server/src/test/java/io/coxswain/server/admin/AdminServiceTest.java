@@ -27,6 +27,7 @@ import io.coxswain.raft.RoleKind;
 import io.coxswain.raft.Timing;
 import io.coxswain.raft.TimingHistory;
 import io.coxswain.raft.progress.ProgressState;
+import io.coxswain.server.api.FakeMember;
 import io.coxswain.server.apply.ReplayStarts;
 import io.coxswain.server.auth.AuthStore;
 import io.coxswain.server.config.CompactionMode;
@@ -34,6 +35,7 @@ import io.coxswain.server.config.SpaceSettings;
 import io.coxswain.server.contract.LeaderFeed;
 import io.coxswain.server.contract.Membership;
 import io.coxswain.server.contract.MembershipMoved;
+import io.coxswain.server.tenant.Tenants;
 import io.coxswain.server.timing.Meters;
 import io.coxswain.server.version.FeatureLevel;
 import io.coxswain.server.world.FakeClock;
@@ -240,6 +242,13 @@ class AdminServiceTest {
         new FakeTimings(),
         leaders,
         new FakeSpace(),
+        new TenantAdmin(
+            new FakeMember(),
+            new FakeMember(),
+            () -> FeatureLevel.LOWEST,
+            () -> false,
+            () -> Tenants.NONE,
+            List::of),
         () -> FeatureLevel.LOWEST,
         CompletableFuture::completedFuture,
         AuthStore::new,

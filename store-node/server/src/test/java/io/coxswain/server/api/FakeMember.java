@@ -3,6 +3,7 @@ package io.coxswain.server.api;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
+import io.coxswain.api.admin.Tenant;
 import io.coxswain.api.error.WireError;
 import io.coxswain.api.etcd.AlarmMember;
 import io.coxswain.api.etcd.AlarmResponse;
@@ -51,6 +52,7 @@ import io.coxswain.server.mvcc.RangeAnswer;
 import io.coxswain.server.mvcc.RangeQuery;
 import io.coxswain.server.mvcc.RangeScan;
 import io.coxswain.server.mvcc.ReadCost;
+import io.coxswain.server.mvcc.TenantSpace;
 import io.coxswain.server.platform.SystemClock;
 import io.coxswain.server.tenant.TenantMeters;
 import io.coxswain.server.tenant.Tenants;
@@ -105,6 +107,7 @@ public final class FakeMember
   public volatile long quotaBytes;
   public volatile boolean diskLow;
   public volatile Tenants tenants = Tenants.NONE;
+  public volatile TenantSpace tenantSpace = TenantSpace.NONE;
   private final TenantMeters tenantMeters = new TenantMeters();
   public volatile CompletableFuture<Void> caughtUp = CompletableFuture.completedFuture(null);
   public volatile List<AlarmMember> alarms = List.of();
@@ -452,6 +455,16 @@ public final class FakeMember
   @Override
   public Tenants tenants() {
     return tenants;
+  }
+
+  @Override
+  public TenantSpace tenantSpace() {
+    return tenantSpace;
+  }
+
+  @Override
+  public long leasesOf(Tenant tenant) {
+    return leaseIds.size();
   }
 
   @Override

@@ -26,7 +26,7 @@ public final class SnapshotTarget implements FuzzTarget {
     ExportedStore source = new ExportedStore();
     source.change(new Random(1), 120, 4);
     source.apply(batch -> {
-      new LeaseStore(() -> {}, MemoryPlan.DEFAULT).grant(batch, 7, 60);
+      new LeaseStore(() -> {}, MemoryPlan.DEFAULT).grant(batch, 7, 60, "");
       new StoredAuth()
           .restore(
               batch,

@@ -40,7 +40,7 @@ abstract class LessorFixture {
   }
 
   void grant(long id, long ttlSeconds) {
-    book.grant(batch, id, ttlSeconds);
+    book.grant(batch, id, ttlSeconds, "");
     book.announce();
     settle();
   }

@@ -6,7 +6,8 @@ import java.util.concurrent.atomic.AtomicLong;
 /// Estimates the memory of the key index: each itself, its metadata, and its part of the [KeyTree]'s nodes. Changed by the
 /// applier, read by any thread.
 public final class IndexBytes {
-  private static final long OVERHEAD = 40;
+  /// The bytes of a key beside the key itself.
+  public static final long OVERHEAD = 40;
 
   /// A change copies one leaf, which is about so large unless the key is long.
   private static final long LEAF_BYTES = 2048;

@@ -1,0 +1,81 @@
+package io.coxswain.server.apply;
+
+import io.coxswain.api.etcd.PutRequest;
+import io.coxswain.api.raftpb.TenantChange;
+import io.coxswain.api.raftpb.TenantChangeResult;
+import io.coxswain.server.lease.LeaseStore;
+import io.coxswain.server.mvcc.TenantAccounts;
+import io.coxswain.server.tenant.TenantExcess;
+import io.coxswain.server.tenant.TenantMeters;
+import io.coxswain.server.tenant.TenantRules;
+import io.coxswain.server.txn.TenantDemand;
+import io.coxswain.server.txn.TxnPlan;
+import io.coxswain.server.version.FeatureLevel;
+import io.coxswain.server.world.StateStore;
+import java.util.List;
+
+/// Applies changes of the tenants, and checks other commands against their limits. Every member and every replay reaches the same verdict.
+final class TenantCommands {
+  private final TenantAccounts accounts;
+  private final LeaseStore leases;
+  private final TenantMeters meters;
+
+  TenantCommands(TenantAccounts accounts, LeaseStore leases, TenantMeters meters) {
+    this.accounts = accounts;
+    this.leases = leases;
+    this.meters = meters;
+    meters.retain(accounts.tenants());
+  }
+
+  /// @param batch must not hold changes of keys
+  TenantChangeResult change(TenantChange change, StateStore.Batch batch) {
+    TenantChangeResult.Builder result = TenantChangeResult.newBuilder();
+    switch (change.getChangeCase()) {
+      case PUT ->
+          TenantRules.conflict(accounts.tenants().all(), change.getPut())
+              .ifPresentOrElse(result::setConflict, () -> accounts.put(batch, change.getPut()));
+      case DELETE -> {
+        result.setDeleted(accounts.delete(batch, change.getDelete()));
+        meters.retain(accounts.tenants());
+      }
+      case COUNT_HISTORY -> accounts.countHistory(batch);
+      case CHANGE_NOT_SET -> {}
+    }
+    return result.build();
+  }
+
+  boolean rejects(PutRequest put, Group group) {
+    return hasTenants() && rejects(new TenantDemand(accounts.space(), put).excesses(), group);
+  }
+
+  boolean rejects(TxnPlan plan, Group group) {
+    return hasTenants()
+        && rejects(
+            new TenantDemand(accounts.space(), plan.operations().toList()).excesses(), group);
+  }
+
+  /// Only the member whose client waits counts a request, so it counts once in the cluster and not again after a restart.
+  private boolean rejects(List<TenantExcess> excesses, Group group) {
+    if (group.isAwaited()) {
+      excesses.forEach(meters::countExceeded);
+    }
+    return TenantExcess.anyEnforced(excesses);
+  }
+
+  boolean rejectsLease(Group group) {
+    return rejects(
+        TenantExcess.ofLease(accounts.tenants(), group.caller().user(), leases::countOf), group);
+  }
+
+  /// The owner to store with a new lease, so that it also counts toward a tenant that is created later. A restored cluster has its
+  /// tenants before its leader has raised the level again.
+  String ownerOfLease(FeatureLevel level, Group group) {
+    String user = group.caller().user();
+    boolean storesOwners = !level.isBelow(FeatureLevel.TWO) || hasTenants();
+    return storesOwners && TenantRules.isUserName(user) ? user : "";
+  }
+
+  private boolean hasTenants() {
+    return !accounts.tenants().isEmpty();
+  }
+}

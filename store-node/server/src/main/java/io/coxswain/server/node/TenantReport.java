@@ -1,0 +1,93 @@
+package io.coxswain.server.node;
+
+import io.coxswain.api.admin.Tenant;
+import io.coxswain.api.admin.TenantMode;
+import io.coxswain.api.admin.TenantStatus;
+import io.coxswain.api.admin.TenantUsage;
+import io.coxswain.server.metrics.LimitMetric;
+import io.coxswain.server.metrics.Metrics;
+import io.coxswain.server.mvcc.TenantSpace;
+import io.coxswain.server.state.AppliedState;
+import io.coxswain.server.tenant.TenantMeters;
+import io.coxswain.server.tenant.TenantResource;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.ToDoubleFunction;
+
+/// The usage of every tenant against its limits, for `ListTenants` and for the metrics.
+record TenantReport(AppliedState state) {
+  List<TenantStatus> statuses() {
+    TenantSpace space = state.tenantSpace();
+    return space.tenants().all().stream()
+        .map(tenant -> status(tenant, space.usageOf(tenant)))
+        .toList();
+  }
+
+  private TenantStatus status(Tenant tenant, TenantSpace.Usage usage) {
+    TenantMeters meters = state.tenantMeters();
+    return TenantStatus.newBuilder()
+        .setTenant(tenant)
+        .setBytes(meters.usage(tenant, TenantResource.BYTES, usage.bytes()))
+        .setKeys(meters.usage(tenant, TenantResource.KEYS, usage.keys()))
+        .setLeases(meters.usage(tenant, TenantResource.LEASES, state.leasesOf(tenant)))
+        .setWatchers(meters.usage(tenant, TenantResource.WATCHERS, meters.watchersOf(tenant)))
+        .setKeyMemory(meters.usage(tenant, TenantResource.KEY_MEMORY, usage.keyMemory()))
+        .setHistoryBytes(usage.historyBytes())
+        .setCounting(usage.counting())
+        .build();
+  }
+
+  void bind(Metrics metrics) {
+    metrics.computeEach(LimitMetric.TENANT_USAGE, () -> samples(TenantUsage::getUsed));
+    metrics.computeEach(LimitMetric.TENANT_REJECTED, () -> samples(TenantUsage::getRejected));
+    metrics.computeEach(
+        LimitMetric.TENANT_WOULD_REJECT, () -> samples(TenantUsage::getWouldReject));
+    metrics.computeEach(LimitMetric.TENANT_LIMIT, this::limits);
+    metrics.computeEach(LimitMetric.TENANT_WEIGHT, this::weights);
+  }
+
+  private Map<List<String>, Double> samples(ToDoubleFunction<TenantUsage> value) {
+    Map<List<String>, Double> samples = new HashMap<>();
+    for (TenantStatus status : statuses()) {
+      for (TenantResource resource : TenantResource.values()) {
+        samples.put(
+            List.of(status.getTenant().getName(), resource.label()),
+            value.applyAsDouble(usageOf(status, resource)));
+      }
+    }
+    return samples;
+  }
+
+  private static TenantUsage usageOf(TenantStatus status, TenantResource resource) {
+    return switch (resource) {
+      case BYTES -> status.getBytes();
+      case KEYS -> status.getKeys();
+      case LEASES -> status.getLeases();
+      case WATCHERS -> status.getWatchers();
+      case KEY_MEMORY -> status.getKeyMemory();
+    };
+  }
+
+  private Map<List<String>, Double> limits() {
+    Map<List<String>, Double> samples = new HashMap<>();
+    for (Tenant tenant : state.tenantSpace().tenants().all()) {
+      for (TenantResource resource : TenantResource.values()) {
+        if (resource.limitOf(tenant) > 0) {
+          samples.put(
+              List.of(tenant.getName(), resource.label()), (double) resource.limitOf(tenant));
+        }
+      }
+    }
+    return samples;
+  }
+
+  private Map<List<String>, Double> weights() {
+    Map<List<String>, Double> samples = new HashMap<>();
+    for (Tenant tenant : state.tenantSpace().tenants().all()) {
+      String mode = tenant.getMode() == TenantMode.TENANT_MODE_OBSERVE ? "observe" : "enforce";
+      samples.put(List.of(tenant.getName(), mode), (double) tenant.getWeight());
+    }
+    return samples;
+  }
+}
