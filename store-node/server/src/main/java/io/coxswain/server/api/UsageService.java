@@ -13,6 +13,7 @@ import io.coxswain.server.api.backend.ApiBackend;
 import io.coxswain.server.api.metrics.SampledCall;
 import io.coxswain.server.api.response.Replies;
 import io.coxswain.server.contract.RequestFailed;
+import io.coxswain.server.memory.Holder;
 import io.coxswain.server.mvcc.KvReads;
 import io.coxswain.server.usage.KeySizes;
 import io.coxswain.server.usage.Prefixes;
@@ -130,7 +131,7 @@ final class UsageService extends UsageGrpc.UsageImplBase implements ServerInterc
   /// Goes through the keys on the client's loop, which serves others between the steps.
   private final class Measurement {
     private final CompletableFuture<MeasureKeysResponse> done = new CompletableFuture<>();
-    private final Executor loop = replies.loops().current();
+    private final Executor loop = replies.loops().background(Holder.INTERNAL);
     private final KeySizes sizes;
     private @Nullable ByteString last;
     private long seen;

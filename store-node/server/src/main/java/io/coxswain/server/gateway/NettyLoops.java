@@ -1,12 +1,15 @@
 package io.coxswain.server.gateway;
 
 import io.coxswain.server.api.backend.CallerLoop;
+import io.coxswain.server.memory.Holder;
 import io.coxswain.server.platform.Sockets;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.internal.ThreadExecutorMap;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -20,6 +23,7 @@ public final class NettyLoops implements CallerLoop, AutoCloseable {
   private static final int LOOPS_MAX = 8;
 
   private final EventLoopGroup group;
+  private final Map<EventExecutor, BackgroundSteps> background = new HashMap<>();
 
   /// @param processors how many CPUs the process may use; each gets a loop, up to a limit
   /// @param name of the threads
@@ -27,6 +31,7 @@ public final class NettyLoops implements CallerLoop, AutoCloseable {
     group =
         new MultiThreadIoEventLoopGroup(
             Math.min(processors, LOOPS_MAX), new DefaultThreadFactory(name), Sockets.ioHandlers());
+    group.forEach(loop -> background.put(loop, new BackgroundSteps(loop)));
   }
 
   /// The loop of the calling thread; on any other thread, that thread itself.
@@ -34,6 +39,12 @@ public final class NettyLoops implements CallerLoop, AutoCloseable {
   public Executor current() {
     EventExecutor here = ThreadExecutorMap.currentExecutor();
     return here != null ? here : Runnable::run;
+  }
+
+  @Override
+  public Executor background(Holder holder) {
+    BackgroundSteps steps = background.get(ThreadExecutorMap.currentExecutor());
+    return steps == null ? current() : task -> steps.submit(holder, task);
   }
 
   /// Runs `task` on the calling thread when it has read from all its sockets, if it is the thread of any event

@@ -1,5 +1,6 @@
 package io.coxswain.server.api.backend;
 
+import io.coxswain.server.memory.Holder;
 import java.util.concurrent.Executor;
 
 /// The event loop that the present call came in on; its answer is built and written there.
@@ -9,4 +10,9 @@ import java.util.concurrent.Executor;
 public interface CallerLoop {
   /// The executor of the calling thread: the client's event loop in production, the scheduler in the simulation.
   Executor current();
+
+  /// The same loop, for the steps of long work such as a large range. They yield to other calls, and holders take turns.
+  default Executor background(Holder holder) {
+    return current();
+  }
 }

@@ -18,6 +18,9 @@ public final class RangeAnswers {
   private static final ReadCost SMALL =
       new ReadCost(AnswerBudget.SMALL_BYTES_MAX, ReadCost.STEP_NANOS);
 
+  /// A range that costs more takes turns with other long work. One read round can release hundreds of ranges at once.
+  private static final ReadCost QUICK = new ReadCost(SMALL.bytes() / 8, SMALL.nanos() / 8);
+
   private final KvReads kv;
   private final Headers headers;
   private final AnswerBudget budget;
@@ -35,6 +38,24 @@ public final class RangeAnswers {
   /// @param request already checked, and readable now
   public CompletableFuture<RangeResult> answer(RangeRequest request, ChunkedCall<?, ?> call) {
     RangeQuery query = RangeTranslation.query(request);
+    if (request.getRangeEnd().isEmpty() || isQuick(query)) {
+      return withinBudget(query, call);
+    }
+    return CompletableFuture.completedFuture(query)
+        .thenComposeAsync(
+            same -> withinBudget(same, call), loops.background(call.origin().holder()));
+  }
+
+  private boolean isQuick(RangeQuery query) {
+    try {
+      kv.cost(query, QUICK);
+      return true;
+    } catch (KvReads.AnswerTooLarge _) {
+      return false;
+    }
+  }
+
+  private CompletableFuture<RangeResult> withinBudget(RangeQuery query, ChunkedCall<?, ?> call) {
     if (!budget.small().isFull(call.origin().holder())) {
       return small(query, call);
     }
@@ -50,7 +71,7 @@ public final class RangeAnswers {
                 turn.release();
               }
             },
-            loops.current());
+            loops.background(call.origin().holder()));
   }
 
   private CompletableFuture<RangeResult> small(RangeQuery query, ChunkedCall<?, ?> call) {
@@ -68,7 +89,7 @@ public final class RangeAnswers {
   }
 
   private CompletableFuture<RangeResult> inPieces(RangeQuery query, ChunkedCall<?, ?> call) {
-    Executor loop = loops.current();
+    Executor loop = loops.background(call.origin().holder());
     return budget
         .large()
         .take(RangePieces.PIECE_BYTES, false, call)

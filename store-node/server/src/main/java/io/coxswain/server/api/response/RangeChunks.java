@@ -7,6 +7,7 @@ import io.coxswain.api.etcd.RangeStreamResponse;
 import io.coxswain.api.etcd.ResponseHeader;
 import io.coxswain.api.mvcc.KeyValue;
 import io.coxswain.server.contract.Faults;
+import io.coxswain.server.contract.RequestFailed;
 import io.coxswain.server.mvcc.KvReads;
 import io.coxswain.server.mvcc.RangeScan;
 import io.coxswain.server.txn.RangeTranslation;
@@ -91,9 +92,10 @@ public final class RangeChunks {
       call.whenEnded(begun::close);
       allowed.run(); // nothing that is written from now on will be seen
       replies.onLoop(
-          SteppedScan.prepare(begun, replies.loops().current()),
+          SteppedScan.prepare(begun, replies.loops().background(call.origin().holder())),
           (found, failure) -> {
-            if (sorted && found == null && !done) {
+            if (sorted && failure instanceof RequestFailed && !done) {
+              // SteppedScan rejects only a range that is too large to sort.
               scan(wanted.toBuilder().clearSortTarget().build());
             } else {
               prepared(found, failure);

@@ -89,6 +89,6 @@ public final class TxnAnswers {
               grant.building();
               return grant;
             },
-            loops.current());
+            loops.background(call.origin().holder()));
   }
 }
