@@ -51,6 +51,7 @@ public final class ClientApi {
   private final List<ServerStreamTracer.Factory> tracers;
   private final ApiLimits limits;
   private final AnswerBudget answers;
+  private final ScheduledWrites scheduled;
   private final Access access;
   private final AuthInterceptor callers;
   private final CatchUpInterceptor start;
@@ -86,8 +87,10 @@ public final class ClientApi {
     Quota quota = new Quota(backend.facts(), backend.reads(), writes, backend.memory(), loops);
     TxnAnswers txns =
         new TxnAnswers(backend.kv(), new Headers(backend.facts(), backend.kv()), answers, loops);
+    scheduled = new ScheduledWrites(backend.facts(), loops, metrics, measuring.clock());
     WritePipeline pipeline =
-        new WritePipeline(access, quota, new TenantQuota(backend, access, loops), txns, writes);
+        new WritePipeline(
+            access, quota, new TenantQuota(backend, access, loops), txns, writes, scheduled);
     RememberedHashes hashes = new RememberedHashes(backend.hashes(), backend.facts());
     List<ServerServiceDefinition> plain =
         Stream.<BindableService>of(
@@ -178,6 +181,7 @@ public final class ClientApi {
   /// a second.
   public void tick() {
     answers.tick();
+    scheduled.tick();
     access.tick();
     var _ = leaderRequired.hasLeader();
     usage.tick();

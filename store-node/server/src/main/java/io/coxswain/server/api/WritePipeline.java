@@ -17,7 +17,7 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// Takes a write that may use storage or return keys through its steps: validate, authorize, check the tenants' limits and the quota, reserve memory for the response, propose.
+/// Takes a write that may use storage or return keys through its steps: validate, authorize, check the tenants' limits and the quota, reserve memory for the response, wait for its turn, propose.
 ///
 /// The steps run on the caller's event loop. A step that need not wait returns a completed future, so the usual write passes them in one plain loop.
 final class WritePipeline {
@@ -31,14 +31,21 @@ final class WritePipeline {
   private final TenantQuota tenants;
   private final TxnAnswers responses;
   private final Writes writes;
+  private final ScheduledWrites scheduled;
 
   WritePipeline(
-      Access access, Quota quota, TenantQuota tenants, TxnAnswers responses, Writes writes) {
+      Access access,
+      Quota quota,
+      TenantQuota tenants,
+      TxnAnswers responses,
+      Writes writes,
+      ScheduledWrites scheduled) {
     this.access = access;
     this.quota = quota;
     this.tenants = tenants;
     this.responses = responses;
     this.writes = writes;
+    this.scheduled = scheduled;
   }
 
   /// Submits the request of the current call.
@@ -101,14 +108,14 @@ final class WritePipeline {
   }
 
   private CompletableFuture<Applied> propose(Write write) {
+    CompletableFuture<Applied> applied =
+        scheduled.inTurn(
+            write.request,
+            write.call,
+            () -> writes.proposeAuthorized(write.caller, write.kind, write.request));
     ResponsePermit permit = write.permit;
-    if (permit == null) {
-      return writes.proposeAuthorized(write.caller, write.kind, write.request);
-    }
     // From here on the client must read its response, or it loses the permit.
-    return RequestFailed.attempt(
-            () -> writes.proposeAuthorized(write.caller, write.kind, write.request))
-        .whenComplete((_, _) -> permit.step(0));
+    return permit == null ? applied : applied.whenComplete((_, _) -> permit.step(0));
   }
 
   /// A write on its way through the steps. It is created in the handler, where the caller and the call are current.

@@ -20,6 +20,14 @@ public enum LimitMetric implements MetricFamily {
       "coxswain_client_pool_rejected_total",
       "Calls that were rejected or evicted because a pool that clients share was full.",
       "pool"),
+  WRITE_QUEUE_LENGTH(
+      GAUGE,
+      "coxswain_write_queue_length",
+      "Writes that wait for their turn to be proposed by this member."),
+  WRITE_QUEUE_WAIT(
+      MetricType.DISK_SECONDS,
+      "coxswain_write_queue_wait_seconds",
+      "How long writes waited for their turn. Writes that did not wait are not counted."),
   TENANT_USAGE(
       GAUGE,
       "coxswain_tenant_usage",

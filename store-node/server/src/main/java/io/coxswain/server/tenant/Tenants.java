@@ -2,6 +2,7 @@ package io.coxswain.server.tenant;
 
 import com.google.protobuf.ByteString;
 import io.coxswain.api.admin.Tenant;
+import io.coxswain.api.admin.TenantMode;
 import io.coxswain.server.keys.KeyRange;
 import io.coxswain.server.keys.KeyRangeSet;
 import java.util.Collection;
@@ -22,12 +23,15 @@ public final class Tenants {
   private final NavigableMap<String, Tenant> byName = new TreeMap<>();
   private final Map<String, Tenant> byUser = new HashMap<>();
   private final NavigableMap<ByteString, Prefix> prefixes = new TreeMap<>(KeyRange.BYTEWISE);
+  private final boolean anyEnforced;
 
   /// @param parent the longest other prefix that this one starts with
   /// @param tenants the owners of this prefix and of its ancestors, innermost first
   private record Prefix(ByteString bytes, @Nullable Prefix parent, List<Tenant> tenants) {}
 
   private Tenants(Collection<Tenant> tenants) {
+    anyEnforced =
+        tenants.stream().anyMatch(each -> each.getMode() == TenantMode.TENANT_MODE_ENFORCE);
     Map<ByteString, Tenant> owners = new TreeMap<>(KeyRange.BYTEWISE);
     for (Tenant tenant : tenants) {
       byName.put(tenant.getName(), tenant);
@@ -56,6 +60,10 @@ public final class Tenants {
 
   public boolean isEmpty() {
     return byName.isEmpty();
+  }
+
+  public boolean anyEnforced() {
+    return anyEnforced;
   }
 
   /// Sorted by name.

@@ -1,0 +1,93 @@
+package io.coxswain.server.api;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.MessageLite;
+import io.coxswain.api.admin.TenantMode;
+import io.coxswain.api.etcd.DeleteRangeRequest;
+import io.coxswain.api.etcd.PutRequest;
+import io.coxswain.api.etcd.RequestOp;
+import io.coxswain.api.etcd.TxnRequest;
+import io.coxswain.server.api.backend.CallerLoop;
+import io.coxswain.server.api.response.ChunkedCall;
+import io.coxswain.server.contract.MemberFacts;
+import io.coxswain.server.contract.Proposals.Applied;
+import io.coxswain.server.fairness.Flow;
+import io.coxswain.server.fairness.WriteCost;
+import io.coxswain.server.fairness.WriteScheduler;
+import io.coxswain.server.memory.Holder;
+import io.coxswain.server.metrics.LimitMetric;
+import io.coxswain.server.metrics.Metrics;
+import io.coxswain.server.world.Clock;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.function.DoubleConsumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/// Passes clients' writes through the [WriteScheduler], each in the flow of its tenant, user or connection.
+final class ScheduledWrites {
+  private final MemberFacts facts;
+  private final CallerLoop loops;
+  private final WriteScheduler scheduler;
+  private final Clock clock;
+  private final DoubleConsumer waitSeconds;
+
+  ScheduledWrites(MemberFacts facts, CallerLoop loops, Metrics metrics, Clock clock) {
+    this.facts = facts;
+    this.loops = loops;
+    this.clock = clock;
+    this.scheduler = new WriteScheduler(clock, () -> facts.tenants().anyEnforced());
+    this.waitSeconds = metrics.observe(LimitMetric.WRITE_QUEUE_WAIT);
+    metrics.compute(LimitMetric.WRITE_QUEUE_LENGTH, scheduler::queueLength);
+  }
+
+  /// Runs `propose` on the caller's event loop when it is the request's turn.
+  CompletableFuture<Applied> inTurn(
+      MessageLite request, ChunkedCall<?, ?> call, Supplier<CompletableFuture<Applied>> propose) {
+    WriteScheduler.Ticket ticket =
+        scheduler.submit(() -> flowOf(call.origin().holder(), request), WriteCost.of(request));
+    CompletableFuture<Void> admitted = ticket.admitted();
+    CompletableFuture<Applied> applied;
+    if (admitted.state() == Future.State.SUCCESS) {
+      applied = admitted.thenCompose(_ -> propose.get());
+    } else {
+      long since = clock.nanoTime();
+      var _ = admitted.whenComplete((_, _) -> waitSeconds.accept((clock.nanoTime() - since) / 1e9));
+      call.whenEnded(ticket::cancel);
+      applied = admitted.thenComposeAsync(_ -> propose.get(), loops.current());
+    }
+    var _ = applied.whenComplete((_, failure) -> ticket.release(failure == null));
+    return applied;
+  }
+
+  void tick() {
+    scheduler.tick();
+  }
+
+  private Flow flowOf(Holder holder, MessageLite request) {
+    return facts
+        .tenants()
+        .ofRequest(holder.isUser() ? holder.name() : "", firstKey(request))
+        .filter(tenant -> tenant.getMode() == TenantMode.TENANT_MODE_ENFORCE)
+        .map(tenant -> new Flow(tenant.getName(), tenant.getWeight()))
+        .orElseGet(() -> new Flow(holder, 1));
+  }
+
+  /// The first key that the request may write, or the empty string.
+  private static ByteString firstKey(MessageLite request) {
+    return switch (request) {
+      case PutRequest put -> put.getKey();
+      case DeleteRangeRequest delete -> delete.getKey();
+      case TxnRequest txn ->
+          Stream.concat(txn.getSuccessList().stream(), txn.getFailureList().stream())
+              .map(ScheduledWrites::firstKey)
+              .filter(key -> !key.isEmpty())
+              .findFirst()
+              .orElse(ByteString.EMPTY);
+      case RequestOp op when op.hasRequestPut() -> firstKey(op.getRequestPut());
+      case RequestOp op when op.hasRequestDeleteRange() -> firstKey(op.getRequestDeleteRange());
+      case RequestOp op when op.hasRequestTxn() -> firstKey(op.getRequestTxn());
+      default -> ByteString.EMPTY;
+    };
+  }
+}

@@ -1,0 +1,57 @@
+package io.coxswain.server.fairness;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.MessageLite;
+import io.coxswain.api.etcd.Compare;
+import io.coxswain.api.etcd.DeleteRangeRequest;
+import io.coxswain.api.etcd.RequestOp;
+import io.coxswain.api.etcd.TxnRequest;
+
+/// Estimates the work of a write from the request alone. The unit is one written byte.
+public final class WriteCost {
+  /// The fixed cost of a log entry.
+  static final long REQUEST = 4 << 10;
+
+  private static final long KEY_OPERATION = REQUEST / 4;
+
+  /// A range can hold any number of keys, so at the smallest window such requests run one at a time.
+  private static final long RANGE_OPERATION = ProposalWindow.MIN;
+
+  private WriteCost() {}
+
+  public static long of(MessageLite request) {
+    long operations =
+        switch (request) {
+          case TxnRequest txn -> operationsOf(txn);
+          case DeleteRangeRequest delete -> operation(delete.getRangeEnd());
+          default -> 0;
+        };
+    return REQUEST + request.getSerializedSize() + operations;
+  }
+
+  private static long operationsOf(TxnRequest txn) {
+    long cost = Math.max(branch(txn.getSuccessList()), branch(txn.getFailureList()));
+    for (Compare compare : txn.getCompareList()) {
+      cost += operation(compare.getRangeEnd());
+    }
+    return cost;
+  }
+
+  private static long branch(Iterable<RequestOp> operations) {
+    long cost = 0;
+    for (RequestOp each : operations) {
+      cost +=
+          switch (each.getRequestCase()) {
+            case REQUEST_RANGE -> operation(each.getRequestRange().getRangeEnd());
+            case REQUEST_DELETE_RANGE -> operation(each.getRequestDeleteRange().getRangeEnd());
+            case REQUEST_TXN -> operationsOf(each.getRequestTxn());
+            case REQUEST_PUT, REQUEST_NOT_SET -> KEY_OPERATION;
+          };
+    }
+    return cost;
+  }
+
+  private static long operation(ByteString rangeEnd) {
+    return rangeEnd.isEmpty() ? KEY_OPERATION : RANGE_OPERATION;
+  }
+}

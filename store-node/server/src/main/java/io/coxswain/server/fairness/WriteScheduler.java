@@ -1,0 +1,182 @@
+package io.coxswain.server.fairness;
+
+import io.coxswain.api.error.WireError;
+import io.coxswain.server.contract.RequestFailed;
+import io.coxswain.server.world.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.SequencedMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+/// Decides when each write of this member's clients is proposed. Thread-safe, and never blocks.
+///
+/// The queue needs no bound of its own, because every waiting write is an open call, which the gateway accounts for.
+public final class WriteScheduler {
+  /// etcd's Go client does not retry `too many requests`, so a write waits this long before it is rejected.
+  static final Duration WAIT_MAX = Duration.ofSeconds(10);
+
+  /// Three members at this window stay below the 5000 unapplied entries at which a member rejects every write.
+  private static final long WINDOW_MAX = 1536 * WriteCost.REQUEST;
+
+  private static final CompletableFuture<Void> AT_ONCE = CompletableFuture.completedFuture(null);
+
+  private final Clock clock;
+  private final BooleanSupplier adaptive;
+  private final ProposalWindow window;
+  private final WeightedQueue<Ticket> queue = new WeightedQueue<>();
+
+  /// The content of the queue, oldest first.
+  private final SequencedMap<Ticket, Flow> waiting = new LinkedHashMap<>();
+
+  private long inFlight;
+
+  /// Work in flight beyond the window. It spares a quiet flow the wait for another flow's writes to be applied.
+  private long bypassing;
+
+  private long lastAppliedNanos;
+
+  private enum State {
+    WAITING,
+    IN_FIXED_WINDOW,
+    IN_ADAPTIVE_WINDOW,
+    BYPASSING,
+    ENDED
+  }
+
+  /// @param adaptive whether the window follows the latency, which costs throughput. Otherwise it has its largest size.
+  public WriteScheduler(Clock clock, BooleanSupplier adaptive) {
+    this.clock = clock;
+    this.adaptive = adaptive;
+    this.lastAppliedNanos = clock.nanoTime();
+    this.window = new ProposalWindow(WINDOW_MAX, clock);
+  }
+
+  /// One write's place in the queue, and then in the window.
+  public final class Ticket {
+    private final long cost;
+    private CompletableFuture<Void> admitted = AT_ONCE;
+    private State state = State.WAITING;
+    private long sinceNanos;
+
+    private Ticket(long cost) {
+      this.cost = cost;
+    }
+
+    /// Completes, on any thread, when the write may be proposed. [#release] must follow, unless it fails.
+    public CompletableFuture<Void> admitted() {
+      return admitted;
+    }
+
+    /// Leaves the queue. A write that was admitted keeps its place, because it is applied whether or not its client waits.
+    public void cancel() {
+      if (leaveQueue(this)) {
+        admitted.completeExceptionally(new RequestFailed(WireError.TIMEOUT));
+      }
+    }
+
+    /// @param applied whether the write has succeeded. A failure may be immediate or a timeout, so it says nothing about the latency.
+    public void release(boolean applied) {
+      leaveWindow(this, applied).forEach(next -> next.admitted.complete(null));
+    }
+  }
+
+  /// @param flow called only if the window is full
+  public synchronized Ticket submit(Supplier<Flow> flow, long cost) {
+    Ticket ticket = new Ticket(cost);
+    boolean adapting = adaptive.getAsBoolean();
+    if (waiting.isEmpty() && hasRoom(adapting)) {
+      admit(ticket, adapting);
+      return ticket;
+    }
+    Flow own = flow.get();
+    if (bypassing + cost <= ProposalWindow.MIN && queue.tryBypass(own, cost)) {
+      ticket.state = State.BYPASSING;
+      bypassing += cost;
+    } else {
+      ticket.admitted = new CompletableFuture<>();
+      ticket.sinceNanos = clock.nanoTime();
+      queue.add(own, ticket, cost);
+      waiting.put(ticket, own);
+    }
+    return ticket;
+  }
+
+  public synchronized int queueLength() {
+    return waiting.size();
+  }
+
+  /// Rejects the writes that have waited too long. Call it several times a second.
+  public void tick() {
+    List<Ticket> late;
+    WireError error;
+    synchronized (this) {
+      long earliest = clock.nanoTime() - WAIT_MAX.toNanos();
+      late = waiting.keySet().stream().takeWhile(each -> each.sinceNanos - earliest <= 0).toList();
+      late.forEach(this::leaveQueue);
+      // A cluster that applies nothing is unavailable, not overloaded.
+      error = lastAppliedNanos - earliest > 0 ? WireError.TOO_MANY_REQUESTS : WireError.TIMEOUT;
+    }
+    late.forEach(each -> each.admitted.completeExceptionally(new RequestFailed(error)));
+  }
+
+  private boolean hasRoom(boolean adapting) {
+    return inFlight < (adapting ? window.size() : WINDOW_MAX);
+  }
+
+  private void admit(Ticket ticket, boolean adapting) {
+    ticket.state = adapting ? State.IN_ADAPTIVE_WINDOW : State.IN_FIXED_WINDOW;
+    if (adapting) {
+      ticket.sinceNanos = clock.nanoTime();
+      window.proposed(inFlight, ticket.cost);
+    }
+    inFlight += ticket.cost;
+  }
+
+  private synchronized boolean leaveQueue(Ticket ticket) {
+    Flow flow = waiting.remove(ticket);
+    if (flow == null) {
+      return false;
+    }
+    queue.remove(flow, ticket);
+    ticket.state = State.ENDED;
+    return true;
+  }
+
+  /// Returns the writes that take its place.
+  private synchronized List<Ticket> leaveWindow(Ticket ticket, boolean applied) {
+    switch (ticket.state) {
+      case BYPASSING -> bypassing -= ticket.cost;
+      case IN_FIXED_WINDOW, IN_ADAPTIVE_WINDOW -> inFlight -= ticket.cost;
+      case WAITING, ENDED -> {
+        return List.of();
+      }
+    }
+    if (applied) {
+      lastAppliedNanos = clock.nanoTime();
+      if (ticket.state == State.IN_ADAPTIVE_WINDOW) {
+        window.applied(ticket.sinceNanos, lastAppliedNanos);
+      }
+    }
+    ticket.state = State.ENDED;
+    return admitWaiting();
+  }
+
+  private List<Ticket> admitWaiting() {
+    boolean adapting = adaptive.getAsBoolean();
+    List<Ticket> admitted = new ArrayList<>();
+    while (hasRoom(adapting)) {
+      Ticket next = queue.poll();
+      if (next == null) {
+        break;
+      }
+      waiting.remove(next);
+      admit(next, adapting);
+      admitted.add(next);
+    }
+    return admitted;
+  }
+}
