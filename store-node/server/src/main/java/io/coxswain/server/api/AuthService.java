@@ -50,14 +50,17 @@ import io.coxswain.server.auth.AuthReads;
 import io.coxswain.server.auth.FailedLoginLog;
 import io.coxswain.server.auth.PasswordCall;
 import io.coxswain.server.auth.PasswordHasher;
+import io.coxswain.server.contract.Proposals;
 import io.coxswain.server.contract.Proposals.Applied;
 import io.coxswain.server.contract.Reads;
 import io.coxswain.server.contract.RequestFailed;
 import io.coxswain.server.contract.RequestKind;
+import io.coxswain.server.memory.Holder;
 import io.coxswain.server.metrics.Metric;
 import io.grpc.Context;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -73,6 +76,8 @@ final class AuthService extends AuthGrpc.AuthImplBase {
   private final Logins logins;
   private final Reads reads;
   private final Writes writes;
+  private final ScheduledWrites scheduled;
+  private final Proposals proposals;
   private final Headers headers;
   private final Replies replies;
   private final WholeAnswers answers;
@@ -81,6 +86,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
       ApiBackend backend,
       Access access,
       Writes writes,
+      ScheduledWrites scheduled,
       Replies replies,
       WholeAnswers answers,
       ClientApi.Measuring measuring) {
@@ -90,6 +96,8 @@ final class AuthService extends AuthGrpc.AuthImplBase {
     this.logins = new Logins(backend, new FailedLoginLog(measuring.clock()));
     this.reads = backend.reads();
     this.writes = writes;
+    this.scheduled = scheduled;
+    this.proposals = backend.proposals();
     this.headers = new Headers(backend.facts(), backend.kv());
     this.replies = replies;
     this.answers = answers;
@@ -123,7 +131,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
       AuthenticateRequest request, StreamObserver<AuthenticateResponse> client) {
     replies.reply(
         client,
-        logins.logIn(currentCall(), request),
+        logins.logIn(currentCall(), request, scheduledProposals()),
         token ->
             AuthenticateResponse.newBuilder().setHeader(headers.now()).setToken(token).build());
   }
@@ -220,6 +228,19 @@ final class AuthService extends AuthGrpc.AuthImplBase {
   @Override
   public void roleList(AuthRoleListRequest request, StreamObserver<AuthRoleListResponse> client) {
     read(client, request, AuthReads::roles);
+  }
+
+  /// A simple token is a write, so it waits in the share of the user whose password was verified.
+  private Proposals scheduledProposals() {
+    ChunkedCall<?, ?> call = ChunkedResponses.current();
+    Executor loop = replies.loops().current();
+    return (user, kind, token) ->
+        CompletableFuture.completedFuture(Holder.user(user.user()))
+            .thenComposeAsync(
+                holder ->
+                    scheduled.inTurn(
+                        holder, token, call, () -> proposals.propose(user, kind, token)),
+                loop);
   }
 
   private static PasswordCall currentCall() {

@@ -102,7 +102,13 @@ public final class ClientApi {
                     ServerInterceptors.intercept(
                         new MaintenanceService(backend, hashes, writes, replies), hashes),
                 new AuthService(
-                    backend, access, writes, replies, new WholeAnswers(answers, loops), measuring),
+                    backend,
+                    access,
+                    writes,
+                    scheduled,
+                    replies,
+                    new WholeAnswers(answers, loops),
+                    measuring),
                 new HealthStatusManager().getHealthService())
             .map(BindableService::bindService)
             .toList();

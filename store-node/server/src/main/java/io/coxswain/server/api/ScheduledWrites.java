@@ -44,8 +44,17 @@ final class ScheduledWrites {
   /// Runs `propose` on the caller's event loop when it is the request's turn.
   CompletableFuture<Applied> inTurn(
       MessageLite request, ChunkedCall<?, ?> call, Supplier<CompletableFuture<Applied>> propose) {
+    return inTurn(call.origin().holder(), request, call, propose);
+  }
+
+  /// The same for a call that counts against someone other than its connection's user.
+  CompletableFuture<Applied> inTurn(
+      Holder holder,
+      MessageLite request,
+      ChunkedCall<?, ?> call,
+      Supplier<CompletableFuture<Applied>> propose) {
     WriteScheduler.Ticket ticket =
-        scheduler.submit(() -> flowOf(call.origin().holder(), request), WriteCost.of(request));
+        scheduler.submit(() -> flowOf(holder, request), WriteCost.of(request));
     CompletableFuture<Void> admitted = ticket.admitted();
     CompletableFuture<Applied> applied;
     if (admitted.state() == Future.State.SUCCESS) {

@@ -1,5 +1,7 @@
 package io.coxswain.server.auth;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import io.coxswain.api.auth.Permission;
@@ -11,8 +13,10 @@ import io.coxswain.api.etcd.AuthUserGrantRoleRequest;
 import io.coxswain.server.contract.Caller;
 import io.coxswain.server.world.StateStore;
 import java.lang.reflect.Proxy;
+import java.util.Base64;
+import org.bouncycastle.crypto.generators.OpenBSDBCrypt;
 
-/// Enabled authentication with the users `root` and `ann`, who have no valid password.
+/// Enabled authentication with the users `root` and `ann`, whose passwords are their names.
 public final class TestUsers {
   private static final StateStore.Batch DISCARDED =
       (StateStore.Batch)
@@ -25,7 +29,11 @@ public final class TestUsers {
 
   public TestUsers() {
     for (String name : new String[] {"root", "ann"}) {
-      apply(AuthUserAddRequest.newBuilder().setName(name));
+      String hash = OpenBSDBCrypt.generate("2a", name.toCharArray(), new byte[16], 4);
+      apply(
+          AuthUserAddRequest.newBuilder()
+              .setName(name)
+              .setHashedPassword(Base64.getEncoder().encodeToString(hash.getBytes(UTF_8))));
       apply(AuthRoleAddRequest.newBuilder().setName(name));
       apply(AuthUserGrantRoleRequest.newBuilder().setUser(name).setRole(name));
     }

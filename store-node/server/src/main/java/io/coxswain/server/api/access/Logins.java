@@ -28,7 +28,6 @@ public final class Logins {
 
   private final Supplier<AuthReads> auth;
   private final Authentication authentication;
-  private final Proposals proposals;
   private final Reads reads;
   private final FailedLoginLog failures;
 
@@ -36,29 +35,30 @@ public final class Logins {
     this.failures = failures;
     this.auth = backend.auth();
     this.authentication = backend.authentication();
-    this.proposals = backend.proposals();
     this.reads = backend.reads();
   }
 
+  /// @param proposals replicates a simple token
   /// @return the token; fails alike for a wrong name and a wrong password
-  public CompletableFuture<String> logIn(PasswordCall call, AuthenticateRequest request) {
-    return logIn(call, request, AGAIN_MAX);
+  public CompletableFuture<String> logIn(
+      PasswordCall call, AuthenticateRequest request, Proposals proposals) {
+    return logIn(call, request, proposals, AGAIN_MAX);
   }
 
   private CompletableFuture<String> logIn(
-      PasswordCall call, AuthenticateRequest request, int againMax) {
+      PasswordCall call, AuthenticateRequest request, Proposals proposals, int againMax) {
     return RequestFailed.attempt(reads::linearizable)
-        .thenCompose(_ -> compare(call, request, auth.get()))
+        .thenCompose(_ -> compare(call, request, proposals, auth.get()))
         .exceptionallyCompose(failure ->
             againMax > 0
                     && Causes.of(failure) instanceof RequestFailed refused
                     && refused.error() == WireError.AUTH_OLD_REVISION
-                ? logIn(call, request, againMax - 1)
+                ? logIn(call, request, proposals, againMax - 1)
                 : CompletableFuture.failedFuture(failure));
   }
 
   private CompletableFuture<String> compare(
-      PasswordCall call, AuthenticateRequest request, AuthReads users) {
+      PasswordCall call, AuthenticateRequest request, Proposals proposals, AuthReads users) {
     RequestFailed.refuseIf(!users.isEnabled(), WireError.AUTH_NOT_ENABLED);
     Caller user = new Caller(request.getName(), users.revision());
     Password password = users.password(request.getName()).orElse(new Password("", false));
@@ -85,7 +85,7 @@ public final class Logins {
   private static String reason(@Nullable Throwable failure) {
     return switch (failure) {
       case null -> "the user name or password is wrong";
-      case CancellationException _ -> "the client cancelled the login or timed out";
+      case CancellationException _ -> "the login was cancelled or timed out";
       case RequestFailed _ -> "too many logins are waiting";
       default -> "the user's stored password hash is malformed";
     };

@@ -15,6 +15,7 @@ import io.coxswain.api.etcd.RangeRequest;
 import io.coxswain.api.etcd.TxnRequest;
 import io.coxswain.api.etcd.TxnResponse;
 import io.coxswain.server.api.access.Logins;
+import io.coxswain.server.api.backend.ApiBackend;
 import io.coxswain.server.auth.Authentication;
 import io.coxswain.server.auth.FailedLoginLog;
 import io.coxswain.server.auth.PasswordCall;
@@ -145,11 +146,15 @@ class RoundTripMatrixIT {
     assertThat(((TxnResponse) locked.response()).getSucceeded()).isTrue();
 
     // A login reads the user and then writes the token.
-    Logins logins =
-        new Logins(Backends.of(member, authentication), new FailedLoginLog(new FakeClock()));
+    ApiBackend backend = Backends.of(member, authentication);
+    Logins logins = new Logins(backend, new FailedLoginLog(new FakeClock()));
     AuthenticateRequest login =
         AuthenticateRequest.newBuilder().setName(ROOT).setPassword("secret").build();
-    assertThat(far.takes(2.0 * roundTrips, "a login" + at, () -> logins.logIn(CALL, login)))
+    assertThat(
+            far.takes(
+                2.0 * roundTrips,
+                "a login" + at,
+                () -> logins.logIn(CALL, login, backend.proposals())))
         .isNotEmpty();
   }
 

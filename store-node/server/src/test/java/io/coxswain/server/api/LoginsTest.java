@@ -7,6 +7,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.coxswain.api.etcd.AuthGrpc;
 import io.coxswain.api.etcd.AuthenticateRequest;
+import io.coxswain.api.etcd.InternalAuthenticateRequest;
 import io.coxswain.server.auth.FailedLoginLog;
 import io.coxswain.server.auth.TestUsers;
 import io.grpc.Context;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
-class FailedLoginsTest {
+class LoginsTest {
   private final ApiUnderTest server = new ApiUnderTest();
   private final Logger logger = (Logger) LoggerFactory.getLogger(FailedLoginLog.class);
   private final ListAppender<ILoggingEvent> log = new ListAppender<>();
@@ -37,7 +38,7 @@ class FailedLoginsTest {
   @Test
   void failuresAreLoggedOncePerIntervalWithTheirTotal() {
     for (int second = 0; second <= 10; second++) {
-      logIn("ann".repeat(1000));
+      logIn("ann".repeat(1000), "secret");
       server.clock.advanceSeconds(1);
     }
 
@@ -52,22 +53,36 @@ class FailedLoginsTest {
   void aCancelledCallIsNotHashed() {
     server.member.readable = new CompletableFuture<>();
     try (Context.CancellableContext call = Context.ROOT.withCancellation()) {
-      call.run(() -> logIn("ann"));
+      call.run(() -> logIn("ann", "secret"));
     }
 
     server.member.readable.complete(null);
 
-    assertThat(lastLine()).contains("the client cancelled");
+    assertThat(lastLine()).contains("was cancelled");
+  }
+
+  @Test
+  void validLoginsWaitInTheirUsersShareOfTheLog() {
+    server.member.applying = _ -> new CompletableFuture<>();
+    for (int i = 0; i < 2000; i++) {
+      logIn("ann", "ann");
+    }
+    logIn("root", "root");
+    server.runLoop();
+
+    assertThat(server.member.proposed.size()).isLessThan(2000);
+    assertThat(((InternalAuthenticateRequest) server.member.proposed.getLast().request()).getName())
+        .isEqualTo("root");
   }
 
   private String lastLine() {
     return log.list.getLast().getKeyValuePairs().toString();
   }
 
-  private void logIn(String user) {
+  private void logIn(String user, String password) {
     AuthGrpc.newStub(server.channel)
         .authenticate(
-            AuthenticateRequest.newBuilder().setName(user).setPassword("secret").build(),
+            AuthenticateRequest.newBuilder().setName(user).setPassword(password).build(),
             Caught.all());
   }
 }
