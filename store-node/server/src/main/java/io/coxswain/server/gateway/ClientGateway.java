@@ -22,6 +22,7 @@ import io.coxswain.server.gateway.json.JsonRoutes;
 import io.coxswain.server.gateway.limits.InboundBudget;
 import io.coxswain.server.gateway.limits.StreamBudget;
 import io.coxswain.server.gateway.limits.Users;
+import io.coxswain.server.memory.FairPool;
 import io.coxswain.server.metrics.LimitMetric;
 import io.coxswain.server.metrics.Metric;
 import io.coxswain.server.metrics.Metrics;
@@ -129,17 +130,27 @@ public final class ClientGateway {
     bindMetrics(metrics, inbound);
   }
 
-  private static void bindMetrics(Metrics metrics, InboundBudget inbound) {
-    StreamBudget calls = inbound.connections().calls();
-    Map.of(
-            "streams",
-            calls.streams(),
-            "anonymous_streams",
-            calls.anonymousStreams(),
-            "waiting_calls",
-            calls.waitingCalls(),
-            "open_requests",
-            inbound.openRequests())
+  /// The pools for open calls, by their label in the metrics.
+  public Map<String, FairPool> pools() {
+    StreamBudget calls = surface.inbound().connections().calls();
+    return Map.of(
+        "streams",
+        calls.streams(),
+        "anonymous_streams",
+        calls.anonymousStreams(),
+        "waiting_calls",
+        calls.waitingCalls(),
+        "open_requests",
+        surface.inbound().openRequests());
+  }
+
+  /// Every HTTP path that the client ports serve beside those of [JsonRoutes#METHODS].
+  public Set<String> httpPaths() {
+    return surface.paths();
+  }
+
+  private void bindMetrics(Metrics metrics, InboundBudget inbound) {
+    pools()
         .forEach((name, pool) -> {
           metrics.compute(LimitMetric.CLIENT_POOL_BYTES, pool::used, name);
           metrics.compute(LimitMetric.CLIENT_POOL_LIMIT, pool::capacity, name);

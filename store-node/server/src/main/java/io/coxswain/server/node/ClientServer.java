@@ -60,6 +60,10 @@ final class ClientServer {
     gateway = new ClientGateway(loops, api, more, backend, metrics, clock, portLimits);
   }
 
+  ClientGateway gateway() {
+    return gateway;
+  }
+
   /// Opens every port.
   ///
   /// @param tls for https URLs; empty: there are none

@@ -265,6 +265,14 @@ public final class StoreNode {
         memory);
   }
 
+  ClientServer clients() {
+    return clients;
+  }
+
+  Ledger memory() {
+    return world.environment().memory();
+  }
+
   /// Blocks until this member has announced itself through the log, which needs a leader.
   public void awaitReady() throws InterruptedException, ExecutionException {
     core.monitor().published().get();

@@ -17,8 +17,10 @@ import io.netty.handler.codec.http2.DefaultHttp2Headers;
 import io.netty.handler.codec.http2.DefaultHttp2HeadersFrame;
 import io.netty.handler.codec.http2.Http2DataFrame;
 import io.netty.handler.codec.http2.Http2FrameCodecBuilder;
+import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2HeadersFrame;
 import io.netty.handler.codec.http2.Http2MultiplexHandler;
+import io.netty.handler.codec.http2.Http2Settings;
 import io.netty.handler.codec.http2.Http2StreamChannel;
 import io.netty.handler.codec.http2.Http2StreamChannelBootstrap;
 import io.netty.handler.codec.http2.Http2StreamFrame;
@@ -38,7 +40,20 @@ public final class H2Client implements AutoCloseable {
       new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
   private final Channel connection;
 
+  private final String token;
+
   public H2Client(SocketAddress address) {
+    this(address, "", true);
+  }
+
+  /// @param token sent with every request, unless it is empty
+  /// @param reads if false, every stream's window is 0, so the server can send only headers
+  public H2Client(SocketAddress address, String token, boolean reads) {
+    this.token = token;
+    Http2Settings settings = Http2Settings.defaultSettings();
+    if (!reads) {
+      settings.initialWindowSize(0);
+    }
     connection =
         new Bootstrap()
             .group(group)
@@ -50,7 +65,7 @@ public final class H2Client implements AutoCloseable {
                     channel
                         .pipeline()
                         .addLast(
-                            Http2FrameCodecBuilder.forClient().build(),
+                            Http2FrameCodecBuilder.forClient().initialSettings(settings).build(),
                             new Http2MultiplexHandler(new Inert()));
                   }
                 })
@@ -85,16 +100,17 @@ public final class H2Client implements AutoCloseable {
             .getNow();
     answering.stream = stream;
     boolean bodiless = end && body.length == 0;
-    var _ =
-        stream.writeAndFlush(
-            new DefaultHttp2HeadersFrame(
-                new DefaultHttp2Headers()
-                    .method(method)
-                    .path(path)
-                    .scheme("http")
-                    .authority("x")
-                    .set("content-type", contentType),
-                bodiless));
+    Http2Headers headers =
+        new DefaultHttp2Headers()
+            .method(method)
+            .path(path)
+            .scheme("http")
+            .authority("x")
+            .set("content-type", contentType);
+    if (!token.isEmpty()) {
+      headers.set("authorization", token);
+    }
+    var _ = stream.writeAndFlush(new DefaultHttp2HeadersFrame(headers, bodiless));
     if (!bodiless) {
       var _ = stream.writeAndFlush(new DefaultHttp2DataFrame(Unpooled.wrappedBuffer(body), end));
     }
@@ -109,7 +125,7 @@ public final class H2Client implements AutoCloseable {
 
   /// An answer as it comes in.
   public static final class Answering extends SimpleChannelInboundHandler<Http2StreamFrame> {
-    final CompletableFuture<Integer> status = new CompletableFuture<>();
+    public final CompletableFuture<Integer> status = new CompletableFuture<>();
 
     /// What came, but for gRPC calls: they may go on for ever.
     public final CompletableFuture<String> whole = new CompletableFuture<>();

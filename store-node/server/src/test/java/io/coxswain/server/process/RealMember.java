@@ -68,6 +68,10 @@ public final class RealMember implements AutoCloseable {
     return clientUrl;
   }
 
+  public StoreNode node() {
+    return member;
+  }
+
   String peerUrl() {
     return peerUrl;
   }

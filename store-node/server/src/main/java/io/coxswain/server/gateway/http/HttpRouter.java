@@ -10,6 +10,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 
 /// Every path that is served over HTTP, and the headers that all answers carry.
 public final class HttpRouter implements Handler {
@@ -91,6 +92,11 @@ public final class HttpRouter implements Handler {
   public static String methodPath(String path) {
     return path.substring(
         path.startsWith(JSON_PREFIX) ? JSON_PREFIX.length() : OLD_JSON_PREFIX.length());
+  }
+
+  /// The paths outside `/v3/`.
+  public Set<String> paths() {
+    return byPath.keySet();
   }
 
   public InboundBudget inbound() {

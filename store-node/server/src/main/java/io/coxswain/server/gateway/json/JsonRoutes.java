@@ -25,7 +25,8 @@ import javax.net.ssl.SSLSession;
 
 /// etcd's JSON paths and the methods they stand for; the paths are those of its protocol files' HTTP annotations.
 public final class JsonRoutes implements Handler {
-  static final Map<String, MethodDescriptor<?, ?>> METHODS =
+  /// By the path below `/v3/`.
+  public static final Map<String, MethodDescriptor<?, ?>> METHODS =
       Map.ofEntries(
           Map.entry("kv/range", KVGrpc.getRangeMethod()),
           Map.entry("kv/put", KVGrpc.getPutMethod()),
