@@ -82,6 +82,53 @@ spec:
                       \ is for administrators."
                     items:
                       properties:
+                        limits:
+                          description: "Resource limits and scheduling weight of the\
+                            \ user; {} only measures its usage. Requires feature level\
+                            \ 2. Changes apply without a restart. See docs/tenants.md."
+                          properties:
+                            bytes:
+                              anyOf:
+                              - type: "integer"
+                              - type: "string"
+                              description: "Maximum size of the keys, values and uncompacted\
+                                \ history under the prefixes that the user may write,\
+                                \ such as 200Mi. Default: unlimited."
+                              minimum: 1.0
+                              pattern: "^([1-9][0-9]{0,14}([.][0-9]{1,3})?|0[.][0-9]{0,2}[1-9]0?)([KMGT]i|[kMGT])?$"
+                              x-kubernetes-int-or-string: true
+                            keys:
+                              description: "Maximum number of keys under the prefixes\
+                                \ that the user may write. Default: unlimited."
+                              minimum: 1.0
+                              type: "integer"
+                            leases:
+                              description: "Maximum number of the user's leases. Default:\
+                                \ unlimited."
+                              minimum: 1.0
+                              type: "integer"
+                            mode:
+                              default: "Enforce"
+                              description: "Enforce rejects requests that exceed a\
+                                \ limit. Observe accepts them and only reports the\
+                                \ usage."
+                              enum:
+                              - "Enforce"
+                              - "Observe"
+                              type: "string"
+                            watchers:
+                              description: "Maximum number of the user's watchers\
+                                \ on each member. Default: unlimited."
+                              minimum: 1.0
+                              type: "integer"
+                            weight:
+                              description: "Share of a busy member's capacity, relative\
+                                \ to other tenants, users and connections. Default:\
+                                \ 1."
+                              maximum: 1000.0
+                              minimum: 1.0
+                              type: "integer"
+                          type: "object"
                         login:
                           default: "Certificate"
                           description: "Authentication method. Certificate: the client\
@@ -143,6 +190,14 @@ spec:
                           \ choose another name, and set root: true to grant full\
                           \ access"
                         rule: "self.name != 'root'"
+                      - fieldPath: ".limits"
+                        message: "limits.bytes and limits.keys apply to the prefixes\
+                          \ that a user's permissions let it write, and this user\
+                          \ has none: add a permission such as prefix: app/, or remove\
+                          \ these two limits"
+                        rule: "!has(self.limits) || !(has(self.limits.bytes) || has(self.limits.keys))\
+                          \ || (has(self.permissions) && self.permissions.exists(p,\
+                          \ has(p.prefix) && (!has(p.access) || p.access != 'Read')))"
                     maxItems: 64
                     type: "array"
                     x-kubernetes-list-map-keys:
@@ -956,6 +1011,64 @@ spec:
                     maximum: 65536.0
                     minimum: 1.0
                     type: "integer"
+                  prefixLimits:
+                    description: "Limits and scheduling weights of key prefixes. They\
+                      \ apply to all clients, also without auth. Requires feature\
+                      \ level 2. Changes apply without a restart. See docs/tenants.md."
+                    items:
+                      properties:
+                        bytes:
+                          anyOf:
+                          - type: "integer"
+                          - type: "string"
+                          description: "Maximum size of the keys, values and uncompacted\
+                            \ history under the prefix, such as 200Mi. Default: unlimited."
+                          minimum: 1.0
+                          pattern: "^([1-9][0-9]{0,14}([.][0-9]{1,3})?|0[.][0-9]{0,2}[1-9]0?)([KMGT]i|[kMGT])?$"
+                          x-kubernetes-int-or-string: true
+                        keys:
+                          description: "Maximum number of keys under the prefix. Default:\
+                            \ unlimited."
+                          minimum: 1.0
+                          type: "integer"
+                        mode:
+                          default: "Enforce"
+                          description: "Enforce rejects requests that exceed a limit.\
+                            \ Observe accepts them and only reports the usage."
+                          enum:
+                          - "Enforce"
+                          - "Observe"
+                          type: "string"
+                        name:
+                          description: "Name of this entry. Metrics and kubectl coxswain\
+                            \ top show it as coxswain:prefix:NAME."
+                          maxLength: 40
+                          minLength: 1
+                          pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?$"
+                          type: "string"
+                        prefix:
+                          description: "The key prefix, such as /registry/events/.\
+                            \ Required. Limited prefixes may be nested, but not equal."
+                          maxLength: 1024
+                          type: "string"
+                        weight:
+                          description: "Share of a busy member's capacity, relative\
+                            \ to other tenants, users and connections. Default: 1."
+                          maximum: 1000.0
+                          minimum: 1.0
+                          type: "integer"
+                      required:
+                      - "name"
+                      type: "object"
+                      x-kubernetes-validations:
+                      - message: "an entry of prefixLimits must set prefix, such as\
+                          \ prefix: /registry/events/"
+                        rule: "has(self.prefix)"
+                    maxItems: 64
+                    type: "array"
+                    x-kubernetes-list-map-keys:
+                    - "name"
+                    x-kubernetes-list-type: "map"
                   quota:
                     anyOf:
                     - type: "integer"

@@ -29,6 +29,22 @@ final class SecurityRows {
         accepted("all rights", users("{name: a, permissions: [{prefix: '', access: Read}]}")),
         refused("users without TLS", "storage: {size: 1Gi}\nauth: {}", Messages.AUTH_NEEDS_TLS),
         refused("another root", users("{name: root}"), Messages.USER_ROOT),
+        accepted(
+            "all limits",
+            users(
+                "{name: a, permissions: [{prefix: a/}], limits: {bytes: 1.5Gi, keys: 9, leases: 9,"
+                    + " watchers: 9, weight: 2, mode: Observe}}")),
+        accepted("limits of a reader", users("{name: a, limits: {watchers: 9}}")),
+        refused(
+            "a size limit of a reader",
+            users("{name: a, permissions: [{prefix: a/, access: Read}], limits: {bytes: 1Mi}}"),
+            Messages.LIMITS_NEED_PREFIX),
+        accepted("limits without users", prefixLimits("{name: a, prefix: a/, bytes: 1000}")),
+        refused(
+            "limits without a prefix", prefixLimits("{name: a}"), Messages.PREFIX_LIMITS_PREFIX),
+        refused(
+            "a limit in millibytes", prefixLimits("{name: a, prefix: a/, bytes: 200m}"), SCHEMA),
+        refused("a limit of 0", prefixLimits("{name: a, prefix: a/, keys: 0}"), SCHEMA),
         refused("a user without a name", users("{login: Password}"), REQUIRED),
         refused("a name that is none", users("{name: A_b}"), SCHEMA),
         refused("a user twice", users("{name: a}, {name: a}"), "Duplicate value"),
@@ -43,6 +59,10 @@ final class SecurityRows {
 
   private static String users(String list) {
     return "storage: {size: 1Gi}\ntls: {}\nauth: {users: [%s]}".formatted(list);
+  }
+
+  private static String prefixLimits(String list) {
+    return "storage: {size: 1Gi}\nstore: {prefixLimits: [%s]}".formatted(list);
   }
 
   private static String tls(String fields) {

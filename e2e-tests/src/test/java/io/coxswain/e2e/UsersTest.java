@@ -20,9 +20,11 @@ class UsersTest {
         users:
           - name: blue
             permissions: [{prefix: blue/}]
+            limits: {bytes: 1Mi, keys: 1}
           - name: green
             login: Password
             permissions: [{prefix: green/}, {prefix: blue/, access: Read}]
+            limits: {leases: 10, weight: 2}
       """;
 
   private static final String WITHOUT_GREEN =
@@ -43,6 +45,15 @@ class UsersTest {
           .contains("blue/a", "green/a");
       refused(kubernetes, store, NAME + "-user-blue", "green/a");
       refused(kubernetes, store, NAME + "-client-tls", "blue/a");
+
+      store.awaitReason("SpecAccepted", "SpecAccepted");
+      store.awaitSettled(3);
+      ClientCertificate blue =
+          ClientCertificate.of(kubernetes, TestBed.NAMESPACE, NAME, NAME + "-user-blue");
+      assertThatThrownBy(() -> blue.put(store.endpoints().getFirst(), "blue/b"))
+          .as("a key over the limit")
+          .hasMessageContaining("database space exceeded");
+      assertThat(green.run("put", "green/b", "3")).isEqualTo("OK\n");
 
       store.patch("{\"spec\":{\"replicas\":5}}");
       store.awaitSettled(5);
@@ -65,6 +76,10 @@ class UsersTest {
       assertThat(etcdctl.with(NAME + "-root").run("user", "list"))
           .contains("blue")
           .doesNotContain("green");
+      store.awaitSettled(5);
+      assertThat(etcdctl.with(NAME + "-user-blue").run("put", "blue/b", "4"))
+          .as("the patch also removed the limits")
+          .isEqualTo("OK\n");
     }
   }
 

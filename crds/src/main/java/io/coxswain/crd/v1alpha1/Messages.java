@@ -68,6 +68,12 @@ public final class Messages {
   public static final String PERMISSION_KEYS =
       "a permission must set exactly one of prefix and key, such as prefix: app/ for all keys under"
           + " app/, prefix: '' for all keys, or key: leader for a single key";
+  public static final String LIMITS_NEED_PREFIX =
+      "limits.bytes and limits.keys apply to the prefixes that a user's permissions let it write,"
+          + " and this user has none: add a permission such as prefix: app/, or remove these two"
+          + " limits";
+  public static final String PREFIX_LIMITS_PREFIX =
+      "an entry of prefixLimits must set prefix, such as prefix: /registry/events/";
   public static final String TASK_ACT =
       "set exactly one of moveLeader, restart, replaceMember, recoverQuorum, restore and"
           + " finishImport; use {} if it needs no settings, such as restart: {}";

@@ -16,10 +16,19 @@ import org.jspecify.annotations.Nullable;
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @ValidationRule(value = "self.name != 'root'", message = Messages.USER_ROOT, fieldPath = ".name")
+@ValidationRule(
+    value =
+        "!has(self.limits) || !(has(self.limits.bytes) || has(self.limits.keys))"
+            + " || (has(self.permissions) && self.permissions.exists(p,"
+            + " has(p.prefix) && (!has(p.access) || p.access != 'Read')))",
+    message = Messages.LIMITS_NEED_PREFIX,
+    fieldPath = ".limits")
 public record UserSpec(
     @JsonPropertyDescription("User name.")
         @Required
-        @Size(min = 1, max = 40) @Pattern("^[a-z0-9]([-a-z0-9]*[a-z0-9])?$") String name,
+        @Size(min = 1, max = 40)
+        @Pattern("^[a-z0-9]([-a-z0-9]*[a-z0-9])?$")
+        String name,
     @JsonPropertyDescription(
             "Authentication method. Certificate: the client certificate in the user's Secret"
                 + " identifies the user. Password: the Secret also holds username and password, for"
@@ -29,12 +38,27 @@ public record UserSpec(
     @JsonPropertyDescription("Whether the user has etcd's root role, which grants full access.")
         @Nullable Boolean root,
     @JsonPropertyDescription("The keys that the user may read or write. Default: none.")
-        @Size(max = 32) @Nullable List<PermissionSpec> permissions) {
+        @Size(max = 32)
+        @Nullable List<PermissionSpec> permissions,
+    @JsonPropertyDescription(
+            "Resource limits and scheduling weight of the user; {} only measures its usage."
+                + " Requires feature level 2. Changes apply without a restart. See"
+                + " docs/tenants.md.")
+        @Nullable LimitsSpec limits) {
   /// etcd's name of the user, and of the role, that may do everything.
   public static final String ROOT = "root";
 
   /// The user for people who look after the cluster.
   static final UserSpec ADMINISTRATOR = new UserSpec(ROOT, Login.PASSWORD, true, null);
+
+  /// A user without limits.
+  public UserSpec(
+      String name,
+      @Nullable Login login,
+      @Nullable Boolean root,
+      @Nullable List<PermissionSpec> permissions) {
+    this(name, login, root, permissions, null);
+  }
 
   /// How a user proves who it is.
   public enum Login {
@@ -61,8 +85,10 @@ public record UserSpec(
   public record PermissionSpec(
       @JsonPropertyDescription(
               "Grants access to all keys with this prefix. An empty prefix ('') matches all keys.")
-          @Size(max = 1024) @Nullable String prefix,
-      @JsonPropertyDescription("Grants access to this single key.") @Size(min = 1, max = 1024) @Nullable String key,
+          @Size(max = 1024)
+          @Nullable String prefix,
+      @JsonPropertyDescription("Grants access to this single key.") @Size(min = 1, max = 1024)
+          @Nullable String key,
       @JsonPropertyDescription("The access to grant. Default: ReadWrite.") @Default("ReadWrite")
           @Nullable Access access) {
     /// What may be done, with the schema's default filled in.

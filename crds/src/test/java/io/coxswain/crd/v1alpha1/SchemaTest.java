@@ -114,6 +114,17 @@ class SchemaTest {
   }
 
   @Test
+  void aByteLimitIsAPositiveSize() {
+    JSONSchemaProps entries = child(child(child(root(CLUSTER), "spec"), "store"), "prefixLimits");
+    String pattern = child(entries.getItems().getSchema(), "bytes").getPattern();
+
+    assertThat(List.of("200Mi", "1.5Gi", "0.5Gi", "500M", "1k", "1000"))
+        .allMatch(size -> size.matches(pattern));
+    assertThat(List.of("", "0", "0.0Gi", "-1Mi", "200m", "200MB", "1K"))
+        .noneMatch(size -> size.matches(pattern));
+  }
+
+  @Test
   void conditionsAndMembersMergeByKey() {
     JSONSchemaProps status = child(root(CLUSTER), "status");
     assertThat(child(status, "conditions").getXKubernetesListType()).isEqualTo("map");

@@ -100,6 +100,8 @@ final class StepRunner {
                 leader -> store(view).setTimingPolicy(leader, policy),
                 _ -> new Outcome.Done());
         case Step.ChangeUsers(var task) -> changeUsers(view, task);
+        case Step.ChangeLimits(var change) ->
+            atLeader(view, leader -> store(view).change(leader, change), _ -> new Outcome.Done());
         case Step.ConfigureSpace(String pod, var settings) ->
             at(
                 view,
@@ -143,6 +145,7 @@ final class StepRunner {
           Step.GrowVolume _,
           Step.ChangePeerUrl _,
           Step.ChangeUsers _,
+          Step.ChangeLimits _,
           Step.SetTimingPolicy _,
           Step.ConfigureSpace _ ->
           Optional.empty();

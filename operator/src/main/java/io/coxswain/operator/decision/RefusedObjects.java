@@ -79,6 +79,7 @@ public record RefusedObjects(Map<ObjectView.Key, String> words) {
           Step.DeleteRestorePod _,
           Step.OrderSwitch _,
           Step.ChangeUsers _,
+          Step.ChangeLimits _,
           Step.SetVersion _,
           Step.RaiseFeatureLevel _,
           Step.UpdateTemplate _,

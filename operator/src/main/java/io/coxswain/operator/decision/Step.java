@@ -7,6 +7,7 @@ import io.coxswain.crd.v1alpha1.VersionStatus;
 import io.coxswain.operator.backup.RestoreSource;
 import io.coxswain.operator.storeclient.MemberId;
 import io.coxswain.operator.storeclient.SpaceSettings;
+import io.coxswain.operator.storeclient.TenantChange;
 import io.coxswain.operator.storeclient.Tuning;
 import io.coxswain.operator.user.UserPlan;
 import io.coxswain.operator.view.PodView;
@@ -105,6 +106,9 @@ public sealed interface Step {
   /// Change the users and roles of the store.
   record ChangeUsers(UserPlan.Task task) implements Step {}
 
+  /// Set or remove the limits of one tenant.
+  record ChangeLimits(TenantChange change) implements Step {}
+
   /// Tell a member what it may hold.
   record ConfigureSpace(String pod, SpaceSettings settings) implements Step {}
 
@@ -159,6 +163,7 @@ public sealed interface Step {
           case SetTiming(long _, Timing timing) -> timing.toString();
           case SetTimingPolicy(var policy) -> policy.toString();
           case ChangeUsers(UserPlan.Task task) -> task.user().orElse("");
+          case ChangeLimits(TenantChange change) -> change.name();
           case ConfigureSpace(String pod, SpaceSettings _) -> pod;
           case DeleteVolume(VolumeView volume) -> volume.name();
           case AdoptVolume(VolumeView volume) -> volume.name();

@@ -116,6 +116,16 @@ public enum Reason {
       Where.PROGRESSING_AND_AUTH,
       "A user in spec.auth.users already exists in the store and was not created by the operator.",
       "Delete the user (etcdctl user delete NAME), or choose another name."),
+  CHANGING_LIMITS(Where.PROGRESSING, "Limits of users or prefixes are being changed.", "Wait."),
+  LIMITS_CONFLICT(
+      Where.PROGRESSING_AND_SPEC,
+      "Two tenants have the same prefix or user. The named entries keep their previous limits, and"
+          + " all other work continues.",
+      "Remove one of the two. See docs/tenants.md."),
+  LIMITS_PENDING(
+      Where.SPEC,
+      "The spec is valid, but its limits wait for feature level 2 or for the end of an import.",
+      "Finish the upgrade or the import. The operator then applies the limits."),
   CONFIGURING(
       Where.PROGRESSING, "A member's quota and compaction settings are being updated.", "Wait."),
   WAITING_FOR_HEALTH(

@@ -6,6 +6,7 @@ import io.coxswain.operator.storeclient.Endpoint;
 import io.coxswain.operator.storeclient.MemberReport;
 import io.coxswain.operator.storeclient.ReadProof;
 import io.coxswain.operator.storeclient.StoreAdmin;
+import io.coxswain.operator.storeclient.Tenant;
 import io.coxswain.operator.view.ClusterMemory;
 import io.coxswain.operator.view.LeaderView;
 import io.coxswain.operator.view.PodView;
@@ -130,7 +131,8 @@ public final class MemberPoll {
               entry.getKey(),
               report,
               proven,
-              proven ? auth(report, endpoint, known) : Optional.empty());
+              proven ? auth(report, endpoint, known) : Optional.empty(),
+              proven ? tenants(report, endpoint) : Optional.empty());
         });
   }
 
@@ -147,6 +149,13 @@ public final class MemberPoll {
             .or(() ->
                 now.flatMap(_ -> endpoint)
                     .flatMap(member -> following(report).auth(member).answer()));
+  }
+
+  /// A cluster without limits is not asked.
+  private Optional<List<Tenant>> tenants(MemberReport report, Optional<Endpoint> endpoint) {
+    return report.hasTenants()
+        ? endpoint.flatMap(member -> following(report).tenants(member).answer())
+        : Optional.of(List.of());
   }
 
   private StoreAdmin following(MemberReport report) {

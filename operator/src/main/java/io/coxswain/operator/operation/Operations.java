@@ -137,6 +137,7 @@ public final class Operations {
           Step.DeleteRestorePod _,
           Step.OrderSwitch _,
           Step.ChangeUsers _,
+          Step.ChangeLimits _,
           Step.CreateStatefulSet _,
           Step.DeleteStatefulSet _,
           Step.OrphanPods _,

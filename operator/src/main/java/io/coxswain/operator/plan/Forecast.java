@@ -87,6 +87,8 @@ public final class Forecast {
       case ScaleByOne _ when spelledOut -> scaling();
       case ManageUsers _ when spelledOut && said.isPresent() ->
           other("create, update or delete users and their Secrets to match spec.auth", "");
+      case ManageLimits _ when said.filter(Decision.Act.class::isInstance).isPresent() ->
+          other("set or remove the limits of users and prefixes, without a restart", "");
       case RaiseFeatureLevel _ ->
           FeatureLevelSoak.due(view)
               .ifPresent(level ->

@@ -45,6 +45,7 @@ public final class Planner {
           new ConfigureSpace(),
           new RaiseFeatureLevel(),
           new AwaitSwitch(),
+          new ManageLimits(),
           new ReportInvalidSchedule());
 
   private final PlanSettings settings;

@@ -3,6 +3,7 @@ package io.coxswain.operator.status;
 import io.coxswain.operator.backup.BackupSchedule;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.event.Reason;
+import io.coxswain.operator.tenant.TenantPlan;
 import java.util.Optional;
 
 /// `SpecAccepted`: can the spec be carried out at all?
@@ -22,8 +23,12 @@ final class SpecAcceptedCheck implements ConditionCheck {
       return Finding.no(Reason.SPEC_INVALID, schedule.get());
     }
     return input.decision() instanceof Decision.Blocked(Reason reason, String message)
-            && (reason == Reason.NAME_TAKEN || reason == Reason.VERSION_REFUSED)
+            && (reason == Reason.NAME_TAKEN
+                || reason == Reason.VERSION_REFUSED
+                || reason == Reason.LIMITS_CONFLICT)
         ? Finding.no(reason, message)
-        : Finding.yes(Reason.SPEC_ACCEPTED, "the spec is valid");
+        : TenantPlan.postponed(input.view())
+            .map(why -> Finding.yes(Reason.LIMITS_PENDING, why))
+            .orElseGet(() -> Finding.yes(Reason.SPEC_ACCEPTED, "the spec is valid"));
   }
 }

@@ -54,7 +54,8 @@ final class Summary {
           Reason.BACKUP_FAILING,
           Reason.BACKUP_AGENT_DOWN,
           Reason.QUORUM_RECOVERED,
-          Reason.RESTORED);
+          Reason.RESTORED,
+          Reason.LIMITS_PENDING);
 
   /// Kubernetes gives a silent node this long too. Flux fails a rollout as soon as it sees `Stalled`.
   private static final Duration SELF_HEALING_MAX = Duration.ofMinutes(5);
@@ -72,6 +73,7 @@ final class Summary {
           Reason.BOOTSTRAPPING,
           Reason.CONFIGURING,
           Reason.CHANGING_USERS,
+          Reason.CHANGING_LIMITS,
           Reason.RESTORING,
           Reason.OBJECTS_REFUSED);
 

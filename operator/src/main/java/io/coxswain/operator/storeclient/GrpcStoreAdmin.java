@@ -2,8 +2,10 @@ package io.coxswain.operator.storeclient;
 
 import com.google.protobuf.Message;
 import io.coxswain.api.admin.AdminGrpc;
+import io.coxswain.api.admin.DeleteTenantRequest;
 import io.coxswain.api.admin.DescribeAuthRequest;
 import io.coxswain.api.admin.DescribeRequest;
+import io.coxswain.api.admin.ListTenantsRequest;
 import io.coxswain.api.admin.RaiseFeatureLevelRequest;
 import io.coxswain.api.admin.TransferLeadershipRequest;
 import io.coxswain.api.etcd.KVGrpc;
@@ -168,6 +170,38 @@ public final class GrpcStoreAdmin implements StoreAdmin {
   public Answer<AuthChange> change(Endpoint member, AuthChange change) {
     return ask(() -> {
       var _ = once(member, AuthWire.call(change));
+      return change;
+    });
+  }
+
+  @Override
+  public Answer<List<Tenant>> tenants(Endpoint member) {
+    return ask(() ->
+        TenantWire.tenants(
+            call(
+                member,
+                deadlines.query(),
+                AdminGrpc.getListTenantsMethod(),
+                ListTenantsRequest.getDefaultInstance())));
+  }
+
+  @Override
+  public Answer<TenantChange> change(Endpoint member, TenantChange change) {
+    return ask(() -> {
+      switch (change) {
+        case TenantChange.Put(Tenant tenant) ->
+            call(
+                member,
+                deadlines.change(),
+                AdminGrpc.getPutTenantMethod(),
+                TenantWire.request(tenant));
+        case TenantChange.Delete(String name) ->
+            call(
+                member,
+                deadlines.change(),
+                AdminGrpc.getDeleteTenantMethod(),
+                DeleteTenantRequest.newBuilder().setName(name).build());
+      }
       return change;
     });
   }

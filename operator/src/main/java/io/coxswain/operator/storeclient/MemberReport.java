@@ -20,6 +20,7 @@ import java.util.Optional;
 /// @param membership the member list it has applied
 /// @param space how much it holds; empty: its version does not say
 /// @param auth by which one hears of changed users and roles; empty: its version does not say
+/// @param hasTenants whether the cluster has any limits
 /// @param plaintextClients addresses of those that came without TLS of late, although it takes TLS as well
 public record MemberReport(
     MemberId clusterId,
@@ -36,6 +37,7 @@ public record MemberReport(
     Membership membership,
     Optional<Space> space,
     Optional<AuthState.Summary> auth,
+    boolean hasTenants,
     List<String> plaintextClients) {
   public MemberReport {
     links = List.copyOf(links);

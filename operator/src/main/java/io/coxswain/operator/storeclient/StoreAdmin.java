@@ -1,6 +1,7 @@
 package io.coxswain.operator.storeclient;
 
 import io.coxswain.tempo.Timing;
+import java.util.List;
 import java.util.function.Consumer;
 
 /// The calls the operator makes to store members. Each blocks until its own deadline at most.
@@ -51,6 +52,12 @@ public interface StoreAdmin extends AutoCloseable {
 
   /// Changes users or roles. Answers what was changed; after [Answer.Unreachable] it may have happened.
   Answer<AuthChange> change(Endpoint member, AuthChange change);
+
+  /// All tenants.
+  Answer<List<Tenant>> tenants(Endpoint member);
+
+  /// Changes a tenant, and returns the change. After [Answer.Unreachable] it may have been applied.
+  Answer<TenantChange> change(Endpoint member, TenantChange change);
 
   @Override
   void close();

@@ -65,6 +65,7 @@ final class Wire {
         membership(response.getMembership()),
         response.hasSpace() ? Optional.of(space(response.getSpace())) : Optional.empty(),
         response.hasAuth() ? Optional.of(AuthWire.summary(response.getAuth())) : Optional.empty(),
+        response.getTenants() > 0,
         response.getPlaintextClientsList());
   }
 

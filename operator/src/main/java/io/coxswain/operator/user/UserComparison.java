@@ -161,7 +161,7 @@ final class UserComparison {
     List<String> roles = user.mayDoEverything() ? List.of(role, UserSpec.ROOT) : List.of(role);
     setRoles(login.username(), roles, changes);
     boolean replaced = !view.now().isBefore(login.since().plus(GRACE));
-    usernames(user.name())
+    usernames(store, user.name())
         .filter(earlier -> !earlier.equals(login.username()))
         .forEach(earlier -> {
           if (replaced) {
@@ -218,7 +218,7 @@ final class UserComparison {
   }
 
   /// What a user of the spec is, or was, called in the store.
-  private Stream<String> usernames(String user) {
+  static Stream<String> usernames(AuthState store, String user) {
     return store.users().entrySet().stream()
         .filter(entry -> entry.getValue().roles().contains(OURS + user))
         .map(Map.Entry::getKey)
@@ -228,7 +228,7 @@ final class UserComparison {
 
   private void remove(String user) {
     List<AuthChange> changes = new ArrayList<>();
-    usernames(user).forEach(name -> changes.add(new AuthChange.DeleteUser(name)));
+    usernames(store, user).forEach(name -> changes.add(new AuthChange.DeleteUser(name)));
     AuthState.User operator = store.users().get(UserSpec.ROOT);
     if (user.equals(UserSpec.ROOT)
         && operator != null

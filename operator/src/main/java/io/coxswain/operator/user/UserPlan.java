@@ -36,6 +36,11 @@ public record UserPlan(List<Task> tasks, List<String> taken, List<String> awaite
     return view.confirmedLeader().flatMap(LeaderView::auth).map(store -> of(view, store));
   }
 
+  /// The names that a user of the spec has in the store: several while its password is rotated.
+  public static List<String> usernames(AuthState store, String user) {
+    return UserComparison.usernames(store, user).toList();
+  }
+
   /// @param store the users and roles that it has, or had
   public static UserPlan of(ClusterView view, AuthState store) {
     return new UserComparison(view, store).plan();

@@ -128,6 +128,8 @@ public final class HostileKubernetes implements LongConsumer {
       require(
           cluster.users.fit(cluster.spec()),
           "the users are not those of the spec: " + cluster.users);
+      require(
+          cluster.tenants.fitTheSpec(), "the limits are not those of the spec: " + cluster.tenants);
       require(cluster.users.knowThePasswordsIn(cluster), "a Secret has a wrong password");
     }
 

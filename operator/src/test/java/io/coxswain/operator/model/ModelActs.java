@@ -118,6 +118,7 @@ public final class ModelActs {
       case Step.SetTiming set -> retime(set);
       case Step.SetTimingPolicy(var policy) -> cluster.tuning.set(policy);
       case Step.ChangeUsers(var task) -> cluster.users.carryOut(task, cluster);
+      case Step.ChangeLimits(var change) -> cluster.tenants.carryOut(change);
       case Step.ConfigureSpace(String pod, var settings) -> configure(pod, settings);
       case Step.DeleteVolume(VolumeView volume) -> volumes.delete(volume);
       case Step.AdoptVolume(VolumeView volume) -> volumes.adopt(volume, fresh);

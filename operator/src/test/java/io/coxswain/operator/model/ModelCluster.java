@@ -137,6 +137,7 @@ public final class ModelCluster {
   public final SortedMap<String, SecretView> secrets = new TreeMap<>();
 
   public final ModelUsers users = new ModelUsers();
+  public final ModelTenants tenants = new ModelTenants(this);
 
   /// An annotation of the user's.
   public Optional<String> restart = Optional.empty();

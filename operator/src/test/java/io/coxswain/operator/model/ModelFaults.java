@@ -135,9 +135,7 @@ final class ModelFaults {
             ? null
             : new AuthSpec(
                 random.nextBoolean(),
-                Stream.of(ModelUsers.APP, ModelUsers.HUMAN)
-                    .filter(_ -> random.nextBoolean())
-                    .toList());
+                ModelUsers.LIMITED.stream().filter(_ -> random.nextBoolean()).toList());
     return "spec.auth=" + cluster.auth;
   }
 

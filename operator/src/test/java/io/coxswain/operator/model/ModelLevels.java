@@ -92,6 +92,7 @@ public final class ModelLevels {
   void work() {
     if (cluster.members.isEmpty()) {
       level = 1;
+      cluster.tenants.stored.clear();
       bootstrapping = true;
       known = false;
     } else if (bootstrapping

@@ -77,8 +77,8 @@ public final class ModelLife {
           },
           cluster -> cluster.tls = new TlsSpec(true, null, null, null, null, null),
           cluster -> cluster.tls = TlsSpec.STANDARD,
-          cluster -> cluster.auth = new AuthSpec(true, List.of(ModelUsers.APP, ModelUsers.HUMAN)),
-          cluster -> cluster.auth = new AuthSpec(true, List.of(ModelUsers.APP)),
+          cluster -> cluster.auth = new AuthSpec(true, ModelUsers.LIMITED),
+          cluster -> cluster.auth = new AuthSpec(true, ModelUsers.LIMITED.subList(0, 1)),
           cluster -> cluster.storageClass = "fast",
           cluster -> cluster.replicas = 3);
 
@@ -151,7 +151,7 @@ public final class ModelLife {
 
   /// What the cluster has become.
   String end() {
-    return "members %s, pods %s, volumes %s of %s bytes, timing %d/%d, budget %d, list %s, born as %s, %s, users %s, feature level %d"
+    return "members %s, pods %s, volumes %s of %s bytes, timing %d/%d, budget %d, list %s, born as %s, %s, users %s, tenants %s, feature level %d"
         .formatted(
             cluster.members.stream().map(ModelLife::text).toList(),
             cluster.podReady,
@@ -165,6 +165,7 @@ public final class ModelLife {
             cluster.genesis,
             cluster.status.genesis(),
             cluster.users,
+            cluster.tenants,
             cluster.levels.level);
   }
 

@@ -1,5 +1,6 @@
 package io.coxswain.operator.model;
 
+import io.coxswain.crd.v1alpha1.LimitsSpec;
 import io.coxswain.crd.v1alpha1.StoreClusterSpec;
 import io.coxswain.crd.v1alpha1.UserSpec;
 import io.coxswain.operator.status.Outcome;
@@ -33,11 +34,21 @@ public final class ModelUsers {
           null,
           List.of(new UserSpec.PermissionSpec(null, "a", UserSpec.Access.READ)));
 
+  /// The same two users with limits.
+  static final List<UserSpec> LIMITED =
+      List.of(
+          limited(APP, new LimitsSpec("1Mi", null, null, null, 2, null)),
+          limited(HUMAN, new LimitsSpec(null, null, null, 10L, null, null)));
+
   private final Map<String, User> users = new HashMap<>();
   private final Map<String, List<Permission>> roles = new HashMap<>();
   private final Map<String, String> passwords = new HashMap<>();
   private boolean enabled;
   private long revision = 1;
+
+  public static UserSpec limited(UserSpec user, LimitsSpec limits) {
+    return new UserSpec(user.name(), user.login(), user.root(), user.permissions(), limits);
+  }
 
   /// All of them now.
   public AuthState state() {

@@ -136,7 +136,8 @@ public final class ModelViews {
                         member.pod,
                         report,
                         cluster.leaderConfirmed && cluster.hasQuorum(),
-                        Optional.of(cluster.users.state()))));
+                        Optional.of(cluster.users.state()),
+                        cluster.tenants.list())));
   }
 
   private static MemberReport report(ModelCluster cluster, ModelMember self) {
@@ -180,6 +181,7 @@ public final class ModelViews {
                     .toList(),
                 cluster.corruptAlarms)),
         Optional.of(cluster.users.state().summary()),
+        !cluster.tenants.stored.isEmpty(),
         self.plaintextClients);
   }
 

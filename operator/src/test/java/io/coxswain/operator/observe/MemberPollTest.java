@@ -16,7 +16,10 @@ import io.coxswain.operator.storeclient.MembershipChange;
 import io.coxswain.operator.storeclient.ReadProof;
 import io.coxswain.operator.storeclient.SpaceSettings;
 import io.coxswain.operator.storeclient.StoreAdmin;
+import io.coxswain.operator.storeclient.Tenant;
+import io.coxswain.operator.storeclient.TenantChange;
 import io.coxswain.operator.storeclient.Tuning;
+import io.coxswain.operator.view.ClusterView;
 import io.coxswain.operator.view.PodView;
 import io.coxswain.operator.view.StoreAccess;
 import io.coxswain.operator.view.TemplateMark;
@@ -24,6 +27,7 @@ import io.coxswain.tempo.Timing;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -67,6 +71,33 @@ class MemberPollTest {
 
       assertThat(answers.get("config-1")).isEqualTo(new Answer.Unreachable<>("too late"));
     }
+  }
+
+  @Test
+  void tenantsAreListedOnlyIfThereAreAnyAndAreUnknownIfThatFails() {
+    ModelCluster cluster = ModelCluster.atRest(1);
+    assertThat(polledTenants(cluster)).contains(List.of());
+
+    cluster.tenants.stored.put(
+        "a", new Tenant("a", Set.of(), Set.of("a/"), new Tenant.Limits(0, 1, 0, 0, 1, false)));
+    assertThat(polledTenants(cluster)).isEmpty();
+  }
+
+  private static Optional<List<Tenant>> polledTenants(ModelCluster cluster) {
+    ClusterView view = ModelViews.of(cluster);
+    Members members =
+        new Members(
+            view.answers().firstEntry().getValue(),
+            new CountDownLatch(0),
+            MemberDeadlines.IN_CLUSTER);
+    return new MemberPoll(members, Runnable::run)
+        .leader(
+            view.answers(),
+            view.pods(),
+            new MemberPoll.Known(Optional.empty(), Optional.empty()),
+            StoreAccess.PLAINTEXT)
+        .orElseThrow()
+        .tenants();
   }
 
   private static Answer<MemberReport> leadersReport() {
@@ -115,6 +146,17 @@ class MemberPollTest {
 
     @Override
     public Answer<ReadProof> confirm(Endpoint member) {
+      MemberReport report = first.answer().orElseThrow();
+      return new Answer.Answered<>(new ReadProof(report.memberId(), report.raft().term()));
+    }
+
+    @Override
+    public Answer<List<Tenant>> tenants(Endpoint member) {
+      return new Answer.Unreachable<>("timed out");
+    }
+
+    @Override
+    public Answer<TenantChange> change(Endpoint member, TenantChange change) {
       return new Answer.NotAsked<>("not of interest here");
     }
 

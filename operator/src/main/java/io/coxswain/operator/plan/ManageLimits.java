@@ -1,0 +1,44 @@
+package io.coxswain.operator.plan;
+
+import io.coxswain.operator.decision.Decision;
+import io.coxswain.operator.decision.Refusals;
+import io.coxswain.operator.decision.Rule;
+import io.coxswain.operator.decision.Situation;
+import io.coxswain.operator.decision.Step;
+import io.coxswain.operator.event.Reason;
+import io.coxswain.operator.tenant.TenantPlan;
+import io.coxswain.operator.view.ClusterView;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.Optional;
+
+/// Sets, changes and removes the limits of the spec, one tenant at a time. It comes after all repairs and updates, so it never delays them.
+/// While the cluster cannot have limits yet it decides nothing, and `SpecAccepted` explains why.
+final class ManageLimits implements Rule {
+  private static final Duration RECHECK = Duration.ofSeconds(2);
+
+  @Override
+  public Optional<Decision> consider(Situation situation) {
+    ClusterView view = situation.view();
+    if (view.confirmedLeader().isEmpty() || TenantPlan.postponed(view).isPresent()) {
+      return Optional.empty();
+    }
+    Optional<TenantPlan> plan = TenantPlan.of(view);
+    if (plan.isEmpty() && TenantPlan.isRequested(view)) {
+      return Optional.of(
+          new Decision.Wait(
+              Reason.WAITING_FOR_STORE,
+              "the limits are unknown because the leader did not list its tenants and users",
+              RECHECK));
+    }
+    return plan.stream()
+        .flatMap(found -> found.changes().stream())
+        .map(Step.ChangeLimits::new)
+        .min(Comparator.comparing(step -> Refusals.rests(view, step)))
+        .<Decision>map(step ->
+            new Decision.Act(step, Reason.CHANGING_LIMITS, TenantPlan.describe(step.change())))
+        .or(() ->
+            plan.flatMap(TenantPlan::problem)
+                .map(problem -> new Decision.Blocked(Reason.LIMITS_CONFLICT, problem)));
+  }
+}

@@ -1,0 +1,97 @@
+package io.coxswain.operator.tenant;
+
+import io.coxswain.operator.storeclient.Tenant;
+import io.coxswain.operator.storeclient.TenantChange;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/// Finds the changes that lead from the stored tenants to the wanted ones, although two tenants can never have the same prefix or user.
+final class TenantComparison {
+  private final List<Tenant> wanted;
+  private final List<Tenant> stored;
+
+  /// For each wanted tenant that cannot be applied, the name of the tenant that prevents it.
+  private final SortedMap<String, String> conflicts = new TreeMap<>();
+
+  TenantComparison(List<Tenant> wanted, List<Tenant> stored) {
+    this.wanted = wanted;
+    this.stored = stored;
+  }
+
+  TenantPlan plan() {
+    findConflicts();
+    List<TenantChange> changes = new ArrayList<>();
+    stored.stream()
+        .filter(tenant -> tenant.isManaged() && wantedAs(tenant).isEmpty())
+        .forEach(tenant -> changes.add(new TenantChange.Delete(tenant.name())));
+    List<Tenant> outdated =
+        wanted.stream().filter(tenant -> isApplicable(tenant) && !stored.contains(tenant)).toList();
+    outdated.stream()
+        .filter(tenant -> stored.stream().noneMatch(tenant::conflictsWith))
+        .forEach(tenant -> changes.add(new TenantChange.Put(tenant)));
+    if (changes.isEmpty()) {
+      // Tenants that swap prefixes wait for each other, so one is deleted and then created again.
+      stored.stream()
+          .filter(tenant -> outdated.stream().anyMatch(tenant::conflictsWith))
+          .findFirst()
+          .ifPresent(tenant -> changes.add(new TenantChange.Delete(tenant.name())));
+    }
+    return new TenantPlan(
+        changes, conflicts.entrySet().stream().map(TenantComparison::describe).toList());
+  }
+
+  /// Repeats, because a tenant in conflict keeps its stored prefixes, which another one may want.
+  private void findConflicts() {
+    int before;
+    do {
+      before = conflicts.size();
+      List<Tenant> rivals =
+          Stream.concat(stored.stream().filter(this::stays), wanted.stream()).toList();
+      for (Tenant tenant : wanted) {
+        if (!holdsItsPrefixes(tenant)) {
+          rivals.stream()
+              .filter(tenant::conflictsWith)
+              .findFirst()
+              .ifPresent(rival -> conflicts.putIfAbsent(tenant.name(), rival.name()));
+        }
+      }
+    } while (conflicts.size() > before);
+  }
+
+  /// Such a tenant's limits can still be changed while a later entry asks for the same prefix.
+  private boolean holdsItsPrefixes(Tenant tenant) {
+    return stored.stream()
+            .anyMatch(own ->
+                own.name().equals(tenant.name()) && own.prefixes().containsAll(tenant.prefixes()))
+        && stored.stream().noneMatch(tenant::conflictsWith);
+  }
+
+  private boolean stays(Tenant present) {
+    return !present.isManaged()
+        || wantedAs(present).filter(tenant -> !isApplicable(tenant)).isPresent();
+  }
+
+  private boolean isApplicable(Tenant tenant) {
+    return !conflicts.containsKey(tenant.name()) && !WantedTenants.awaitsUser(tenant);
+  }
+
+  private Optional<Tenant> wantedAs(Tenant present) {
+    return wanted.stream().filter(tenant -> tenant.name().equals(present.name())).findFirst();
+  }
+
+  /// Omits the prefix, because support bundles contain the status and must not contain keys.
+  private static String describe(Map.Entry<String, String> conflict) {
+    String entry = WantedTenants.describe(conflict.getKey());
+    String rival = conflict.getValue();
+    return rival.startsWith(Tenant.MANAGED)
+        ? "the limits of %s are not applied because %s has limits on the same prefix: limit the bytes and keys of a shared prefix only once, in spec.store.prefixLimits"
+            .formatted(entry, WantedTenants.describe(rival))
+        : "the limits of %s are not applied because the tenant %s, which was set manually, has the same prefix or user: remove it (coxswain limits --remove %s), or change the spec"
+            .formatted(entry, rival, rival);
+  }
+}

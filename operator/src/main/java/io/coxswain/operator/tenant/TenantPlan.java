@@ -1,0 +1,76 @@
+package io.coxswain.operator.tenant;
+
+import io.coxswain.operator.assess.FeatureLevels;
+import io.coxswain.operator.backup.Imports;
+import io.coxswain.operator.storeclient.Tenant;
+import io.coxswain.operator.storeclient.TenantChange;
+import io.coxswain.operator.view.ClusterView;
+import io.coxswain.operator.view.LeaderView;
+import java.util.List;
+import java.util.Optional;
+
+/// The difference between the limits in the spec and those in the store.
+///
+/// @param changes the store accepts each of them now, in any order; more may follow
+/// @param conflicts why entries of the spec cannot be applied
+public record TenantPlan(List<TenantChange> changes, List<String> conflicts) {
+  public TenantPlan {
+    changes = List.copyOf(changes);
+    conflicts = List.copyOf(conflicts);
+  }
+
+  /// Empty if the store's tenants or users are unknown.
+  public static Optional<TenantPlan> of(ClusterView view) {
+    Optional<LeaderView> leader = view.confirmedLeader();
+    return leader
+        .flatMap(LeaderView::tenants)
+        .flatMap(stored -> {
+          List<Tenant> manual = stored.stream().filter(tenant -> !tenant.isManaged()).toList();
+          return leader
+              .flatMap(LeaderView::auth)
+              .map(auth ->
+                  new TenantComparison(WantedTenants.of(view.spec(), auth, manual), stored).plan());
+        });
+  }
+
+  /// Whether the spec sets any limits.
+  public static boolean isRequested(ClusterView view) {
+    return WantedTenants.anyIn(view.spec());
+  }
+
+  /// Why the cluster cannot have the spec's limits yet; empty if it can, or if the spec has none.
+  public static Optional<String> postponed(ClusterView view) {
+    if (!isRequested(view)) {
+      return Optional.empty();
+    }
+    if (Imports.isFollowing(view)) {
+      return Optional.of(
+          "the limits are not in force yet: they are applied after the switchover from etcd");
+    }
+    boolean tooOld =
+        FeatureLevels.supported(view).filter(level -> level < Tenant.FEATURE_LEVEL).isPresent();
+    return FeatureLevels.inForce(view)
+        .filter(level -> level < Tenant.FEATURE_LEVEL)
+        .map(_ ->
+            "the limits are not in force yet because they need feature level %d: %s"
+                .formatted(
+                    Tenant.FEATURE_LEVEL,
+                    tooOld
+                        ? "upgrade all members to version 0.3 or later with spec.version"
+                        : "status.version.featureLevel says when the level is raised, which"
+                            + " spec.update.featureLevelSoak controls"));
+  }
+
+  /// All conflicts in one message; empty if there are none.
+  public Optional<String> problem() {
+    return conflicts.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", conflicts));
+  }
+
+  /// A change in the terms of the spec.
+  public static String describe(TenantChange change) {
+    return "%s the limits of %s"
+        .formatted(
+            change instanceof TenantChange.Put ? "setting" : "removing",
+            WantedTenants.describe(change.name()));
+  }
+}
