@@ -26,6 +26,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
       DiagnoseCommand.class,
       TimingCommand.class,
       TopCommand.class,
+      LimitsCommand.class,
       PlanCommand.class,
       ConnectCommand.class,
       MoveLeaderCommand.class,

@@ -24,8 +24,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "top",
     description =
-        "Show the busiest key prefixes and clients, their watchers, and the largest prefixes and"
-            + " keys.")
+        "Show the busiest key prefixes and clients, their watchers, the largest prefixes and"
+            + " keys, and the usage of limits.")
 final class TopCommand extends Subcommand {
   private static final Duration MEASURE_MAX = Duration.ofMinutes(1);
 
@@ -72,7 +72,12 @@ final class TopCommand extends Subcommand {
                           MeasureKeysRequest.newBuilder().setDepth(depth).setLimit(limit).build()));
       terminal().say("Sampling requests for %d s...".formatted(seconds));
       UsageReport report =
-          UsageReport.of(sample(members, addresses), sizes, limit, withPod(cluster));
+          UsageReport.of(
+              sample(members, addresses),
+              sizes,
+              new TenantRequests(cluster, addresses).localReport(),
+              limit,
+              withPod(cluster));
       terminal().show(output.format, report, TopScreen.of(report, terminal().style()));
     }
     return 0;

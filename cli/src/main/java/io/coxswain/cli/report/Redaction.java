@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/// Takes out of Kubernetes objects where people put keys and secrets: variables, annotations, and the permissions of users.
+/// Takes out of Kubernetes objects where people put keys and secrets: variables, annotations, limited prefixes, and the permissions of users.
 final class Redaction {
   private static final String MARK = "(redacted)";
 
@@ -33,6 +33,10 @@ final class Redaction {
       if (object.has("permissions")) {
         object.put("permissions", MARK);
       }
+      object
+          .path("prefixLimits")
+          .findParents("prefix")
+          .forEach(entry -> ((ObjectNode) entry).put("prefix", MARK));
       if (object.get("annotations") instanceof ObjectNode annotations) {
         List.copyOf(annotations.properties()).stream()
             .map(Map.Entry::getKey)

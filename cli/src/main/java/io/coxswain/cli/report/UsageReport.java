@@ -26,7 +26,8 @@ public record UsageReport(
     long bytes,
     List<Size> largestPrefixes,
     List<Size> largestKeys,
-    List<String> missing) {
+    List<String> missing,
+    LimitsReport limits) {
   private static final Set<String> READS = Set.of("Range", "RangeStream", "ReadonlyTxn");
   private static final Set<String> WRITES = Set.of("Put", "DeleteRange", "Txn");
 
@@ -88,6 +89,7 @@ public record UsageReport(
   public static UsageReport of(
       List<Reply<SampleTrafficResponse>> samples,
       MeasureKeysResponse sizes,
+      LimitsReport limits,
       int limit,
       UnaryOperator<String> describe) {
     Map<String, String> users =
@@ -116,7 +118,8 @@ public record UsageReport(
         samples.stream()
             .filter(reply -> reply.answer().isEmpty())
             .map(reply -> reply.member() + ": " + reply.silence())
-            .toList());
+            .toList(),
+        limits);
   }
 
   private static List<Load> top(

@@ -30,6 +30,7 @@ public final class TopScreen {
     return traffic
         + "\n"
         + sizes
+        + LimitsScreen.section(report.limits(), style)
         + report.missing().stream()
             .map(member -> style.wrapped("Not sampled: ", Tone.WARNING, member))
             .collect(Collectors.joining());

@@ -73,6 +73,14 @@ class CoxswainTest {
           status -o xml                                    | JSON
           timing --endpoints $CLOSED                       | has the client port
           top --endpoints $CLOSED --seconds 600            | from 1 to 60
+          limits --endpoints $CLOSED                       | has the client port
+          limits --endpoints $CLOSED --max-keys 1          | --set TENANT
+          limits --endpoints $CLOSED --set a               | needs a setting
+          limits --endpoints $CLOSED --set a --remove a    | not both
+          limits --endpoints $CLOSED --set a --weight 0    | from 1 to 1000
+          limits --endpoints $CLOSED --set a --max-keys -1 | 0 for no limit
+          limits --endpoints $CLOSED --set a --max-bytes 200m | such as 200Mi
+          limits --endpoints $CLOSED --set a --max-bytes 2GB | such as 200Mi
           replace config                                   | MEMBER
           replace config config-1 --endpoints $CLOSED      | etcdctl member remove
           backup --endpoints $CLOSED                       | --to FILE

@@ -16,6 +16,7 @@ class RedactionTest {
             annotations: {kubectl.kubernetes.io/last-applied-configuration: hush, coxswain.dev/revision: kept-1}
           spec:
             auth: {users: [{name: app, permissions: [{prefix: hush/}]}]}
+            store: {prefixLimits: [{name: events, prefix: hush/}]}
             pod:
               annotations: {vault/template: hush}
               env:

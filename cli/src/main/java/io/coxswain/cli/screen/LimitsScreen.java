@@ -1,0 +1,110 @@
+package io.coxswain.cli.screen;
+
+import io.coxswain.cli.report.LimitsReport;
+import io.coxswain.cli.report.LimitsReport.Row;
+import io.coxswain.cli.report.LimitsReport.Usage;
+import io.coxswain.cli.screen.Style.Tone;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.LongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The screen of `limits`, and the table of tenants in `top`.
+public final class LimitsScreen {
+  /// The threshold of the alert `CoxswainTenantNearLimit`.
+  private static final double NEARLY_FULL = 0.8;
+
+  private LimitsScreen() {}
+
+  public static String of(LimitsReport report, Style style) {
+    String tables =
+        report.tenants().isEmpty()
+            ? "No limits are set. See docs/tenants.md.\n"
+            : definitions(report.tenants(), style) + "\n" + usage(report.tenants(), style);
+    return tables + missing(report, style);
+  }
+
+  /// Empty for a cluster without tenants.
+  static String section(LimitsReport report, Style style) {
+    return (report.tenants().isEmpty() ? "" : "\n" + usage(report.tenants(), style))
+        + missing(report, style);
+  }
+
+  private static String missing(LimitsReport report, Style style) {
+    return report.missing().stream()
+        .map(member -> style.wrapped("Limits not read: ", Tone.WARNING, member))
+        .collect(Collectors.joining());
+  }
+
+  private static String definitions(List<Row> tenants, Style style) {
+    Table table = new Table(List.of("TENANT", "WEIGHT", "USERS", "PREFIXES"));
+    for (Row tenant : tenants) {
+      table.add(
+          Tone.PLAIN,
+          List.of(
+              tenant.name(),
+              String.valueOf(tenant.weight()),
+              String.join(", ", tenant.users()),
+              tenant.prefixes().stream()
+                  .map(prefix -> prefix.isEmpty() ? "(all keys)" : prefix)
+                  .collect(Collectors.joining(", "))));
+    }
+    return table.text(style);
+  }
+
+  private static String usage(List<Row> tenants, Style style) {
+    Table table =
+        new Table(
+            List.of(
+                "TENANT",
+                "MODE",
+                "BYTES",
+                "HISTORY",
+                "KEYS",
+                "LEASES",
+                "WATCHERS",
+                "REJECTED",
+                "WOULD REJECT"));
+    tenants.stream()
+        .sorted(Comparator.comparingDouble(LimitsScreen::fullness).reversed())
+        .forEach(tenant ->
+            table.add(fullness(tenant) > NEARLY_FULL ? Tone.WARNING : Tone.PLAIN, cells(tenant)));
+    return table.fitted(style, List.of("HISTORY"));
+  }
+
+  private static List<String> cells(Row tenant) {
+    LongFunction<String> size = bytes -> Units.bytes((double) bytes);
+    boolean hasPrefixes = !tenant.prefixes().isEmpty();
+    boolean hasUsers = !tenant.users().isEmpty();
+    long wouldReject = resources(tenant).mapToLong(Usage::wouldReject).sum();
+    return List.of(
+        tenant.name(),
+        tenant.mode(),
+        hasPrefixes ? cell(tenant.bytes(), size) + (tenant.counting() ? " (counting)" : "") : "-",
+        hasPrefixes ? size.apply(tenant.historyBytes()) : "-",
+        hasPrefixes ? cell(tenant.keys(), Long::toString) : "-",
+        hasUsers ? cell(tenant.leases(), Long::toString) : "-",
+        hasUsers ? cell(tenant.watchers(), Long::toString) : "-",
+        String.valueOf(resources(tenant).mapToLong(Usage::rejected).sum()),
+        wouldReject == 0 ? "" : String.valueOf(wouldReject));
+  }
+
+  private static String cell(Usage usage, LongFunction<String> format) {
+    return format.apply(usage.used())
+        + (usage.limit() == 0 ? "" : "/" + format.apply(usage.limit()));
+  }
+
+  private static double fullness(Row tenant) {
+    return resources(tenant)
+        .filter(usage -> usage.limit() > 0)
+        .mapToDouble(usage -> (double) usage.used() / usage.limit())
+        .max()
+        .orElse(0);
+  }
+
+  private static Stream<Usage> resources(Row tenant) {
+    return Stream.of(
+        tenant.bytes(), tenant.keys(), tenant.leases(), tenant.watchers(), tenant.keyMemory());
+  }
+}
