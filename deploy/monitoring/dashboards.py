@@ -87,6 +87,21 @@ def clients():
     ]
 
 
+def tenants() -> list[list[dict[str, object]]]:
+    used = f'max by (tenant, resource) ({of("coxswain_tenant_usage")} / {of("coxswain_tenant_limit")})'
+    size = of("coxswain_tenant_usage", 'resource="bytes"')
+    return [
+        [
+            graph("Limits used", "In mode Enforce, a tenant's requests are rejected at 100 %.", "percentunit", {"{{tenant}}: {{resource}}": used}, empty="No limits"),
+            graph("Data by tenant", "Keys, values and uncompacted history under each tenant's prefixes.", "bytes", {"{{tenant}}": f"max by (tenant) ({size})"}, empty="No limits"),
+            graph("Requests over a limit", "Mode Enforce rejects these requests. Mode Observe only counts them.", "reqps", {
+                "{{tenant}}: {{resource}}, rejected": rate("coxswain_tenant_rejected_total", by="tenant, resource") + " > 0",
+                "{{tenant}}: {{resource}}, observed": rate("coxswain_tenant_would_reject_total", by="tenant, resource") + " > 0",
+            }, empty="None"),
+        ]
+    ]
+
+
 def timing():
     return [
         [
@@ -158,7 +173,7 @@ def clusters_dashboard():
         variable("namespace", 'up{job=~"coxswain-etcd/.+"}'),
         variable("storecluster", 'up{job=~"coxswain-etcd/.+", namespace="$namespace"}'),
     ]
-    sections = {"Overview": overview(), "Clients": clients(), "Timing": timing(), "Disk, network and process latency": culprits(), "Space, memory and CPU": resources(), "Backups": backups()}
+    sections = {"Overview": overview(), "Clients": clients(), "Tenants": tenants(), "Timing": timing(), "Disk, network and process latency": culprits(), "Space, memory and CPU": resources(), "Backups": backups()}
     return dashboard("coxswain-cluster", "Coxswain / StoreCluster", variables, sections)
 
 

@@ -22,6 +22,10 @@ calm:
     coxswain_memory_share_limit_bytes{share="key_index"}: 100+0x120
     coxswain_memory_share_bytes{share="caches"}: 100+0x120
     coxswain_memory_share_limit_bytes{share="caches"}: 100+0x120
+    coxswain_tenant_usage{tenant="cart", resource="bytes"}: 5000+0x120
+    coxswain_tenant_usage{tenant="cart", resource="watchers"}: 500+0x120
+    coxswain_tenant_limit{tenant="cart", resource="watchers"}: 1000+0x120
+    coxswain_tenant_rejected_total{tenant="cart", resource="watchers"}: 0+0x20 3+0x99
     coxswain_disk_free_bytes: 10000-5x120
     coxswain_client_connections: 500+0x120
     coxswain_client_connections_limit: 1000+0x120
@@ -170,6 +174,21 @@ stories:
     quiet until: 29
     by: 30
     fires: {CoxswainQuotaNearlyFull: *cluster}
+
+  - story: A tenant leaks watchers on one member
+    config-1:
+      coxswain_tenant_usage{tenant="cart", resource="watchers"}: 781+1x120
+    quiet until: 29
+    by: 30
+    fires:
+      CoxswainTenantNearLimit: &tenant {namespace: shop, storecluster: config, tenant: cart, resource: watchers}
+
+  - story: A tenant keeps exceeding its limit in short bursts
+    config-1:
+      coxswain_tenant_rejected_total{tenant="cart", resource="watchers"}: 0+0x9 1+1x110
+    quiet until: 19
+    by: 20
+    fires: {CoxswainTenantRequestsRejected: *tenant}
 
   - story: The keys grow towards their memory
     members:

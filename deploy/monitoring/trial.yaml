@@ -20,6 +20,8 @@ spec:
   replicas: 3
   storage: {size: 1Gi}
   tls: {}
+  store:
+    prefixLimits: [{name: events, prefix: events/, bytes: 10Mi}]
   pod:
     env: [{name: ETCD_METRICS, value: extensive}]
   backup:

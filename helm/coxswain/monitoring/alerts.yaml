@@ -106,6 +106,24 @@ groups:
           description: New keys are rejected at 100 %. Raise spec.pod.resources.limits.memory (effective up to about 6Gi), or delete keys.
           runbook: docs/monitoring.md#coxswainkeymemorynearlyfull
 
+      - alert: CoxswainTenantNearLimit
+        expr: max by (namespace, storecluster, tenant, resource) (coxswain_tenant_usage / coxswain_tenant_limit) > 0.8
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: Tenant {{ $labels.tenant }} of StoreCluster {{ $labels.namespace }}/{{ $labels.storecluster }} has used {{ $value | humanizePercentage }} of its limit on {{ $labels.resource }}.
+          description: In mode Enforce, its requests are rejected at 100 %. Raise the limit, or reduce the tenant's usage.
+          runbook: docs/monitoring.md#coxswaintenantnearlimit
+
+      - alert: CoxswainTenantRequestsRejected
+        expr: sum by (namespace, storecluster, tenant, resource) (rate(coxswain_tenant_rejected_total[5m])) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: StoreCluster {{ $labels.namespace }}/{{ $labels.storecluster }} rejects requests of tenant {{ $labels.tenant }}, which is out of {{ $labels.resource }}.
+          description: Raise the limit, or reduce the tenant's usage. `kubectl coxswain limits {{ $labels.storecluster }} -n {{ $labels.namespace }}` shows both.
+          runbook: docs/monitoring.md#coxswaintenantrequestsrejected
+
       - alert: CoxswainDiskFillingUp
         # The WAL of a new member grows until it is first truncated.
         expr: predict_linear(coxswain_disk_free_bytes[1h], 4 * 3600) < 0 and coxswain_disk_free_bytes offset 1h
