@@ -80,6 +80,7 @@ public final class HostileKubernetes implements LongConsumer {
       upgrades.end();
       require(world.settle(), "the operator does not come to rest");
       require(upgrades.reachesItsLevel(), "the feature level is not that of the version");
+      require(world.settle(), "the operator does not come to rest at the final feature level");
       requireNoCrime();
       requireWhatTheSpecWants();
     }
