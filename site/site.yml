@@ -32,6 +32,7 @@ nav:
       - Operations: docs/operations.md
       - Upgrade and rollback: docs/upgrade.md
       - Security: docs/security.md
+      - Tenant limits: docs/tenants.md
       - Monitoring: docs/monitoring.md
       - Backup and restore: docs/backup.md
       - Key history and prefix restore: docs/history.md

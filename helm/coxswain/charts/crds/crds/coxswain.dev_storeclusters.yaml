@@ -84,8 +84,8 @@ spec:
                       properties:
                         limits:
                           description: "Resource limits and scheduling weight of the\
-                            \ user; {} only measures its usage. Requires feature level\
-                            \ 2. Changes apply without a restart. See docs/tenants.md."
+                            \ user. Requires feature level 2. Changes apply without\
+                            \ a restart. See docs/tenants.md."
                           properties:
                             bytes:
                               anyOf:
@@ -110,8 +110,8 @@ spec:
                             mode:
                               default: "Enforce"
                               description: "Enforce rejects requests that exceed a\
-                                \ limit. Observe accepts them and only reports the\
-                                \ usage."
+                                \ limit. Observe accepts them, ignores the weight\
+                                \ and only reports the usage."
                               enum:
                               - "Enforce"
                               - "Observe"
@@ -1034,7 +1034,8 @@ spec:
                         mode:
                           default: "Enforce"
                           description: "Enforce rejects requests that exceed a limit.\
-                            \ Observe accepts them and only reports the usage."
+                            \ Observe accepts them, ignores the weight and only reports\
+                            \ the usage."
                           enum:
                           - "Enforce"
                           - "Observe"

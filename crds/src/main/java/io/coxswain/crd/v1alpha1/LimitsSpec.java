@@ -39,8 +39,8 @@ public record LimitsSpec(
       "Share of a busy member's capacity, relative to other tenants, users and connections."
           + " Default: 1.";
   static final String MODE =
-      "Enforce rejects requests that exceed a limit. Observe accepts them and only reports the"
-          + " usage.";
+      "Enforce rejects requests that exceed a limit. Observe accepts them, ignores the weight and"
+          + " only reports the usage.";
 
   /// Whether a request that exceeds a limit is rejected.
   public enum Mode {

@@ -41,7 +41,7 @@ public record UserSpec(
         @Size(max = 32)
         @Nullable List<PermissionSpec> permissions,
     @JsonPropertyDescription(
-            "Resource limits and scheduling weight of the user; {} only measures its usage."
+            "Resource limits and scheduling weight of the user."
                 + " Requires feature level 2. Changes apply without a restart. See"
                 + " docs/tenants.md.")
         @Nullable LimitsSpec limits) {
