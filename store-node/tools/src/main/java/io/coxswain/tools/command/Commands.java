@@ -72,7 +72,7 @@ public final class Commands {
                         wrong.getMessage(),
                         wrong.getCommandLine().getCommandSpec().qualifiedName())))
         .setExecutionExceptionHandler((failed, command, _) -> {
-          command.getErr().println(Failures.words(failed));
+          command.getErr().println(SafeText.document(Failures.words(failed)));
           return 1;
         });
   }
