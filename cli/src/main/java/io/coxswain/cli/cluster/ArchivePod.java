@@ -201,7 +201,7 @@ public final class ArchivePod {
       }
       if ("Failed".equals(status.getPhase()) || System.nanoTime() - began > START_MAX.toNanos()) {
         throw new UserError(
-            "cannot read the backups: %s. Run kubectl events -n %s --for pod/%s to see why.",
+            "cannot read the backups: %s. The Events of the pod %s/%s give the cause.",
             waiting.get(), pod.getMetadata().getNamespace(), name);
       }
       for (PodCondition condition : status.getConditions()) {
