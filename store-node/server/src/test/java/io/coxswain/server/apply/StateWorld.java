@@ -108,7 +108,7 @@ public final class StateWorld implements AutoCloseable {
     return state;
   }
 
-  MvccStore kv() {
+  public MvccStore kv() {
     return kv;
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.primitives.Bytes;
 import com.google.protobuf.ByteString;
+import io.coxswain.api.admin.Tenant;
 import io.coxswain.api.auth.User;
 import io.coxswain.api.backup.ReplayStart;
 import io.coxswain.server.apply.AppliedMetadata;
@@ -24,11 +25,13 @@ import io.coxswain.server.disk.DataLayout;
 import io.coxswain.server.memory.MemoryPlan;
 import io.coxswain.server.mvcc.HashAnswer;
 import io.coxswain.server.mvcc.MvccStore;
+import io.coxswain.server.mvcc.TenantSpace;
 import io.coxswain.server.sim.ModelStateStore;
 import io.coxswain.server.sim.PowerCut;
 import io.coxswain.server.sim.SeededRandomness;
 import io.coxswain.server.sim.SimulatedDisk;
 import io.coxswain.server.state.StateDirectory;
+import io.coxswain.server.tenant.TenantFixtures;
 import io.coxswain.server.version.FeatureLevel;
 import io.coxswain.server.version.FormatFile;
 import io.coxswain.server.world.StateStore;
@@ -173,6 +176,37 @@ class RestoreTest {
     assertThat(ReplicatedState.standingOf(state, ExportedStore.TIMING).features().incarnation())
         .as("its first leader draws another incarnation ID")
         .isZero();
+  }
+
+  @Test
+  void tenantsSurviveARestoreButNotAnImport() throws IOException {
+    Tenant tenant = TenantFixtures.tenant("t", "k1").build();
+    source.apply(batch -> source.kv.tenantAccounts().put(batch, tenant));
+    TenantSpace.Usage usage = source.kv.tenantSpace().usageOf(tenant);
+    assertThat(usage.historyBytes()).isPositive();
+
+    assertThat(restoredTenants().usageOf(tenant)).isEqualTo(usage);
+    assertThat(new FormatFile(disk).read()).isEqualTo(FeatureLevel.TWO);
+    assertThat(restoredTenants("--bump-revision=9", "--mark-compacted").usageOf(tenant).bytes())
+        .isEqualTo(usage.liveBytes());
+    assertThat(restoredTenants("--importing").tenants().all()).isEmpty();
+  }
+
+  @Test
+  void aSnapshotWithAnInvalidTenantIsRefused() throws IOException {
+    source.apply(
+        batch -> source.kv.tenantAccounts().put(batch, TenantFixtures.tenant("a b", "k").build()));
+
+    assertThatThrownBy(this::restoredTenants)
+        .hasMessageContainingAll("tenant name", "[RESTORE_REFUSED]");
+  }
+
+  private TenantSpace restoredTenants(String... flags) throws IOException {
+    disk = new SimulatedDisk(random);
+    restore(source.snapshot(), flags);
+    return MvccStore.open(
+            ModelStateStore.on(disk, random).open(new StateDirectory(disk).current(2)))
+        .tenantSpace();
   }
 
   @Test

@@ -18,6 +18,7 @@ public enum Mark {
   LEAD_TRANSFERRED("leads handed over"),
   TIMING_CHANGED("timings changed"),
   HISTORY_COMPACTED("compactions"),
+  TENANT_CHECKED("checks of a tenant's usage"),
   LEASE_RENEWED("leases renewed"),
   LEASE_ENDED("leases ended"),
   WATCH_COMPACTED("watches behind a compaction"),

@@ -6,6 +6,7 @@ import io.coxswain.server.fault.FaultCode;
 import io.coxswain.server.sim.clients.AuthClients;
 import io.coxswain.server.sim.clients.Clients;
 import io.coxswain.server.sim.clients.Clients.CompactedBy;
+import io.coxswain.server.sim.clients.TenantClient;
 import io.coxswain.server.sim.cluster.MembershipFaults;
 import io.coxswain.server.sim.cluster.SimulatedCluster;
 import io.coxswain.server.sim.cluster.SimulatedFaults;
@@ -30,6 +31,7 @@ import java.util.stream.Collectors;
 /// - keys written in one transaction change together; an older revision says the same to all, for ever;
 /// - members at one entry hold the same state;
 /// - users get at what is theirs and at nothing else, whatever happens to their roles (`AuthClients`, in every tenth world);
+/// - the usage of a tenant equals the store's own counters ([TenantClient], in every tenth world);
 /// - no member ever keeps more bytes for others than its memory has for them (`SimulatedLife`), looked at in every turn;
 /// - a member stops by itself only for a reason, and says which; one that lost its disk doesn't come back;
 /// - once nothing goes wrong any more, all come together in time, with one hash.
@@ -98,6 +100,8 @@ final class Simulation {
     Clients clients = new Clients(cluster, compactedBy(seed));
     Optional<AuthClients> users =
         hasUsers(seed) ? Optional.of(new AuthClients(cluster)) : Optional.empty();
+    Optional<TenantClient> tenants =
+        hasTenants(seed) ? Optional.of(new TenantClient(cluster)) : Optional.empty();
     SimulatedFaults faults = new SimulatedFaults(cluster);
     Optional<MembershipFaults> changes =
         seed % 3 == 0 ? Optional.empty() : Optional.of(new MembershipFaults(cluster, flags));
@@ -106,12 +110,14 @@ final class Simulation {
         spent = spent.plus(CHECK_EVERY)) {
       cluster.run(CHECK_EVERY);
       cluster.requireEqualStates();
+      tenants.ifPresent(TenantClient::check);
     }
     changes.ifPresent(MembershipFaults::end);
     faults.end();
     cluster.run(CALM);
     clients.stop();
     users.ifPresent(AuthClients::stop);
+    tenants.ifPresent(TenantClient::stop);
     clients.awaitCalm();
     List<SimulatedHost> victims = changes.map(MembershipFaults::victims).orElse(List.of());
     cluster.hosts().stream()
@@ -124,6 +130,10 @@ final class Simulation {
   /// Every tenth world has authentication on.
   private static boolean hasUsers(long seed) {
     return Math.floorMod(seed, 10) == 3;
+  }
+
+  private static boolean hasTenants(long seed) {
+    return Math.floorMod(seed, 10) == 5;
   }
 
   private static CompactedBy compactedBy(long seed) {

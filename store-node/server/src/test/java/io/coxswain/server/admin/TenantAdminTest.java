@@ -1,0 +1,28 @@
+package io.coxswain.server.admin;
+
+import static io.coxswain.server.tenant.TenantFixtures.tenant;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.coxswain.api.admin.PutTenantRequest;
+import io.coxswain.server.api.FakeMember;
+import io.coxswain.server.version.FeatureLevel;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class TenantAdminTest {
+  @ParameterizedTest
+  @CsvSource({"ONE, false, need feature level 2", "TWO, true, during an import"})
+  void nothingIsProposedWhileTheClusterCannotHaveTenants(
+      FeatureLevel level, boolean importing, String words) {
+    FakeMember member = new FakeMember();
+    TenantAdmin admin =
+        new TenantAdmin(member, member, () -> level, () -> importing, member::tenants, List::of);
+
+    assertThatThrownBy(
+            admin.put(PutTenantRequest.newBuilder().setTenant(tenant("t", "a/")).build())::join)
+        .hasMessageContainingAll("FAILED_PRECONDITION", words);
+    assertThat(member.proposed).isEmpty();
+  }
+}
