@@ -104,8 +104,7 @@ public final class SnapshotImport {
 
   private Summary readAll(long bump) throws IOException {
     read(EtcdSchema.META, this::takeMeta);
-    var _ = ReplayStarts.levelOf(start);
-    List<StoredTenant> tenants = isOurs() ? validTenants() : List.of();
+    List<StoredTenant> tenants = isOurs() ? start.getTenantsList() : List.of();
     read(EtcdSchema.AUTH, this::takeAuth);
     read(EtcdSchema.ROLES, this::takeRole);
     read(EtcdSchema.USERS, this::takeUser);
@@ -143,27 +142,21 @@ public final class SnapshotImport {
     return start.getIndex() == appliedIndex;
   }
 
-  private List<StoredTenant> validTenants() {
+  private static void validate(List<StoredTenant> tenants) {
     List<Tenant> valid = new ArrayList<>();
-    try {
-      for (StoredTenant stored : start.getTenantsList()) {
-        Tenant tenant = stored.getTenant();
-        boolean inOrder =
-            valid.isEmpty() || valid.getLast().getName().compareTo(tenant.getName()) < 0;
-        if (!TenantRules.validate(tenant).equals(tenant)
-            || !inOrder
-            || stored.getCountedTo() < 0
-            || TenantRules.conflict(valid, tenant).isPresent()) {
-          throw new IllegalArgumentException(
-              "tenant %s is malformed or conflicts with another".formatted(tenant.getName()));
-        }
-        valid.add(tenant);
+    for (StoredTenant stored : tenants) {
+      Tenant tenant = stored.getTenant();
+      boolean inOrder =
+          valid.isEmpty() || valid.getLast().getName().compareTo(tenant.getName()) < 0;
+      if (!TenantRules.validate(tenant).equals(tenant)
+          || !inOrder
+          || stored.getCountedTo() < 0
+          || TenantRules.conflict(valid, tenant).isPresent()) {
+        throw new IllegalArgumentException(
+            "tenant %s is malformed or conflicts with another".formatted(tenant.getName()));
       }
-    } catch (IllegalArgumentException invalid) {
-      throw refused(
-          String.valueOf(invalid.getMessage()), "The file is corrupt. Use another snapshot.");
+      valid.add(tenant);
     }
-    return start.getTenantsList();
   }
 
   private interface EntryReader {
@@ -202,7 +195,11 @@ public final class SnapshotImport {
         }
       }
       case EtcdSchema.APPLIED_INDEX -> appliedIndex = number(entry);
-      case EtcdSchema.REPLAY_START -> start = ReplayStart.parseFrom(entry.value());
+      case EtcdSchema.REPLAY_START -> {
+        start = ReplayStart.parseFrom(entry.value());
+        var _ = ReplayStarts.levelOf(start);
+        validate(start.getTenantsList());
+      }
       default -> {} // about the old member
     }
   }

@@ -197,8 +197,7 @@ class RestoreTest {
     source.apply(
         batch -> source.kv.tenantAccounts().put(batch, TenantFixtures.tenant("a b", "k").build()));
 
-    assertThatThrownBy(this::restoredTenants)
-        .hasMessageContainingAll("tenant name", "[RESTORE_REFUSED]");
+    assertThatThrownBy(this::restoredTenants).hasMessageContainingAll("bucket meta", "tenant name");
   }
 
   private TenantSpace restoredTenants(String... flags) throws IOException {

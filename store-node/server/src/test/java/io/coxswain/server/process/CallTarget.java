@@ -9,6 +9,8 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import io.coxswain.api.admin.AdminGrpc;
 import io.coxswain.api.admin.ConfigureSpaceRequest;
+import io.coxswain.api.admin.DeleteTenantRequest;
+import io.coxswain.api.admin.PutTenantRequest;
 import io.coxswain.api.etcd.AuthGrpc;
 import io.coxswain.api.etcd.ClusterGrpc;
 import io.coxswain.api.etcd.KVGrpc;
@@ -147,6 +149,14 @@ public final class CallTarget implements FuzzTarget {
         ByteString deactivate = ByteString.copyFrom(new byte[] {8, 2});
         // The last value of a field counts.
         finish(method, ByteString.copyFrom(message).concat(deactivate).toByteArray());
+      }
+      case "PutTenant" -> {
+        if (parses(method, message)) {
+          String name = PutTenantRequest.parseFrom(message).getTenant().getName();
+          finish(
+              AdminGrpc.getDeleteTenantMethod(),
+              DeleteTenantRequest.newBuilder().setName(name).build().toByteArray());
+        }
       }
       case "ConfigureSpace" -> {
         finish(method, ConfigureSpaceRequest.getDefaultInstance().toByteArray());
