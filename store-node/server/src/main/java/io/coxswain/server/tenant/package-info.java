@@ -1,6 +1,6 @@
 /// **Tenants: limits and weights for users and key prefixes.**
 ///
-/// Holds the definitions, their validation, and the counts that are local to one member. `mvcc` counts bytes and keys, `lease` counts
+/// Holds the tenants, their validation, and the counts that are local to one member. `mvcc` counts bytes and keys, `lease` counts
 /// leases, and `apply` enforces the limits on them. This package must not use storage, threads or clocks.
 ///
 /// Start reading at `Tenants`.

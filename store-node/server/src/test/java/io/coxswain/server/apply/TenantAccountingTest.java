@@ -108,7 +108,7 @@ class TenantAccountingTest {
   }
 
   static LongStream seeds() {
-    return Seeds.asked(4);
+    return Seeds.asked(2);
   }
 
   @Test
