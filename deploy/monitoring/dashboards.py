@@ -98,6 +98,7 @@ def tenants() -> list[list[dict[str, object]]]:
                 "{{tenant}}: {{resource}}, rejected": rate("coxswain_tenant_rejected_total", by="tenant, resource") + " > 0",
                 "{{tenant}}: {{resource}}, observed": rate("coxswain_tenant_would_reject_total", by="tenant, resource") + " > 0",
             }, empty="None"),
+            graph("Queued writes", "Writes that wait for their turn on a busy member. Tenants are served by weight.", "short", each("coxswain_write_queue_length")),
         ]
     ]
 
