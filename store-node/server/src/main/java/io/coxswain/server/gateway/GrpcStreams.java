@@ -201,7 +201,8 @@ final class GrpcStreams extends Http2FrameListenerDecorator {
       }
       long kept = clientStreamingPaths.contains(String.valueOf(path)) ? 0 : receivedBytes;
       long buffered = bufferedBytes > 0 ? (long) bufferedBytes + newBytes : 0;
-      return inbound.tryRetain(retained, Math.max(kept, BYTES_HELD_PER_BYTE * buffered));
+      return retained.tryResize(
+          inbound.retainedCost(Math.max(kept, BYTES_HELD_PER_BYTE * buffered)));
     }
 
     void release() {

@@ -53,10 +53,22 @@ public record HttpCall(
 
   /// The bytes after the headers; not to be changed.
   public static final class Body {
+    /// The memory of an empty message that waits for its service.
+    private static final int OBJECT_BYTES = 128;
+
     private final byte[] bytes;
 
     Body(byte[] bytes) {
       this.bytes = bytes;
+    }
+
+    /// Estimates the memory of the parsed JSON objects without their contents. It far exceeds the length of a body of many `{}`.
+    long objectBytes() {
+      long objects = 0;
+      for (byte each : bytes) {
+        objects += each == '{' ? 1 : 0;
+      }
+      return objects * OBJECT_BYTES;
     }
 
     public byte[] bytes() {

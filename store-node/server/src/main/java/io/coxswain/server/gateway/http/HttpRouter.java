@@ -75,13 +75,14 @@ public final class HttpRouter implements Handler {
   /// An open exchange keeps both its body and the message parsed from it.
   private boolean tryRetainBody(Exchange exchange) {
     int length = exchange.call().body().bytes().length;
-    if (length <= InboundBudget.SMALL_REQUEST_BYTES) {
+    long objectBytes = exchange.call().body().objectBytes();
+    if (length + objectBytes <= InboundBudget.SMALL_REQUEST_BYTES) {
       return true;
     }
     FairPool.Reservation retained =
         inbound.openRequests().open(exchange.origin().holder(), exchange::cut);
     exchange.onOver(retained::release);
-    return inbound.tryRetain(retained, 2L * length);
+    return retained.tryResize(inbound.retainedCost(2L * length) + objectBytes);
   }
 
   static boolean isJson(String path) {

@@ -41,6 +41,9 @@ final class WebSocketHandler extends SimpleChannelInboundHandler<WebSocketFrame>
   private final HttpCall opening;
   private @Nullable WebSocketExchange exchange;
 
+  /// Covers a later message while it waits for its service. It at least doubles when it grows.
+  private long reservedBytes;
+
   WebSocketHandler(HttpRouter surface, HeldRequest held, HttpCall opening) {
     this.held = held;
     this.surface = surface;
@@ -100,9 +103,21 @@ final class WebSocketHandler extends SimpleChannelInboundHandler<WebSocketFrame>
     }
   }
 
+  private boolean tryReserve(byte[] message) {
+    long cost = message.length + new HttpCall.Body(message).objectBytes();
+    if (cost > reservedBytes && held.admitsMore(cost)) {
+      reservedBytes += cost;
+    }
+    return cost <= reservedBytes;
+  }
+
   private void take(ChannelHandlerContext context, byte[] message) {
     if (exchange != null) {
-      exchange.take(message);
+      if (tryReserve(message)) {
+        exchange.take(message);
+      } else {
+        WebSocketExchange.close(context, WebSocketCloseStatus.TRY_AGAIN_LATER);
+      }
       return;
     }
     if (!held.admitsMore((long) ArrivingBody.BYTES_HELD_PER_BYTE * message.length)) {

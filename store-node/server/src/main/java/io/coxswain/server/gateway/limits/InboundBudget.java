@@ -98,9 +98,9 @@ public final class InboundBudget {
     return openRequests;
   }
 
-  /// Resizes a reservation of [#openRequests()]. One request always fits into an idle pool, however high `--max-request-bytes` is.
-  public boolean tryRetain(FairPool.Reservation reservation, long bytes) {
-    return reservation.tryResize(Math.min(bytes, openRequests.capacity() / 2));
+  /// What a request counts against [#openRequests()]. One request always fits into an idle pool, however high `--max-request-bytes` is.
+  public long retainedCost(long bytes) {
+    return Math.min(bytes, openRequests.capacity() / 2);
   }
 
   /// @param heldPerByte how much memory a byte of it takes until it is served

@@ -133,6 +133,12 @@ class StreamLimitTest {
   }
 
   @Test
+  void manyEmptyJsonMessagesCountByTheirParsedSize() throws Exception {
+    assertThat(server.send("POST", "/v3/lease/keepalive", "{}".repeat(1000)).statusCode())
+        .isEqualTo(429);
+  }
+
+  @Test
   void aRequestOfHttp1HasAHundredHeadersAtMost() throws IOException {
     assertThat(statusOf("GET /version HTTP/1.1\r\n" + "a:b\r\n".repeat(100) + "\r\n"))
         .isEqualTo("200");
