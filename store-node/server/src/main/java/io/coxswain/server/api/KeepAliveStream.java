@@ -79,9 +79,11 @@ final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
     // Taken before renewing: a renewal must not carry a revision at which the lease is already gone
     // (etcd lease.go).
     ResponseHeader header = headers.now();
+    // A waiting renewal must not keep unknown fields, which can be large.
+    LeaseKeepAliveRequest known = LeaseKeepAliveRequest.newBuilder().setID(request.getID()).build();
     CompletableFuture<Long> seconds =
         RequestFailed.attempt(
-            () -> access.ifAllowed(caller, request, () -> leases.keepAlive(request.getID())));
+            () -> access.ifAllowed(caller, known, () -> leases.keepAlive(known.getID())));
     renewals.add(new Renewal(request.getID(), header, seconds));
     if (!seconds.isDone()) {
       replies.onLoop(seconds, (_, _) -> proceed());

@@ -7,6 +7,7 @@ import io.coxswain.server.gateway.limits.InboundBudget;
 import io.coxswain.server.platform.Sockets;
 import io.grpc.Server;
 import io.grpc.ServerCredentials;
+import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.netty.NettyServerBuilder;
 import io.netty.channel.ChannelFactory;
@@ -47,7 +48,11 @@ public final class ClientPort {
             .workerEventLoopGroup(loops.group())
             .withChildOption(ChannelOption.SO_KEEPALIVE, Sockets.keepAlive(address))
             .directExecutor()
-            .addServices(services.stream().map(MalformedMessages::refusedBy).toList())
+            .addServices(
+                services.stream()
+                    .map(service -> ServerInterceptors.intercept(service, new ParsedRequests()))
+                    .map(MalformedMessages::refusedBy)
+                    .toList())
             .maxInboundMessageSize(api.maxInboundMessageBytes())
             .maxInboundMetadataSize(Http1.HEAD_BYTES_MAX)
             .flowControlWindow(InboundBudget.WINDOW_BYTES)

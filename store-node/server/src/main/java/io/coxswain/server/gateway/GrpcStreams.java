@@ -140,9 +140,7 @@ final class GrpcStreams extends Http2FrameListenerDecorator {
       if (endOfStream) {
         return; // whole in one frame, as most are
       }
-      InboundBudget.Sender sender =
-          flow.sender(
-              outlet.context, outlet.streamId, () -> refuse(outlet.context, outlet.streamId));
+      InboundBudget.Sender sender = outlet.sender();
       known =
           new Unfinished(
               new GrpcMessages(),
@@ -171,7 +169,7 @@ final class GrpcStreams extends Http2FrameListenerDecorator {
     h2.flush(context);
   }
 
-  private final class Outlet implements ChunkSink {
+  private final class Outlet implements ChunkSink, ParsedRequests.Account {
     private final ChannelHandlerContext context;
     private final int streamId;
     private final @Nullable CharSequence path;
@@ -182,6 +180,7 @@ final class GrpcStreams extends Http2FrameListenerDecorator {
 
     private FairPool.@Nullable Reservation retained;
     private long receivedBytes;
+    private long objectBytes;
 
     Outlet(ChannelHandlerContext context, int streamId, @Nullable CharSequence path) {
       this.context = context;
@@ -196,13 +195,34 @@ final class GrpcStreams extends Http2FrameListenerDecorator {
       if (receivedBytes <= InboundBudget.SMALL_REQUEST_BYTES) {
         return true;
       }
+
+      long kept = clientStreamingPaths.contains(String.valueOf(path)) ? 0 : receivedBytes;
+      long buffered = bufferedBytes > 0 ? (long) bufferedBytes + newBytes : 0;
+      return tryReserve(Math.max(kept, BYTES_HELD_PER_BYTE * buffered));
+    }
+
+    @Override
+    public boolean retainOrReject(long parsedBytes) {
+      if (h2.connection().stream(streamId) == null) {
+        return false;
+      }
+      objectBytes += parsedBytes;
+      boolean admitted = tryReserve(receivedBytes);
+      if (!admitted) {
+        sender().refuse();
+      }
+      return admitted;
+    }
+
+    InboundBudget.Sender sender() {
+      return flow.sender(context, streamId, () -> refuse(context, streamId));
+    }
+
+    private boolean tryReserve(long wireBytes) {
       if (retained == null) {
         retained = inbound.openRequests().open(origin.holder(), this::reset);
       }
-      long kept = clientStreamingPaths.contains(String.valueOf(path)) ? 0 : receivedBytes;
-      long buffered = bufferedBytes > 0 ? (long) bufferedBytes + newBytes : 0;
-      return retained.tryResize(
-          inbound.retainedCost(Math.max(kept, BYTES_HELD_PER_BYTE * buffered)));
+      return retained.tryResize(inbound.retainedCost(wireBytes) + objectBytes);
     }
 
     void release() {

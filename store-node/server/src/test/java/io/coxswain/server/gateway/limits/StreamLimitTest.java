@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import io.coxswain.api.etcd.WatchGrpc;
 import io.coxswain.api.etcd.WatchRequest;
 import io.coxswain.api.etcd.WatchResponse;
+import io.coxswain.harness.Poller;
 import io.coxswain.server.gateway.GatewayUnderTest;
 import io.coxswain.server.gateway.H2Client;
 import io.coxswain.server.memory.MemoryPlan;
@@ -27,6 +28,8 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Clients that open more streams than memory has room for.
 class StreamLimitTest {
@@ -136,6 +139,24 @@ class StreamLimitTest {
   void manyEmptyJsonMessagesCountByTheirParsedSize() throws Exception {
     assertThat(server.send("POST", "/v3/lease/keepalive", "{}".repeat(1000)).statusCode())
         .isEqualTo(429);
+  }
+
+  /// @param field an empty operation, or an unknown field
+  @ParameterizedTest
+  @ValueSource(strings = {"1200", "7a00"})
+  void manyEmptyProtobufFieldsCountByTheirParsedSize(String field) throws Exception {
+    byte[] txn = HexFormat.of().parseHex(field.repeat(4000));
+
+    assertThat(
+            client
+                .call("etcdserverpb.KV/Txn", txn, true)
+                .grpcMessage
+                .get(SECONDS, TimeUnit.SECONDS))
+        .contains("too many requests");
+    new Poller(List.of(), GatewayUnderTest.PATIENCE)
+        .until(
+            "the pools to be released",
+            () -> server.gateway.pools().values().stream().allMatch(pool -> pool.used() == 0));
   }
 
   @Test
