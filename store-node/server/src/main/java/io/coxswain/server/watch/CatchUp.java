@@ -13,17 +13,24 @@ import java.util.SortedMap;
 /// History is swept like a lift moves: upwards from where the last piece ended, taking everyone on the
 /// way, then again from the lowest. So a stream of newcomers at the bottom can't hold up those half way.
 final class CatchUp {
-  /// Bounds on one piece.
   static final long PIECE_BYTES_MAX = 1 << 20;
 
-  static final int GROUP_MAX = 4096;
+  /// Bounds on one piece. It ends with the revision that reaches one of them.
+  ///
+  /// @param events counted once for each watcher
+  private record Bounds(long bytes, int watchers, long events) {}
+
+  private static final Bounds EFFICIENT = new Bounds(PIECE_BYTES_MAX, 4096, Long.MAX_VALUE);
+
+  /// Other users' live events wait for at most one step.
+  private static final Bounds SHORT = new Bounds(64 << 10, 64, 512);
 
   private final WatcherTable roster;
   private final Delivery delivery;
   private final RevisionRing ring;
   private final KvReads reads;
   private final PastChanges past;
-  private long sweep;
+  private Bounds bounds = EFFICIENT;
 
   CatchUp(
       WatcherTable roster, Delivery delivery, RevisionRing ring, KvReads reads, PastChanges past) {
@@ -34,14 +41,19 @@ final class CatchUp {
     this.past = past;
   }
 
-  /// One piece from the ring, one from history.
+  /// One piece from the ring, one from history, for the user whose turn it is.
   ///
   /// @param current the revision up to which live watchers have been served
   /// @return whether somebody is still behind
   boolean step(long current) {
-    settleAhead(current);
-    stepInRing(current);
-    stepInHistory(current);
+    if (roster.nobodyCatchesUp()) {
+      return false;
+    }
+    bounds = roster.isShared() ? SHORT : EFFICIENT;
+    Backlog backlog = roster.nextBacklog();
+    settleAhead(backlog, current);
+    stepInRing(backlog, current);
+    stepInHistory(backlog, current);
     return !roster.nobodyCatchesUp();
   }
 
@@ -54,20 +66,20 @@ final class CatchUp {
   }
 
   /// Those who wait for the future, or have nothing to catch up with.
-  private void settleAhead(long current) {
-    for (Watcher watcher : group(roster.catchingUpFrom(current + 1), Long.MAX_VALUE)) {
+  private void settleAhead(Backlog backlog, long current) {
+    for (Watcher watcher : group(backlog.from(current + 1), Long.MAX_VALUE)) {
       roster.move(watcher, new WatcherState.Synced(watcher.place().next()));
     }
   }
 
   /// Nearly everybody else: behind by less than the ring holds.
-  private void stepInRing(long current) {
-    SortedMap<WatcherTable.Spot, Watcher> inRing = roster.catchingUpFrom(ring.first());
+  private void stepInRing(Backlog backlog, long current) {
+    SortedMap<Backlog.Spot, Watcher> inRing = backlog.from(ring.first());
     if (inRing.isEmpty()) {
       return;
     }
     List<SharedRevision> piece =
-        ring.read(inRing.firstKey().next(), PIECE_BYTES_MAX).stream()
+        ring.read(inRing.firstKey().next(), bounds.bytes()).stream()
             .filter(revision -> revision.revision() <= current)
             .toList();
     if (!piece.isEmpty()) { // else it left the ring just now, and history has it
@@ -75,26 +87,26 @@ final class CatchUp {
     }
   }
 
-  private void stepInHistory(long current) {
+  private void stepInHistory(Backlog backlog, long current) {
     long end = Math.min(ring.first() - 1, current);
-    SortedMap<WatcherTable.Spot, Watcher> above = roster.catchingUpFrom(sweep);
+    SortedMap<Backlog.Spot, Watcher> above = backlog.from(backlog.sweep);
     if (above.isEmpty() || above.firstKey().next() > end) {
-      above = roster.catchingUpFrom(0);
+      above = backlog.from(0);
     }
     if (above.isEmpty() || above.firstKey().next() > end) {
       return;
     }
     try {
       Piece piece = readHistory(above.firstKey().next(), end);
-      sweep = piece.through() + 1;
+      backlog.sweep = piece.through() + 1;
       serve(piece, above, current);
     } catch (KvReads.RevisionCompacted _) {
-      cancelAllCompacted(reads.compactedRevision());
+      cancelAllCompacted(backlog, reads.compactedRevision());
     }
   }
 
-  private void cancelAllCompacted(long compacted) {
-    for (Watcher watcher : group(roster.catchingUpFrom(0), compacted - 1)) {
+  private void cancelAllCompacted(Backlog backlog, long compacted) {
+    for (Watcher watcher : group(backlog.from(0), compacted - 1)) {
       cancelCompacted(watcher, compacted);
     }
   }
@@ -110,7 +122,7 @@ final class CatchUp {
         if (!changes.isEmpty() && changes.getFirst().revision().main() != revision) {
           bytes += keep(changes, revisions);
           changes = new ArrayList<>();
-          if (bytes >= PIECE_BYTES_MAX) {
+          if (bytes >= bounds.bytes()) {
             return new Piece(revisions, revision - 1);
           }
         }
@@ -133,7 +145,7 @@ final class CatchUp {
     return shared.bytes();
   }
 
-  private void serve(Piece piece, SortedMap<WatcherTable.Spot, Watcher> from, long current) {
+  private void serve(Piece piece, SortedMap<Backlog.Spot, Watcher> from, long current) {
     List<Watcher> group = group(from, piece.through());
     WatcherGroup interests = new WatcherGroup();
     group.forEach(interests::add);
@@ -148,20 +160,25 @@ final class CatchUp {
     }
   }
 
-  /// Hands out the events of a piece, or of its beginning if previous values make that large enough.
+  /// Hands out the events of a piece, or of its beginning if they are many or their previous values large.
   ///
   /// @return the revision up to which they were
-  private static long findFor(WatcherGroup interests, Piece piece) {
+  private long findFor(WatcherGroup interests, Piece piece) {
     long previousBytes = 0;
+    long[] events = {0};
     for (SharedRevision revision : piece.revisions()) {
       for (int i = 0; i < revision.size(); i++) {
         int position = i;
         interests.forEachInterestedIn(
-            revision.keyAt(i), watcher -> watcher.find(revision, position));
+            revision.keyAt(i),
+            watcher -> {
+              watcher.find(revision, position);
+              events[0]++;
+            });
       }
       previousBytes += revision.previousBytes();
       revision.forgetPrevious();
-      if (previousBytes >= SharedRevision.PREVIOUS_BYTES_MAX) {
+      if (previousBytes >= SharedRevision.PREVIOUS_BYTES_MAX || events[0] >= bounds.events()) {
         return revision.revision();
       }
     }
@@ -169,10 +186,10 @@ final class CatchUp {
   }
 
   /// The first of them that stand at or below a revision, so many that one step stays short.
-  private static List<Watcher> group(SortedMap<WatcherTable.Spot, Watcher> from, long through) {
+  private List<Watcher> group(SortedMap<Backlog.Spot, Watcher> from, long through) {
     return from.entrySet().stream()
         .takeWhile(entry -> entry.getKey().next() <= through)
-        .limit(GROUP_MAX)
+        .limit(bounds.watchers())
         .map(entry -> entry.getValue())
         .toList();
   }

@@ -1,10 +1,13 @@
 package io.coxswain.server.watch;
 
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Multiset;
 import io.coxswain.api.error.WireError;
 import io.coxswain.server.keys.KeyRange;
 import io.coxswain.server.lane.Lane;
 import io.coxswain.server.lane.Mailbox;
 import io.coxswain.server.memory.FairPool;
+import io.coxswain.server.memory.Holder;
 import io.coxswain.server.memory.Ledger;
 import io.coxswain.server.memory.Share;
 import io.coxswain.server.mvcc.KvReads;
@@ -63,6 +66,10 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
 
   /// Bytes of new revisions served in one turn.
   private static final long LIVE_BYTES_PER_TURN = 1 << 20;
+
+  /// While users share the lane, each gets this many live responses in a turn. Its other watchers catch up, with several revisions in a
+  /// response.
+  private static final int SHARED_RESPONSES_PER_TURN = 128;
 
   private final Mailbox<Wake> own;
   private final RevisionRing ring;
@@ -200,14 +207,15 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
       current = ring.last();
       return false;
     }
+    Multiset<Holder> responses = HashMultiset.create();
     for (SharedRevision revision : ring.read(current + 1, LIVE_BYTES_PER_TURN)) {
-      deliver(revision);
+      deliver(revision, responses);
       current = revision.revision();
     }
     return current < ring.last();
   }
 
-  private void deliver(SharedRevision revision) {
+  private void deliver(SharedRevision revision, Multiset<Holder> responses) {
     List<Watcher> interested = new ArrayList<>();
     for (int i = 0; i < revision.size(); i++) {
       int position = i;
@@ -221,7 +229,15 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
                 }
               });
     }
-    interested.forEach(watcher -> delivery.flush(watcher, revision.revision()));
+    boolean shared = roster.isShared();
+    for (Watcher watcher : interested) {
+      if (shared && responses.add(watcher.stream().holder(), 1) >= SHARED_RESPONSES_PER_TURN) {
+        watcher.dropFound();
+        roster.move(watcher, new WatcherState.CatchingUp(revision.revision()));
+      } else {
+        delivery.flush(watcher, revision.revision());
+      }
+    }
     revision.forgetPrevious();
   }
 

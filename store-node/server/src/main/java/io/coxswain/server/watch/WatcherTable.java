@@ -1,17 +1,19 @@
 package io.coxswain.server.watch;
 
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Multiset;
 import io.coxswain.api.error.WireError;
 import io.coxswain.server.memory.FairPool;
+import io.coxswain.server.memory.Holder;
 import io.coxswain.server.memory.Ledger;
 import io.coxswain.server.memory.Share;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.SequencedMap;
 
 /// All watchers by state. The only class that moves them between being synced, catching up and blocked, so
 /// that index, queue and stream can't disagree. Watch lane only.
@@ -23,8 +25,8 @@ final class WatcherTable {
 
   private final WatcherGroup synced = new WatcherGroup();
 
-  /// Ordered by how far they are behind: neighbours catch up together.
-  private final TreeMap<Spot, Watcher> catchingUp = new TreeMap<>();
+  /// In the order of their turns. None is empty.
+  private final SequencedMap<Holder, Backlog> catchingUp = new LinkedHashMap<>();
 
   private final Ledger memory;
 
@@ -32,6 +34,9 @@ final class WatcherTable {
   private final FairPool pool;
 
   private final Map<Watcher, FairPool.Reservation> reservations = new HashMap<>();
+
+  /// Each user as often as it has watchers.
+  private final Multiset<Holder> users = HashMultiset.create();
 
   WatcherTable(Ledger memory) {
     this.memory = memory;
@@ -48,10 +53,22 @@ final class WatcherTable {
     return catchingUp.isEmpty();
   }
 
-  /// Watchers that can be sent what they missed and next need `revision` or a later one, the most behind
-  /// first. A live view: copy before moving anyone.
-  SortedMap<Spot, Watcher> catchingUpFrom(long revision) {
-    return catchingUp.tailMap(new Spot(revision, Long.MIN_VALUE));
+  /// The backlog whose turn it is. Some watcher must be catching up.
+  Backlog nextBacklog() {
+    Map.Entry<Holder, Backlog> next = catchingUp.firstEntry();
+    catchingUp.putLast(next.getKey(), next.getValue());
+    return next.getValue();
+  }
+
+  /// Without users all watchers share one backlog, so that one pass over the history serves many connections.
+  private static Holder backlogOf(Watcher watcher) {
+    Holder holder = watcher.stream().holder();
+    return holder.isUser() ? holder : Holder.ANONYMOUS;
+  }
+
+  /// Whether several users have watchers. The lane then works in short steps, which are less efficient.
+  boolean isShared() {
+    return users.elementSet().size() > 1;
   }
 
   int watchers() {
@@ -73,6 +90,9 @@ final class WatcherTable {
       return Optional.of(WireError.TOO_MANY_REQUESTS.text());
     }
     reservations.put(watcher, reservation);
+    if (watcher.stream().holder().isUser()) {
+      users.add(watcher.stream().holder());
+    }
     memory.take(Share.WATCHES, watcher.bytes());
     watcher.stream().watchers().put(watcher.id(), watcher);
     settle(watcher);
@@ -82,6 +102,7 @@ final class WatcherTable {
   void remove(Watcher watcher) {
     Objects.requireNonNull(reservations.remove(watcher)).release();
     watcher.stream().account().closeWatcher();
+    users.remove(watcher.stream().holder());
     memory.giveBack(Share.WATCHES, watcher.bytes());
     watcher.stream().watchers().remove(watcher.id());
     unsettle(watcher);
@@ -116,7 +137,7 @@ final class WatcherTable {
     switch (watcher.place()) {
       case WatcherState.Synced _ -> synced.add(watcher);
       case WatcherState.CatchingUp(long next) ->
-          catchingUp.put(new Spot(next, watcher.number()), watcher);
+          catchingUp.computeIfAbsent(backlogOf(watcher), _ -> new Backlog()).add(next, watcher);
       case WatcherState.Blocked _ -> watcher.stream().blocked().add(watcher);
     }
   }
@@ -125,19 +146,13 @@ final class WatcherTable {
     switch (watcher.place()) {
       case WatcherState.Synced _ -> synced.remove(watcher);
       case WatcherState.CatchingUp(long next) ->
-          catchingUp.remove(new Spot(next, watcher.number()));
+          catchingUp.computeIfPresent(
+              backlogOf(watcher),
+              (_, backlog) -> {
+                backlog.remove(next, watcher);
+                return backlog.isEmpty() ? null : backlog;
+              });
       case WatcherState.Blocked _ -> watcher.stream().blocked().remove(watcher);
-    }
-  }
-
-  /// A place in the queue: how far behind, and who, so that it is unique.
-  record Spot(long next, long number) implements Comparable<Spot> {
-    private static final Comparator<Spot> ORDER =
-        Comparator.comparingLong(Spot::next).thenComparingLong(Spot::number);
-
-    @Override
-    public int compareTo(Spot other) {
-      return ORDER.compare(this, other);
     }
   }
 }

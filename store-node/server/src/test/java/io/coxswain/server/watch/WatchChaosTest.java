@@ -50,7 +50,8 @@ class WatchChaosTest {
   void everyWatcherHearsExactlyWhatHappened(long seed) {
     Random random = new Random(seed);
     for (int i = 0; i < 4; i++) {
-      RecordingOutlet outlet = new RecordingOutlet();
+      RecordingOutlet outlet =
+          seed % 2 == 0 ? new RecordingOutlet() : RecordingOutlet.ofUser("user " + i % 3);
       clients.add(new Client(outlet, world.open(outlet), new HashMap<>()));
     }
     for (int step = 0; step < STEPS; step++) {
