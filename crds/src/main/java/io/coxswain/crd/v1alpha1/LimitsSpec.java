@@ -25,14 +25,11 @@ public record LimitsSpec(
     @JsonPropertyDescription(
             "Maximum number of keys under the prefixes that the user may write. Default:"
                 + " unlimited.")
-        @Min(1)
-        @Nullable Long keys,
-    @JsonPropertyDescription("Maximum number of the user's leases. Default: unlimited.") @Min(1)
-        @Nullable Long leases,
+        @Min(1) @Nullable Long keys,
+    @JsonPropertyDescription("Maximum number of the user's leases. Default: unlimited.") @Min(1) @Nullable Long leases,
     @JsonPropertyDescription(
             "Maximum number of the user's watchers on each member. Default: unlimited.")
-        @Min(1)
-        @Nullable Long watchers,
+        @Min(1) @Nullable Long watchers,
     @JsonPropertyDescription(LimitsSpec.WEIGHT) @Min(1) @Max(1000) @Nullable Integer weight,
     @JsonPropertyDescription(LimitsSpec.MODE) @Default("Enforce") @Nullable Mode mode) {
   static final String WEIGHT =

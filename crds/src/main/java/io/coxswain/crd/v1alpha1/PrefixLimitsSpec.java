@@ -25,21 +25,17 @@ public record PrefixLimitsSpec(
     @JsonPropertyDescription(
             "Name of this entry. Metrics and kubectl coxswain top show it as coxswain:prefix:NAME.")
         @Required
-        @Size(min = 1, max = 40)
-        @Pattern("^[a-z0-9]([-a-z0-9]*[a-z0-9])?$")
-        String name,
+        @Size(min = 1, max = 40) @Pattern("^[a-z0-9]([-a-z0-9]*[a-z0-9])?$") String name,
     @JsonPropertyDescription(
             "The key prefix, such as /registry/events/. Required. Limited prefixes may be nested,"
                 + " but not equal.")
-        @Size(max = 1024)
-        @Nullable String prefix,
+        @Size(max = 1024) @Nullable String prefix,
     @JsonPropertyDescription(
             "Maximum size of the keys, values and uncompacted history under the prefix, such as"
                 + " 200Mi. Default: unlimited.")
         @SchemaFrom(type = Quantity.class)
         @Nullable String bytes,
-    @JsonPropertyDescription("Maximum number of keys under the prefix. Default: unlimited.") @Min(1)
-        @Nullable Long keys,
+    @JsonPropertyDescription("Maximum number of keys under the prefix. Default: unlimited.") @Min(1) @Nullable Long keys,
     @JsonPropertyDescription(LimitsSpec.WEIGHT) @Min(1) @Max(1000) @Nullable Integer weight,
     @JsonPropertyDescription(LimitsSpec.MODE) @Default("Enforce") @Nullable Mode mode) {
   /// The same limits in the form that users have.

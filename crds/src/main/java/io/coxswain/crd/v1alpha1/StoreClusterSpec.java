@@ -71,17 +71,13 @@ public record StoreClusterSpec(
                 + " up again.")
         @SpecReplicas
         @Default("3")
-        @Min(0)
-        @Max(9)
-        @Nullable Integer replicas,
+        @Min(0) @Max(9) @Nullable Integer replicas,
     @JsonPropertyDescription(
             "Store version, which is also the image tag unless image overrides it. A change causes"
                 + " a rolling update; docs/upgrade.md lists the allowed upgrades and rollbacks. If"
                 + " empty, the operator records its own version when it creates the cluster, so"
                 + " upgrading the operator does not upgrade the cluster.")
-        @Size(max = 64)
-        @Pattern("^([0-9]+\\.[0-9]+\\.[0-9]+(-[0-9A-Za-z.-]+)?)?$")
-        @Nullable String version,
+        @Size(max = 64) @Pattern("^([0-9]+\\.[0-9]+\\.[0-9]+(-[0-9A-Za-z.-]+)?)?$") @Nullable String version,
     @JsonPropertyDescription("The store's container image. A change causes a rolling update.")
         @Nullable ImageSpec image,
     @JsonPropertyDescription("The persistent volume of each member.") @Required StorageSpec storage,

@@ -26,9 +26,7 @@ import org.jspecify.annotations.Nullable;
 public record UserSpec(
     @JsonPropertyDescription("User name.")
         @Required
-        @Size(min = 1, max = 40)
-        @Pattern("^[a-z0-9]([-a-z0-9]*[a-z0-9])?$")
-        String name,
+        @Size(min = 1, max = 40) @Pattern("^[a-z0-9]([-a-z0-9]*[a-z0-9])?$") String name,
     @JsonPropertyDescription(
             "Authentication method. Certificate: the client certificate in the user's Secret"
                 + " identifies the user. Password: the Secret also holds username and password, for"
@@ -38,8 +36,7 @@ public record UserSpec(
     @JsonPropertyDescription("Whether the user has etcd's root role, which grants full access.")
         @Nullable Boolean root,
     @JsonPropertyDescription("The keys that the user may read or write. Default: none.")
-        @Size(max = 32)
-        @Nullable List<PermissionSpec> permissions,
+        @Size(max = 32) @Nullable List<PermissionSpec> permissions,
     @JsonPropertyDescription(
             "Resource limits and scheduling weight of the user."
                 + " Requires feature level 2. Changes apply without a restart. See"
@@ -85,10 +82,8 @@ public record UserSpec(
   public record PermissionSpec(
       @JsonPropertyDescription(
               "Grants access to all keys with this prefix. An empty prefix ('') matches all keys.")
-          @Size(max = 1024)
-          @Nullable String prefix,
-      @JsonPropertyDescription("Grants access to this single key.") @Size(min = 1, max = 1024)
-          @Nullable String key,
+          @Size(max = 1024) @Nullable String prefix,
+      @JsonPropertyDescription("Grants access to this single key.") @Size(min = 1, max = 1024) @Nullable String key,
       @JsonPropertyDescription("The access to grant. Default: ReadWrite.") @Default("ReadWrite")
           @Nullable Access access) {
     /// What may be done, with the schema's default filled in.
