@@ -101,6 +101,8 @@ class SingleMemberGuardProcessesIT {
                     .memberRemove(MemberRemoveRequest.newBuilder().setID(lost).build())
                     .getMembersCount()
                 == 2);
+    // The remedy asks for this: the rejected start may have created a WAL with the old ID.
+    founder.wipe();
     join(other, founder);
     assertThat(founder.pairs("kept", "kept0")).containsEntry("kept", "by all");
   }
