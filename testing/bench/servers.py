@@ -20,6 +20,7 @@ import urllib.request
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 STARTUP_SECONDS_MAX = 60
 PORTS = itertools.count(20_000 + os.getpid() % 100 * 100)
+PUT = ["put", "--key-size=32", "--val-size=256", "--key-space-size=100000"]
 CLOCK_TICKS = os.sysconf("SC_CLK_TCK")
 
 
@@ -71,6 +72,28 @@ def workload(name, size, endpoints):
     """The figures of a workload of e2e-tests/tools/workloads."""
     command = [tool("workloads") / "workloads", name, str(size), *endpoints.split(",")]
     return json.loads(subprocess.run(command, stdout=subprocess.PIPE, check=True).stdout)
+
+
+def benchmark(cluster, command, clients, total, member=None):
+    """One run of etcd's load generator against a cluster, or against one member of it."""
+    before = cluster.cpu_seconds()
+    connections = min(clients, 100)
+    output = subprocess.run(
+        [tool("benchmark") / "benchmark", f"--endpoints={member.client_url() if member else cluster.endpoints()}", f"--conns={connections}",
+         f"--clients={clients}", *([f"--cacert={cluster.tls[0]}"] if cluster.tls else []), *command, f"--total={total}"],
+        stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True)
+    text = output.stdout
+    rate = re.search(r"Requests/sec:\s+([\d.]+)", text)
+    if output.returncode != 0 or not rate:
+        raise SystemExit(f"benchmark failed against {cluster.system}:\n{text[-800:]}\n{output.stderr[-800:]}")
+    errors = re.search(r"Error distribution:\n((?:.*\n)*)", text)
+    if errors:
+        raise SystemExit(f"{cluster.system} answered errors under load:\n{errors.group(1)[:800]}")
+    slowest = re.search(r"Slowest:\s+([\d.]+)", text)  # a short run prints no p99
+    percentile = lambda p: float((re.search(rf"{p}% in ([\d.]+) secs", text) or slowest).group(1)) * 1000
+    return {"rate": float(rate.group(1)), "p50": percentile(50), "p99": percentile(99),
+            "slowest": float(slowest.group(1)) * 1000,
+            "cpu": (cluster.cpu_seconds() - before) * 1e6 / total, "rss": cluster.rss_bytes() / 2**20}
 
 
 class Member:
@@ -138,8 +161,8 @@ class Member:
     def put(self, key, value, seconds=60):
         return self.call("/v3/kv/put", {"key": encoded(key), "value": encoded(value)}, seconds)
 
-    def await_healthy(self):
-        deadline = time.monotonic() + STARTUP_SECONDS_MAX
+    def await_healthy(self, seconds=STARTUP_SECONDS_MAX):
+        deadline = time.monotonic() + seconds
         while True:
             try:
                 if self.call("/health", seconds=2)["health"] == "true":
@@ -160,6 +183,10 @@ class Member:
             if line.startswith("VmRSS:"):
                 return int(line.split()[1]) * 1024
         return 0
+
+    def pss_bytes(self):
+        """The proportional set size, in which processes divide the pages that they share."""
+        return int(re.search(r"^Pss:\s+(\d+)", pathlib.Path(f"/proc/{self.process.pid}/smaps_rollup").read_text(), re.M).group(1)) * 1024
 
     def signal(self, number):
         self.process.send_signal(number)
