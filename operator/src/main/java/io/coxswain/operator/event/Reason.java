@@ -435,6 +435,10 @@ public enum Reason {
       "A step failed. The message says why.",
       "The operator retries. If this persists, fix the cause in the message.");
 
+  private final String pascalCase =
+      Arrays.stream(name().split("_", -1))
+          .map(word -> word.charAt(0) + word.substring(1).toLowerCase(Locale.ROOT))
+          .collect(Collectors.joining());
   private final Where where;
   private final String meaning;
   private final String nextAction;
@@ -456,9 +460,7 @@ public enum Reason {
 
   /// As conditions and Events spell it, such as `QuorumHealthy`.
   public String pascalCase() {
-    return Arrays.stream(name().split("_", -1))
-        .map(word -> word.charAt(0) + word.substring(1).toLowerCase(Locale.ROOT))
-        .collect(Collectors.joining());
+    return pascalCase;
   }
 
   /// For a cause that the members' diagnosis names.

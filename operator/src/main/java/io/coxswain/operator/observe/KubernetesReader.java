@@ -278,9 +278,12 @@ final class KubernetesReader {
   private List<PersistentVolumeClaim> volumes(ClusterNames names) {
     String prefix = names.volume("");
     var claims = client.persistentVolumeClaims().inNamespace(names.namespace());
+    // At once, because each consistent LIST may wait 100 ms for the API server's watch cache.
+    CompletableFuture<List<PersistentVolumeClaim>> unlabelled =
+        begin(() -> claims.withoutLabel(ClusterNames.CLUSTER_LABEL).list().getItems());
     return Stream.concat(
             claims.withLabels(names.selector()).list().getItems().stream(),
-            claims.withoutLabel(ClusterNames.CLUSTER_LABEL).list().getItems().stream())
+            end(unlabelled).stream())
         .filter(claim -> claim.getMetadata().getName().startsWith(prefix))
         .filter(claim ->
             names.ordinal(claim.getMetadata().getName().substring(prefix.length())).isPresent())
