@@ -63,7 +63,7 @@ final class Freshness {
         && volume.capacityBytes() >= volume.requestedBytes();
   }
 
-  private static boolean isReady(StoreClusterStatus status) {
+  static boolean isReady(StoreClusterStatus status) {
     return Optional.ofNullable(status.conditions()).orElse(List.of()).stream()
         .anyMatch(found -> found.type().equals("Ready") && found.status().equals("True"));
   }

@@ -42,6 +42,10 @@ final class MemoryStore {
     byCluster.put(view.names(), new Entry(view.uid(), next));
   }
 
+  int size() {
+    return byCluster.size();
+  }
+
   void forget(ClusterNames names) {
     byCluster.remove(names);
   }

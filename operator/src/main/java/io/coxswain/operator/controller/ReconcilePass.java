@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadLocalRandom;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
@@ -37,9 +38,6 @@ import org.slf4j.spi.LoggingEventBuilder;
 /// 5. report: status, if it differs enough, and that of open StoreTasks; and come again.
 final class ReconcilePass {
   private static final Logger LOG = LoggerFactory.getLogger(ReconcilePass.class);
-
-  /// Timing and findings are looked at this often; everything else is woken by events.
-  private static final Duration AT_REST = Duration.ofSeconds(10);
 
   private static final Duration AFTER_AN_ACT = Duration.ofMillis(200);
   private static final Duration AFTER_A_REFUSAL = Duration.ofSeconds(2);
@@ -187,7 +185,7 @@ final class ReconcilePass {
     // A StoreBackup that was just made has no status yet.
     boolean soon = recorded && decision instanceof Decision.Rest;
     return Optional.of(
-        new Result(view, soon ? AFTER_A_REFUSAL : comeAgain(view, decision, outcome)));
+        new Result(view, soon ? AFTER_A_REFUSAL : comeAgain(view, decision, outcome, status)));
   }
 
   /// There is something to do: by what is so now, not by what was read before.
@@ -278,7 +276,8 @@ final class ReconcilePass {
     return new EventWriter.Subject(view.names().namespace(), view.names().name(), view.uid());
   }
 
-  private static Duration comeAgain(ClusterView view, Decision decision, Outcome outcome) {
+  private Duration comeAgain(
+      ClusterView view, Decision decision, Outcome outcome, StoreClusterStatus status) {
     if (outcome instanceof Outcome.NotDone) {
       return AFTER_A_REFUSAL;
     }
@@ -286,7 +285,9 @@ final class ReconcilePass {
         switch (decision) {
           case Decision.Act _ -> AFTER_AN_ACT;
           case Decision.Wait(Reason _, String _, Duration recheck) -> recheck;
-          case Decision.Blocked _, Decision.Rest _ -> AT_REST;
+          case Decision.Rest _ when Freshness.isReady(status) ->
+              PollInterval.among(memories.size(), ThreadLocalRandom.current());
+          case Decision.Blocked _, Decision.Rest _ -> PollInterval.USUAL;
         };
     boolean leaderless = view.statefulSet().isPresent() && view.confirmedLeader().isEmpty();
     return leaderless && next.compareTo(WITHOUT_A_LEADER) > 0 ? WITHOUT_A_LEADER : next;

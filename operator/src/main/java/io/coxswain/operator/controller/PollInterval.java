@@ -1,0 +1,24 @@
+package io.coxswain.operator.controller;
+
+import java.time.Duration;
+import java.util.random.RandomGenerator;
+
+/// How often the members of a ready cluster are polled for their timing and findings. Spec changes, pod changes, new leaders and lost
+/// members trigger a reconcile at once.
+final class PollInterval {
+  static final Duration USUAL = Duration.ofSeconds(10);
+
+  /// A poll costs a few milliseconds of CPU. Unbounded, the polls of a large fleet would delay the reconciles that have work to do.
+  private static final int POLLS_PER_SECOND = 30;
+
+  /// Without jitter, clusters that were reconciled together, as after a restart, would be polled in bursts for ever.
+  private static final double JITTER = 0.2;
+
+  private PollInterval() {}
+
+  /// @param clusters how many the operator manages
+  static Duration among(int clusters, RandomGenerator random) {
+    long millis = Math.max(USUAL.toMillis(), 1000L * clusters / POLLS_PER_SECOND);
+    return Duration.ofMillis(Math.round(millis * (1 - random.nextDouble(JITTER))));
+  }
+}
