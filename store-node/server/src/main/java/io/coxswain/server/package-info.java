@@ -3,7 +3,7 @@
 ///
 /// | package | job | uses |
 /// |---|---|---|
-/// | `node` | `main`, wiring, ports, life cycle | discovery tuning monitor forward consensus bootstrap backup state gateway api api.backend admin apply validation lease auth membership peer contract watch timing wal mvcc tenant bbolt rocks version disk tls lane platform config memory metrics fault world |
+/// | `node` | `main`, wiring, ports, life cycle | discovery tuning monitor forward consensus bootstrap backup state gateway api api.backend admin apply validation lease auth membership peer contract watch pacing timing wal mvcc tenant bbolt rocks version disk tls lane platform config memory metrics fault world |
 /// | `launch` | the launcher for images without a shell | memory |
 /// | `discovery` | etcd's v3 discovery | membership config world |
 /// | `tuning` | timeout tuning, diagnosis and leader placement | forward consensus peer contract timing lane metrics world |
@@ -13,13 +13,13 @@
 /// | `bootstrap` | bootstrap, join, restart, quorum recovery and restore | backup state apply auth membership peer contract timing wal mvcc version disk config memory fault world |
 /// | `backup` | export and import of etcd's snapshot file | state apply lease auth membership contract watch wal mvcc tenant bbolt version lane memory fault wire world |
 /// | `state` | the applied state: apply lane, flushes, sending and installing snapshots | apply lease auth membership peer contract watch wal mvcc tenant version disk lane memory fault wire world |
-/// | `gateway` | one port for gRPC, HTTP/1.1 and JSON | gateway.health gateway.json gateway.http gateway.limits concurrency api api.access api.response api.backend auth contract tls grpc platform config memory metrics world |
+/// | `gateway` | one port for gRPC, HTTP/1.1 and JSON | gateway.health gateway.json gateway.http gateway.limits concurrency api api.access api.response api.backend auth contract pacing tls grpc platform config memory metrics world |
 /// | `gateway.health` | health probes and status pages | gateway.json gateway.http api.response contract mvcc memory metrics |
 /// | `gateway.json` | the JSON form of the gRPC services | gateway.http api.access api.response memory |
 /// | `gateway.http` | HTTP/1.1, HTTP/2 and WebSocket | gateway.limits contract config memory world |
-/// | `gateway.limits` | memory limits for connections and incoming requests | memory world |
+/// | `gateway.limits` | memory limits for connections and incoming requests | pacing memory world |
 /// | `concurrency` | etcd's Lock and Election services | api.access api.response contract memory |
-/// | `api` | etcd's gRPC services | api.watch api.access api.metrics api.response api.backend fairness txn validation lease auth contract usage watch mvcc tenant version memory metrics world |
+/// | `api` | etcd's gRPC services | api.watch api.access api.metrics api.response api.backend fairness txn validation lease auth contract usage watch pacing mvcc tenant version memory metrics world |
 /// | `api.watch` | gRPC watch streams | api.access api.metrics api.response api.backend contract watch mvcc tenant memory world |
 /// | `api.access` | authentication, authorization and other checks before a call | api.metrics api.backend lease auth contract tls grpc metrics |
 /// | `api.metrics` | counts and durations of calls | api.response api.backend txn usage watch mvcc metrics world |
@@ -27,16 +27,17 @@
 /// | `api.backend` | what a member supplies to its services | lease auth contract watch mvcc memory |
 /// | `admin` | Coxswain's own gRPC services | apply auth contract timing tenant version config world |
 /// | `apply` | the state machine | txn validation lease auth membership contract watch mvcc tenant version metrics fault wire world |
-/// | `fairness` | scheduling of writes by weight | contract world |
+/// | `fairness` | scheduling of writes by weight | contract pacing memory world |
 /// | `txn` | all operations on keys, inside and outside of a transaction | lease contract mvcc tenant keys |
 /// | `validation` | checks of a request that need no state | contract keys world |
-/// | `lease` | leases and their expiry | contract lane memory world |
-/// | `auth` | users, roles and permissions | contract keys tls config memory world |
+/// | `lease` | leases and their expiry | contract pacing lane memory world |
+/// | `auth` | users, roles and permissions | contract pacing keys tls config memory world |
 /// | `membership` | the member list | contract |
 /// | `peer` | the connections to the other members | timing version tls grpc lane platform metrics fault wire world |
-/// | `contract` | interfaces between the client API and the member | watch mvcc tenant version |
+/// | `contract` | interfaces between the client API and the member | watch pacing mvcc tenant version |
 /// | `usage` | traffic by user and size by prefix |  |
-/// | `watch` | watchers and their events | mvcc mvcc.index keys lane memory world |
+/// | `watch` | watchers and their events | pacing mvcc mvcc.index keys lane memory world |
+/// | `pacing` | CPU allowances for heavy users | tenant memory world |
 /// | `timing` | measurements of round trips, fsync and pauses, and the deadlines that follow them | lane world |
 /// | `wal` | the write-ahead log | lane fault wire world |
 /// | `mvcc` | the multi-version key-value store | mvcc.index tenant keys memory fault world |

@@ -193,6 +193,11 @@ public final class ClientApi {
     usage.tick();
   }
 
+  /// Lets the writes of paced users proceed as far as their allowances go.
+  public void releasePacedWrites() {
+    scheduled.releasePaced();
+  }
+
   private static ServerServiceDefinition withChunkedResponses(
       ServerServiceDefinition service, CallerLoop loops, LongConsumer sentBytes) {
     return switch (service.getServiceDescriptor().getName()) {

@@ -3,6 +3,7 @@ package io.coxswain.server.api;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import io.coxswain.api.admin.TenantMode;
+import io.coxswain.api.error.WireError;
 import io.coxswain.api.etcd.DeleteRangeRequest;
 import io.coxswain.api.etcd.PutRequest;
 import io.coxswain.api.etcd.RequestOp;
@@ -11,7 +12,9 @@ import io.coxswain.server.api.backend.CallerLoop;
 import io.coxswain.server.api.response.ChunkedCall;
 import io.coxswain.server.contract.MemberFacts;
 import io.coxswain.server.contract.Proposals.Applied;
+import io.coxswain.server.contract.RequestFailed;
 import io.coxswain.server.fairness.Flow;
+import io.coxswain.server.fairness.PacedWrites;
 import io.coxswain.server.fairness.WriteCost;
 import io.coxswain.server.fairness.WriteScheduler;
 import io.coxswain.server.memory.Holder;
@@ -24,11 +27,12 @@ import java.util.function.DoubleConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/// Passes clients' writes through the [WriteScheduler], each in the flow of its tenant, user or connection.
+/// Passes clients' writes through [PacedWrites] and the [WriteScheduler], each in the flow of its tenant, user or connection.
 final class ScheduledWrites {
   private final MemberFacts facts;
   private final CallerLoop loops;
   private final WriteScheduler scheduler;
+  private final PacedWrites paced;
   private final Clock clock;
   private final DoubleConsumer waitSeconds;
 
@@ -36,9 +40,12 @@ final class ScheduledWrites {
     this.facts = facts;
     this.loops = loops;
     this.clock = clock;
+    this.paced = new PacedWrites(facts.pacer(), clock);
     this.scheduler = new WriteScheduler(clock, () -> facts.tenants().anyEnforced());
     this.waitSeconds = metrics.observe(LimitMetric.WRITE_QUEUE_WAIT);
-    metrics.compute(LimitMetric.WRITE_QUEUE_LENGTH, scheduler::queueLength);
+    metrics.compute(
+        LimitMetric.WRITE_QUEUE_LENGTH, () -> scheduler.queueLength() + paced.queueLength());
+    metrics.compute(LimitMetric.PACING_DUTY_CYCLE, facts.pacer()::dutyCycle);
   }
 
   /// Runs `propose` on the caller's event loop when it is the request's turn.
@@ -53,20 +60,42 @@ final class ScheduledWrites {
       MessageLite request,
       ChunkedCall<?, ?> call,
       Supplier<CompletableFuture<Applied>> propose) {
-    WriteScheduler.Ticket ticket =
-        scheduler.submit(() -> flowOf(holder, request), WriteCost.of(request));
+    long cost = WriteCost.of(request);
+    Supplier<Flow> flow = () -> flowOf(holder, request);
+    if (paced.tryPass(holder, cost)) {
+      return inWindow(scheduler.submit(flow, cost), call, propose);
+    }
+    CompletableFuture<Void> allowed = paced.enqueue(holder, flow.get(), cost);
+    timeWait(allowed);
+    call.whenEnded(() -> allowed.completeExceptionally(new RequestFailed(WireError.TIMEOUT)));
+    return allowed.thenComposeAsync(
+        _ -> inWindow(scheduler.submit(flow, cost), call, propose), loops.current());
+  }
+
+  private CompletableFuture<Applied> inWindow(
+      WriteScheduler.Ticket ticket,
+      ChunkedCall<?, ?> call,
+      Supplier<CompletableFuture<Applied>> propose) {
     CompletableFuture<Void> admitted = ticket.admitted();
     CompletableFuture<Applied> applied;
     if (admitted.state() == Future.State.SUCCESS) {
       applied = admitted.thenCompose(_ -> propose.get());
     } else {
-      long since = clock.nanoTime();
-      var _ = admitted.whenComplete((_, _) -> waitSeconds.accept((clock.nanoTime() - since) / 1e9));
+      timeWait(admitted);
       call.whenEnded(ticket::cancel);
       applied = admitted.thenComposeAsync(_ -> propose.get(), loops.current());
     }
     var _ = applied.whenComplete((_, failure) -> ticket.release(failure == null));
     return applied;
+  }
+
+  private void timeWait(CompletableFuture<Void> turn) {
+    long since = clock.nanoTime();
+    var _ = turn.whenComplete((_, _) -> waitSeconds.accept((clock.nanoTime() - since) / 1e9));
+  }
+
+  void releasePaced() {
+    paced.release();
   }
 
   void tick() {

@@ -254,6 +254,7 @@ public final class ReplicatedState implements StateMachine {
       publish(group);
       callers.waiting().takesLong(request.proposer(), request.requestId());
     }
+    tenants.countWrite(request.caller().user());
     group.begin(request.caller(), callers.answerTo(request), large);
     WorkObserver.Timer timer = work.request(request.command().kind());
     Result result = executor.execute(request.command(), group);

@@ -44,6 +44,10 @@ final class TenantCommands {
     return result.build();
   }
 
+  void countWrite(String user) {
+    meters.countWrite(accounts.tenants(), user);
+  }
+
   boolean rejects(PutRequest put, Group group) {
     return hasTenants() && rejects(new TenantDemand(accounts.space(), put).excesses(), group);
   }

@@ -4,12 +4,18 @@ import io.coxswain.api.error.WireError;
 import io.coxswain.server.contract.RequestFailed;
 import io.coxswain.server.memory.FairQueue;
 import io.coxswain.server.memory.Holder;
+import io.coxswain.server.pacing.Pacing;
+import io.coxswain.server.pacing.Work;
 import io.grpc.Context;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedSet;
+import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
@@ -18,29 +24,39 @@ import org.jspecify.annotations.Nullable;
 
 /// Runs bcrypt for one call at a time. Client addresses take turns, and so do the connections of one address. A full queue rejects the newest
 /// call of the largest connection of the largest address. Thread-safe.
+///
+/// A connection that has sent a wrong password is paced. Others are not, because all clients are anonymous until they have logged in.
 final class HashQueue {
   /// Generous, because etcd's client logs in for each watch, and gives up a watch whose login is rejected.
   static final int WAITING_MAX = 1000;
 
   private final Executor executor;
+  private final Pacing pacing;
 
   // Guarded by `this`. A job stays in the queue while it runs.
   private final LinkedHashMap<String, FairQueue<Job<?>>> byAddress = new LinkedHashMap<>();
   private final List<CompletableFuture<?>> rejected = new ArrayList<>();
+
+  /// Connections whose last password was wrong. An entry lasts as long as the connection keeps its holder reachable.
+  private final Set<Holder> failed = Collections.newSetFromMap(new WeakHashMap<>());
+
   private int waiting;
   private boolean running;
 
   private static final class Job<T> {
     private final String address;
     private final Holder connection;
+    private final Holder holder;
     private final Supplier<Optional<T>> cached;
     private final Supplier<T> hashing;
     private final CompletableFuture<T> result = new CompletableFuture<>();
     private boolean removed;
+    private boolean wrongPassword;
 
     Job(PasswordCall call, Supplier<Optional<T>> cached, Supplier<T> hashing) {
       this.address = call.host();
       this.connection = call.origin().connection();
+      this.holder = call.origin().holder();
       this.cached = cached;
       this.hashing = hashing;
     }
@@ -49,7 +65,9 @@ final class HashQueue {
     boolean run() {
       Optional<T> known = cached.get();
       try {
-        result.complete(known.orElseGet(hashing));
+        T outcome = known.orElseGet(hashing);
+        wrongPassword = outcome.equals(false);
+        result.complete(outcome);
       } catch (RuntimeException malformedHash) {
         result.completeExceptionally(malformedHash);
       }
@@ -58,11 +76,13 @@ final class HashQueue {
   }
 
   /// @param executor is given one task at a time
-  HashQueue(Executor executor) {
+  HashQueue(Executor executor, Pacing pacing) {
+    this.pacing = pacing;
     this.executor = executor;
   }
 
   /// @param cached asked when the call's turn has come; a cached result does not use up the turn
+  /// @param hashing returns `false` for a wrong password
   /// @return fails if the call is cancelled or rejected
   <T> CompletableFuture<T> submit(
       PasswordCall call, Supplier<Optional<T>> cached, Supplier<T> hashing) {
@@ -80,12 +100,18 @@ final class HashQueue {
     return job.result;
   }
 
-  /// Fails the calls that were rejected since the last tick. The delay keeps a client that retries at once from spinning.
+  /// Fails the calls that were rejected since the last tick. The delay keeps a client that retries at once from spinning. Also resumes paced calls.
   void tick() {
     List<CompletableFuture<?>> due;
+    boolean resume;
     synchronized (this) {
       due = List.copyOf(rejected);
       rejected.clear();
+      resume = !running && waiting > 0;
+      running |= resume;
+    }
+    if (resume) {
+      executor.execute(this::runNext);
     }
     due.forEach(
         result -> result.completeExceptionally(new RequestFailed(WireError.TOO_MANY_REQUESTS)));
@@ -135,17 +161,33 @@ final class HashQueue {
   private void runNext() {
     Job<?> job = next();
     if (job != null) {
-      finish(job, job.run());
+      pacing.run(payerOf(job), Work.FAILED_LOGIN, () -> finish(job, job.run()));
       executor.execute(this::runNext);
     }
   }
 
   private synchronized @Nullable Job<?> next() {
-    running = !byAddress.isEmpty();
-    return running ? byAddress.firstEntry().getValue().peek() : null;
+    for (FairQueue<Job<?>> address : byAddress.values()) {
+      for (SequencedSet<Job<?>> line : address.lines()) {
+        if (!pacing.mustWait(payerOf(line.getFirst()), Work.FAILED_LOGIN)) {
+          return line.getFirst();
+        }
+      }
+    }
+    running = false;
+    return null;
+  }
+
+  private synchronized Holder payerOf(Job<?> job) {
+    return failed.contains(job.connection) ? job.holder : Holder.INTERNAL;
   }
 
   private synchronized void finish(Job<?> job, boolean usedTurn) {
+    if (job.wrongPassword) {
+      failed.add(job.connection);
+    } else {
+      failed.remove(job.connection);
+    }
     remove(job);
     FairQueue<Job<?>> queue = byAddress.get(job.address);
     if (usedTurn && queue != null) {

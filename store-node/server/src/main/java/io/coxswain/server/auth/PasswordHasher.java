@@ -2,6 +2,7 @@ package io.coxswain.server.auth;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.coxswain.server.pacing.Pacing;
 import io.coxswain.server.world.Randomness;
 import io.grpc.Status;
 import java.nio.ByteBuffer;
@@ -28,8 +29,8 @@ public final class PasswordHasher {
   /// @param executor where hashing may take its time; it is given one task at a time
   /// @param secret can't be guessed
   /// @param cost rounds of a new hash, as a power of 2: 4 to 31
-  public PasswordHasher(Executor executor, Randomness secret, int cost) {
-    this.queue = new HashQueue(executor);
+  public PasswordHasher(Executor executor, Randomness secret, int cost, Pacing pacing) {
+    this.queue = new HashQueue(executor, pacing);
     this.secret = secret;
     this.right = new RightPasswords(secret);
     this.cost = cost;
@@ -87,7 +88,7 @@ public final class PasswordHasher {
         });
   }
 
-  /// Responds to the calls that a full queue has rejected. Call it several times a second.
+  /// Responds to the calls that a full queue has rejected, and resumes paced ones. Call it several times a second.
   public void tick() {
     queue.tick();
   }

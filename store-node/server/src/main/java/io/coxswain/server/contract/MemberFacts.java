@@ -3,6 +3,7 @@ package io.coxswain.server.contract;
 import io.coxswain.api.admin.Tenant;
 import io.coxswain.api.etcd.AlarmMember;
 import io.coxswain.server.mvcc.TenantSpace;
+import io.coxswain.server.pacing.Pacer;
 import io.coxswain.server.tenant.TenantMeters;
 import io.coxswain.server.tenant.Tenants;
 import io.coxswain.server.version.FeatureLevel;
@@ -58,4 +59,7 @@ public interface MemberFacts {
 
   /// The same instance for the life of the process.
   TenantMeters tenantMeters();
+
+  /// The same instance for the life of the process.
+  Pacer pacer();
 }

@@ -17,7 +17,15 @@ public final class WriteCost {
   /// A range can hold any number of keys, so at the smallest window such requests run one at a time.
   private static final long RANGE_OPERATION = ProposalWindow.MIN;
 
+  private static final long REQUEST_NANOS = 200_000;
+  private static final long NANOS_PER_BYTE = 20;
+
   private WriteCost() {}
+
+  /// The CPU time that a write of this cost is assumed to take. It is spread over threads and members, so it cannot be measured.
+  static long nanos(long cost) {
+    return REQUEST_NANOS + (cost - REQUEST) * NANOS_PER_BYTE;
+  }
 
   public static long of(MessageLite request) {
     long operations =

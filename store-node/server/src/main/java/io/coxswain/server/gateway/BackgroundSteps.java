@@ -2,22 +2,29 @@ package io.coxswain.server.gateway;
 
 import io.coxswain.server.memory.FairQueue;
 import io.coxswain.server.memory.Holder;
+import io.coxswain.server.pacing.Pacing;
+import io.coxswain.server.pacing.Work;
 import io.netty.util.concurrent.EventExecutor;
-import java.util.Objects;
+import java.util.SequencedSet;
 import java.util.concurrent.TimeUnit;
 
 /// The steps of long work on one event loop. The loop serves its sockets and other tasks between any two steps, and holders take turns.
+/// A paced holder is skipped while it must wait.
 final class BackgroundSteps {
   private final EventExecutor loop;
+  private final Pacing pacing;
 
   /// Confined to the loop. A step stays in it while it runs.
   private final FairQueue<Step> steps = new FairQueue<>();
 
   private long submitted;
+  private boolean scheduled;
+  private boolean retryScheduled;
 
   private record Step(long number, Holder holder, Runnable task) {}
 
-  BackgroundSteps(EventExecutor loop) {
+  BackgroundSteps(EventExecutor loop, Pacing pacing) {
+    this.pacing = pacing;
     this.loop = loop;
   }
 
@@ -27,27 +34,44 @@ final class BackgroundSteps {
       loop.execute(() -> submit(holder, task));
       return;
     }
-    if (steps.isEmpty()) {
-      scheduleNext();
-    }
     steps.add(holder, new Step(submitted++, holder, task));
+    scheduleNext();
   }
 
   /// Netty runs plain tasks until none is left, but picks up scheduled ones only after it has polled its sockets. The step itself runs as a
   /// plain task, because Netty logs the exceptions of those.
   private void scheduleNext() {
-    var _ = loop.schedule(() -> loop.execute(this::runNext), 0, TimeUnit.NANOSECONDS);
+    if (!scheduled && !steps.isEmpty()) {
+      scheduled = true;
+      var _ = loop.schedule(() -> loop.execute(this::runNext), 0, TimeUnit.NANOSECONDS);
+    }
   }
 
   private void runNext() {
-    Step next = Objects.requireNonNull(steps.peek());
-    try {
-      next.task().run();
-    } finally {
-      steps.served(next.holder(), next);
-      if (!steps.isEmpty()) {
-        scheduleNext();
+    scheduled = false;
+    for (SequencedSet<Step> line : steps.lines()) {
+      if (!pacing.mustWait(line.getFirst().holder(), Work.RANGE)) {
+        run(line.getFirst());
+        return;
       }
+    }
+    if (!retryScheduled) {
+      retryScheduled = true;
+      var _ = loop.schedule(this::retry, Pacing.RETRY_NANOS, TimeUnit.NANOSECONDS);
+    }
+  }
+
+  private void retry() {
+    retryScheduled = false;
+    scheduleNext();
+  }
+
+  private void run(Step step) {
+    try {
+      pacing.run(step.holder(), Work.RANGE, step.task());
+    } finally {
+      steps.served(step.holder(), step);
+      scheduleNext();
     }
   }
 }

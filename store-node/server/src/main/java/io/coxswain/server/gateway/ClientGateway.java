@@ -69,6 +69,7 @@ public final class ClientGateway {
   private final HttpRouter surface;
   private final HttpRouter figures;
   private final Future<?> ticks;
+  private final PacerTimer pacerTimer;
   private final List<ClientPort> ports = new ArrayList<>();
   private final List<HttpPort> httpPorts = new ArrayList<>();
 
@@ -97,7 +98,11 @@ public final class ClientGateway {
             new Access(backend, loops), backend.authentication().byCertificate());
     InboundBudget inbound =
         new InboundBudget(
-            backend.memory(), clock, Json.bodyBytesMax(api.maxInboundMessageBytes()), users);
+            backend.memory(),
+            clock,
+            Json.bodyBytesMax(api.maxInboundMessageBytes()),
+            users,
+            backend.facts().pacer());
     StreamBudget open = inbound.connections().calls();
     WaitingCalls calls =
         new WaitingCalls(toServices, waiting, open.streams(), open.waitingCalls(), api.answers());
@@ -128,6 +133,9 @@ public final class ClientGateway {
     }
     surface = new HttpRouter(pages, json, clock, inbound, limits.browsers());
     bindMetrics(metrics, inbound);
+    pacerTimer =
+        new PacerTimer(loops.group(), backend.facts().pacer(), clock, api::releasePacedWrites);
+    pacerTimer.start();
   }
 
   /// The pools for open calls, by their label in the metrics.
@@ -254,6 +262,7 @@ public final class ClientGateway {
     inProcess.shutdownNow();
     waiting.shutdownNow();
     ticks.cancel(false);
+    pacerTimer.stop();
   }
 
   private void awaitCalls(long untilNanos) throws InterruptedException {

@@ -157,6 +157,7 @@ final class GrpcStreams extends Http2FrameListenerDecorator {
 
   /// Answers in gRPC's place, with the words that etcd's clients know.
   private void refuse(ChannelHandlerContext context, int streamId) {
+    ClientConnection.of(context.channel()).input().rejected();
     Status status = Faults.toStatus(new RequestFailed(WireError.TOO_MANY_REQUESTS));
     Http2Headers trailers =
         new DefaultHttp2Headers()

@@ -2,6 +2,7 @@ package io.coxswain.server.gateway;
 
 import io.coxswain.server.api.backend.CallerLoop;
 import io.coxswain.server.memory.Holder;
+import io.coxswain.server.pacing.Pacing;
 import io.coxswain.server.platform.Sockets;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
@@ -27,11 +28,11 @@ public final class NettyLoops implements CallerLoop, AutoCloseable {
 
   /// @param processors how many CPUs the process may use; each gets a loop, up to a limit
   /// @param name of the threads
-  public NettyLoops(int processors, String name) {
+  public NettyLoops(int processors, String name, Pacing pacing) {
     group =
         new MultiThreadIoEventLoopGroup(
             Math.min(processors, LOOPS_MAX), new DefaultThreadFactory(name), Sockets.ioHandlers());
-    group.forEach(loop -> background.put(loop, new BackgroundSteps(loop)));
+    group.forEach(loop -> background.put(loop, new BackgroundSteps(loop, pacing)));
   }
 
   /// The loop of the calling thread; on any other thread, that thread itself.

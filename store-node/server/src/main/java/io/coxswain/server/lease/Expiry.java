@@ -1,5 +1,9 @@
 package io.coxswain.server.lease;
 
+import io.coxswain.server.memory.FairQueue;
+import io.coxswain.server.memory.Holder;
+import io.coxswain.server.pacing.Pacing;
+import io.coxswain.server.pacing.Work;
 import io.coxswain.server.world.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -10,9 +14,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
+import java.util.SequencedSet;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
 
 /// The leader's watch over deadlines. Keeps nothing and expires nothing between [#end()] and
 /// [#begin]. Lessor's lane only.
@@ -24,6 +30,13 @@ final class Expiry {
   /// lease may hold more.
   static final int IN_FLIGHT_MAX = 1000;
 
+  /// The same while a quiet tenant is being protected.
+  static final int PACED_IN_FLIGHT_MAX = 100;
+
+  /// The estimated CPU time to revoke a lease or delete one of its keys. It is far below the cost of a grant, so that the leader keeps up with
+  /// the grants of all members.
+  private static final long REVOCATION_NANOS = 25_000;
+
   /// About 90 years: TTLs beyond it never end, and sums don't overflow.
   static final long TTL_SECONDS_KEPT_MAX = 3_000_000_000L;
 
@@ -31,6 +44,7 @@ final class Expiry {
 
   private final LeaseStore book;
   private final Clock clock;
+  private final Pacing pacing;
 
   /// A proposal may get lost; it is made again after this time.
   private final Supplier<Duration> retry;
@@ -48,7 +62,13 @@ final class Expiry {
   private final LongAdder found = new LongAdder();
   private boolean keeping;
 
-  Expiry(LeaseStore book, Clock clock, Supplier<Duration> retry) {
+  /// Expired leases by owner, while anybody is paced. They can still be renewed.
+  private final FairQueue<Lease> deferred = new FairQueue<>();
+
+  private long deferredUntilNanos;
+
+  Expiry(LeaseStore book, Clock clock, Supplier<Duration> retry, Pacing pacing) {
+    this.pacing = pacing;
     this.book = book;
     this.clock = clock;
     this.retry = retry;
@@ -67,6 +87,7 @@ final class Expiry {
     keeping = false;
     kept.clear();
     looks.clear();
+    deferred.lines().clear();
     revoking.clear();
     inFlight = 0;
   }
@@ -121,17 +142,47 @@ final class Expiry {
     }
     while (canLook() && looks.element().atNanos() - now <= 0) {
       Lease lease = looks.remove().lease();
-      if (!isCurrent(lease)) {
-        continue;
-      }
-      if (lease.deadlineNanos() - now > 0) {
-        looks.add(new Look(lease, lease.deadlineNanos()));
+      if (lease.deadlineNanos() - now <= 0 && pacing.isPacing()) {
+        deferred.add(ownerOf(lease), lease);
       } else {
-        found.increment();
-        revoke(lease, now, expired);
+        expireIfDue(lease, now, expired);
       }
     }
+    for (Lease lease = nextDeferred(); lease != null; lease = nextDeferred()) {
+      deferred.served(ownerOf(lease), lease);
+      expireIfDue(lease, now, expired);
+    }
+    deferredUntilNanos = now + Pacing.RETRY_NANOS;
     return expired;
+  }
+
+  private @Nullable Lease nextDeferred() {
+    if (inFlight < (pacing.isPacing() ? PACED_IN_FLIGHT_MAX : IN_FLIGHT_MAX)) {
+      for (SequencedSet<Lease> line : deferred.lines()) {
+        if (!pacing.mustWait(ownerOf(line.getFirst()), Work.LEASE_EXPIRY)) {
+          return line.getFirst();
+        }
+      }
+    }
+    return null;
+  }
+
+  private void expireIfDue(Lease lease, long now, List<Long> expired) {
+    if (!isCurrent(lease)) {
+      return;
+    }
+    if (lease.deadlineNanos() - now > 0) {
+      looks.add(new Look(lease, lease.deadlineNanos()));
+    } else {
+      found.increment();
+      pacing.charge(
+          ownerOf(lease), Work.LEASE_EXPIRY, REVOCATION_NANOS * (1 + lease.keys().size()));
+      revoke(lease, now, expired);
+    }
+  }
+
+  private static Holder ownerOf(Lease lease) {
+    return lease.owner().isEmpty() ? Holder.INTERNAL : Holder.user(lease.owner());
   }
 
   /// Leases that had expired when they were looked at, since the start. Any thread.
@@ -141,6 +192,13 @@ final class Expiry {
 
   /// When to call [#takeExpired()] next; `Long.MAX_VALUE` = not before something changes.
   long nextNanos() {
+    long next = nextLookOrRetryNanos();
+    return !deferred.isEmpty() && (next == Long.MAX_VALUE || deferredUntilNanos - next < 0)
+        ? deferredUntilNanos
+        : next;
+  }
+
+  private long nextLookOrRetryNanos() {
     if (revoking.isEmpty()) {
       return canLook() ? looks.element().atNanos() : Long.MAX_VALUE;
     }

@@ -5,6 +5,7 @@ import io.coxswain.server.contract.RequestFailed;
 import io.coxswain.server.lane.Lane;
 import io.coxswain.server.lane.Mailbox;
 import io.coxswain.server.lease.LeaseReads.TimeToLive;
+import io.coxswain.server.pacing.Pacing;
 import io.coxswain.server.world.Clock;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -85,12 +86,13 @@ public final class Lessor implements Lane<Lessor.Event> {
       LeaseAuthority authority,
       Clock clock,
       Supplier<Duration> revocationRetry,
-      boolean checkpointing) {
+      boolean checkpointing,
+      Pacing pacing) {
     this.own = own;
     this.book = book;
     this.authority = authority;
     this.clock = clock;
-    this.expiry = new Expiry(book, clock, revocationRetry);
+    this.expiry = new Expiry(book, clock, revocationRetry, pacing);
     this.checkpoints = new Checkpoints(book, authority, clock, checkpointing);
   }
 

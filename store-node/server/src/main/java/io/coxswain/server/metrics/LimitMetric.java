@@ -28,6 +28,11 @@ public enum LimitMetric implements MetricFamily {
       MetricType.DISK_SECONDS,
       "coxswain_write_queue_wait_seconds",
       "How long writes waited for their turn. Writes that did not wait are not counted."),
+  PACING_DUTY_CYCLE(
+      GAUGE,
+      "coxswain_pacing_duty_cycle",
+      "CPUs that a heavy user may use for each kind of work while a quiet tenant is active."
+          + " 0 if nobody is paced."),
   TENANT_USAGE(
       GAUGE,
       "coxswain_tenant_usage",

@@ -21,6 +21,7 @@ import io.coxswain.server.monitor.DiskSpaceMonitor;
 import io.coxswain.server.monitor.FeatureLevels;
 import io.coxswain.server.monitor.LeadershipNotifier;
 import io.coxswain.server.monitor.StateFiles;
+import io.coxswain.server.pacing.Pacer;
 import io.coxswain.server.state.AppliedState;
 import io.coxswain.server.state.Applier;
 import io.coxswain.server.state.ObservedState;
@@ -79,14 +80,19 @@ final class LaneFactory {
     return requests;
   }
 
-  Lessor lessor() {
+  Pacer pacer() {
+    return new Pacer(world.clock(), () -> state.tenantSpace().tenants(), state.tenantMeters());
+  }
+
+  Lessor lessor(Pacer pacer) {
     return new Lessor(
         lanes.lessor(),
         found.leases(),
         new LeaseProposer(requests, lanes.consensus()),
         world.clock(),
         outside.peers().deadlines()::revocationRetry,
-        config.features().leaseCheckpoints());
+        config.features().leaseCheckpoints(),
+        pacer);
   }
 
   LeaseForwarding leaseDesk(Lessor lessor) {
@@ -98,7 +104,7 @@ final class LaneFactory {
         outside.peers().asked());
   }
 
-  WatchLane watchLane() {
+  WatchLane watchLane(Pacer pacer) {
     return new WatchLane(
         lanes.watch(),
         new WatchLane.Settings(
@@ -108,7 +114,8 @@ final class LaneFactory {
         state,
         state,
         world.clock(),
-        world.memory());
+        world.memory(),
+        pacer);
   }
 
   /// @param space told of what is written

@@ -22,6 +22,7 @@ import io.coxswain.server.monitor.CorruptionChecker;
 import io.coxswain.server.monitor.DiskSpaceMonitor;
 import io.coxswain.server.monitor.FeatureLevels;
 import io.coxswain.server.monitor.LeadershipNotifier;
+import io.coxswain.server.pacing.Pacer;
 import io.coxswain.server.state.AppliedLog;
 import io.coxswain.server.state.AppliedState;
 import io.coxswain.server.state.ApplierDoor;
@@ -88,7 +89,8 @@ public final class MemberCore {
       Lessor lessor,
       LeaderFeed leaders,
       AppliedLog log,
-      Tuner tuner) {}
+      Tuner tuner,
+      Pacer pacer) {}
 
   /// Recovers the member and starts every lane. From here on it takes part.
   ///
@@ -111,7 +113,8 @@ public final class MemberCore {
     LeadershipNotifier notifier =
         new LeadershipNotifier(
             lanes.lessor(), lanes.monitor(), found.state()::isImporting, world.clock());
-    Lessor lessor = parts.lessor();
+    Pacer pacer = parts.pacer();
+    Lessor lessor = parts.lessor(pacer);
     DiskSpaceMonitor space = parts.spaceWatch();
     FeatureLevels levels = parts.featureLevels();
     Running running =
@@ -128,7 +131,7 @@ public final class MemberCore {
             space,
             parts.corruptionWatch(hashes),
             hashes,
-            parts.watchLane(),
+            parts.watchLane(pacer),
             parts.requests(),
             new LeadershipRequests(lanes.consensus()),
             parts.membershipDesk(),
@@ -136,7 +139,8 @@ public final class MemberCore {
             lessor,
             leaders,
             new AppliedLog(found.state(), lanes.log(), parts.requests()),
-            parts.tuner(space));
+            parts.tuner(space),
+            pacer);
     watchers.begin(running.watches());
     outside.peers().update(found.state().standing().members());
     lanes.lessor().start(lessor);

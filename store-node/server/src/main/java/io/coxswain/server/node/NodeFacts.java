@@ -6,6 +6,7 @@ import io.coxswain.server.consensus.ConsensusLoop;
 import io.coxswain.server.contract.MemberFacts;
 import io.coxswain.server.monitor.DiskSpaceMonitor;
 import io.coxswain.server.mvcc.TenantSpace;
+import io.coxswain.server.pacing.Pacer;
 import io.coxswain.server.state.AppliedState;
 import io.coxswain.server.tenant.TenantMeters;
 import io.coxswain.server.tenant.Tenants;
@@ -22,7 +23,8 @@ record NodeFacts(
     ConsensusLoop consensus,
     AppliedState state,
     CompletableFuture<Void> caughtUp,
-    DiskSpaceMonitor space)
+    DiskSpaceMonitor space,
+    Pacer pacer)
     implements MemberFacts {
 
   @Override

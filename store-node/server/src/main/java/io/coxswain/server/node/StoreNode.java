@@ -23,6 +23,7 @@ import io.coxswain.server.lane.ThreadLanes;
 import io.coxswain.server.memory.Ledger;
 import io.coxswain.server.memory.Share;
 import io.coxswain.server.monitor.InitialCorruptionCheck;
+import io.coxswain.server.pacing.Pacer;
 import io.coxswain.server.peer.PeerTransport;
 import io.coxswain.server.platform.HostAddresses;
 import io.coxswain.server.platform.SecretRandomness;
@@ -137,7 +138,8 @@ public final class StoreNode {
             outside(world, config, peers, clients, removed));
     takePart(core, config, inbox, peers.deadlines());
     world.memberMetrics().bind(core, config, world.meters(), peers::figures);
-    NettyLoops loops = new NettyLoops(Runtime.getRuntime().availableProcessors(), "client");
+    NettyLoops loops =
+        new NettyLoops(Runtime.getRuntime().availableProcessors(), "client", core.pacer());
     clients.set(clientServer(world, config, core, peers, loops));
     clients.get().open(config.urls(), world.clientTls(config.tls().clients()));
     return new StoreNode(world, loops, core, clients.get(), peers);
@@ -199,7 +201,7 @@ public final class StoreNode {
             core,
             exports(world, config, core),
             memory,
-            authentication(config.auth(), around.clock(), hashing)),
+            authentication(config.auth(), around.clock(), hashing, core.pacer())),
         new Administration(
                 core,
                 world.meters(),
@@ -228,7 +230,7 @@ public final class StoreNode {
   }
 
   private static Authentication authentication(
-      NodeConfig.Auth config, Clock clock, Mailbox<Runnable> hashing) {
+      NodeConfig.Auth config, Clock clock, Mailbox<Runnable> hashing, Pacer pacer) {
     Randomness secret = new SecretRandomness();
     return new Authentication(
         new PasswordHasher(
@@ -236,7 +238,8 @@ public final class StoreNode {
               var _ = hashing.offer(task); // It fails only while the member stops.
             },
             secret,
-            config.bcryptCost()),
+            config.bcryptCost(),
+            pacer),
         TokenProvider.of(config.tokens(), new SystemFiles(), clock, secret),
         config.byCertificate());
   }
@@ -250,7 +253,8 @@ public final class StoreNode {
             core.consensus(),
             core.state(),
             core.monitor().caughtUp(),
-            core.space()),
+            core.space(),
+            core.pacer()),
         core.requests(),
         core.requests(),
         core.state(),

@@ -4,14 +4,18 @@ import io.coxswain.api.admin.Tenant;
 import io.coxswain.api.admin.TenantMode;
 import io.coxswain.api.admin.TenantUsage;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.ObjLongConsumer;
 
-/// The counts that are local to one member: open watchers, and requests that exceeded a limit. Thread-safe.
+/// The counts that are local to one member: open watchers, applied writes, and requests that exceeded a limit. Thread-safe.
 public final class TenantMeters {
   private final Map<Series, Long> exceeded = new ConcurrentHashMap<>();
 
   /// By user, so that a new tenant is charged for the watchers that are already open.
   private final Map<String, Long> watchers = new ConcurrentHashMap<>();
+
+  private final Map<String, Long> writes = new ConcurrentHashMap<>();
 
   private record Series(String tenant, TenantResource resource, TenantMode mode) {}
 
@@ -56,6 +60,20 @@ public final class TenantMeters {
 
   private long count(Tenant tenant, TenantResource resource, TenantMode mode) {
     return exceeded.getOrDefault(new Series(tenant.getName(), resource, mode), 0L);
+  }
+
+  /// Counts an applied write, whichever member proposed it, if its user belongs to a tenant.
+  public void countWrite(Tenants tenants, String user) {
+    if (tenants.ofUser(user).isPresent()) {
+      writes.merge(user, 1L, Long::sum);
+    }
+  }
+
+  /// Reports each user's writes since the last call. It serves one caller.
+  public void drainWrites(ObjLongConsumer<String> report) {
+    writes
+        .keySet()
+        .forEach(user -> report.accept(user, Objects.requireNonNull(writes.remove(user))));
   }
 
   /// Drops the counts of deleted tenants.

@@ -1,10 +1,14 @@
 package io.coxswain.server.watch;
 
+import io.coxswain.server.memory.Holder;
 import io.coxswain.server.mvcc.Change;
 import io.coxswain.server.mvcc.ChangeCursor;
 import io.coxswain.server.mvcc.KvReads;
+import io.coxswain.server.pacing.Pacing;
+import io.coxswain.server.pacing.Work;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 
 /// Brings watchers that missed revisions forward, neighbours together: one pass over a piece of the ring
@@ -30,10 +34,16 @@ final class CatchUp {
   private final RevisionRing ring;
   private final KvReads reads;
   private final PastChanges past;
-  private Bounds bounds = EFFICIENT;
+  private final Pacing pacing;
 
   CatchUp(
-      WatcherTable roster, Delivery delivery, RevisionRing ring, KvReads reads, PastChanges past) {
+      WatcherTable roster,
+      Delivery delivery,
+      RevisionRing ring,
+      KvReads reads,
+      PastChanges past,
+      Pacing pacing) {
+    this.pacing = pacing;
     this.roster = roster;
     this.delivery = delivery;
     this.ring = ring;
@@ -44,17 +54,26 @@ final class CatchUp {
   /// One piece from the ring, one from history, for the user whose turn it is.
   ///
   /// @param current the revision up to which live watchers have been served
-  /// @return whether somebody is still behind
+  /// @return whether another step should follow at once
   boolean step(long current) {
-    if (roster.nobodyCatchesUp()) {
+    Map.Entry<Holder, Backlog> turn = roster.nextBacklog().orElse(null);
+    if (turn == null) {
       return false;
     }
-    bounds = roster.isShared() ? SHORT : EFFICIENT;
-    Backlog backlog = roster.nextBacklog();
-    settleAhead(backlog, current);
-    stepInRing(backlog, current);
-    stepInHistory(backlog, current);
+    Backlog backlog = turn.getValue();
+    pacing.run(
+        turn.getKey(),
+        Work.WATCH,
+        () -> {
+          settleAhead(backlog, current);
+          stepInRing(backlog, current);
+          stepInHistory(backlog, current);
+        });
     return !roster.nobodyCatchesUp();
+  }
+
+  private Bounds bounds() {
+    return roster.isShared() || pacing.isPacing() ? SHORT : EFFICIENT;
   }
 
   /// Tells a watcher that a revision it needs was compacted.
@@ -79,7 +98,7 @@ final class CatchUp {
       return;
     }
     List<SharedRevision> piece =
-        ring.read(inRing.firstKey().next(), bounds.bytes()).stream()
+        ring.read(inRing.firstKey().next(), bounds().bytes()).stream()
             .filter(revision -> revision.revision() <= current)
             .toList();
     if (!piece.isEmpty()) { // else it left the ring just now, and history has it
@@ -122,7 +141,7 @@ final class CatchUp {
         if (!changes.isEmpty() && changes.getFirst().revision().main() != revision) {
           bytes += keep(changes, revisions);
           changes = new ArrayList<>();
-          if (bytes >= bounds.bytes()) {
+          if (bytes >= bounds().bytes()) {
             return new Piece(revisions, revision - 1);
           }
         }
@@ -178,7 +197,7 @@ final class CatchUp {
       }
       previousBytes += revision.previousBytes();
       revision.forgetPrevious();
-      if (previousBytes >= SharedRevision.PREVIOUS_BYTES_MAX || events[0] >= bounds.events()) {
+      if (previousBytes >= SharedRevision.PREVIOUS_BYTES_MAX || events[0] >= bounds().events()) {
         return revision.revision();
       }
     }
@@ -189,7 +208,7 @@ final class CatchUp {
   private List<Watcher> group(SortedMap<Backlog.Spot, Watcher> from, long through) {
     return from.entrySet().stream()
         .takeWhile(entry -> entry.getKey().next() <= through)
-        .limit(bounds.watchers())
+        .limit(bounds().watchers())
         .map(entry -> entry.getValue())
         .toList();
   }

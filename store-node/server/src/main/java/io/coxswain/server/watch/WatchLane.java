@@ -11,6 +11,8 @@ import io.coxswain.server.memory.Holder;
 import io.coxswain.server.memory.Ledger;
 import io.coxswain.server.memory.Share;
 import io.coxswain.server.mvcc.KvReads;
+import io.coxswain.server.pacing.Pacing;
+import io.coxswain.server.pacing.Work;
 import io.coxswain.server.world.Clock;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -71,7 +73,12 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
   /// response.
   private static final int SHARED_RESPONSES_PER_TURN = 128;
 
+  /// The estimated CPU time of a live response, most of which is spent on the client's event loop.
+  private static final long RESPONSE_NANOS = 10_000;
+
   private final Mailbox<Wake> own;
+  private final Pacing pacing;
+  private final Clock clock;
   private final RevisionRing ring;
   private final KvReads reads;
   private final Ledger memory;
@@ -91,6 +98,9 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
   /// Live watchers have been served up to here.
   private long current;
 
+  /// When to return to the backlogs of paced users; `Long.MAX_VALUE` if there are none.
+  private long retryNanos = Long.MAX_VALUE;
+
   /// @param memory bounds what may wait for clients
   public WatchLane(
       Mailbox<Wake> own,
@@ -98,17 +108,20 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
       KvReads reads,
       PastChanges past,
       Clock clock,
-      Ledger memory) {
+      Ledger memory,
+      Pacing pacing) {
+    this.pacing = pacing;
+    this.clock = clock;
     this.own = own;
     this.reads = reads;
     this.current = reads.currentRevision();
     this.ring = new RevisionRing(settings.ringBytesMax(), current);
     this.memory = memory;
     this.commands = new FairPool(() -> memory.bytesMax(Share.REQUESTS) / 3);
-    this.roster = new WatcherTable(memory);
+    this.roster = new WatcherTable(memory, pacing);
     this.budget = new SendBudget(memory, clock, streams);
     this.delivery = new Delivery(roster, budget, settings.fragmentBytesMax());
-    this.catchUp = new CatchUp(roster, delivery, ring, reads, past);
+    this.catchUp = new CatchUp(roster, delivery, ring, reads, past, pacing);
     this.progress = new ProgressNotices(clock, settings.progressIntervalNanos());
   }
 
@@ -168,6 +181,8 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
       visit.run();
     }
     counts = new Counts(streams.size(), roster.watchers(), roster.synced().size());
+    retryNanos =
+        more || roster.nobodyCatchesUp() ? Long.MAX_VALUE : clock.nanoTime() + Pacing.RETRY_NANOS;
     if (more || current < ring.last()) {
       wake();
     }
@@ -175,15 +190,19 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
 
   @Override
   public long nextDeadlineNanos() {
-    long notice = progress.nextDueNanos();
-    long look = budget.nextDueNanos();
-    return notice == Long.MAX_VALUE || (look != Long.MAX_VALUE && look - notice < 0)
-        ? look
-        : notice;
+    return earlier(retryNanos, earlier(progress.nextDueNanos(), budget.nextDueNanos()));
+  }
+
+  private static long earlier(long one, long other) {
+    return one == Long.MAX_VALUE || (other != Long.MAX_VALUE && other - one < 0) ? other : one;
   }
 
   @Override
   public void onDeadline() {
+    if (retryNanos != Long.MAX_VALUE) {
+      retryNanos = Long.MAX_VALUE;
+      wake();
+    }
     progress.sendDue(current);
     budget.look();
     budget.admit().forEach(OpenStream::onReady);
@@ -231,11 +250,14 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
     }
     boolean shared = roster.isShared();
     for (Watcher watcher : interested) {
-      if (shared && responses.add(watcher.stream().holder(), 1) >= SHARED_RESPONSES_PER_TURN) {
+      Holder holder = watcher.stream().holder();
+      if ((shared && responses.add(holder, 1) >= SHARED_RESPONSES_PER_TURN)
+          || pacing.mustWait(holder, Work.WATCH)) {
         watcher.dropFound();
         roster.move(watcher, new WatcherState.CatchingUp(revision.revision()));
       } else {
         delivery.flush(watcher, revision.revision());
+        pacing.charge(holder, Work.WATCH, RESPONSE_NANOS);
       }
     }
     revision.forgetPrevious();

@@ -7,6 +7,8 @@ import io.coxswain.server.memory.FairPool;
 import io.coxswain.server.memory.Holder;
 import io.coxswain.server.memory.Ledger;
 import io.coxswain.server.memory.Share;
+import io.coxswain.server.pacing.Pacing;
+import io.coxswain.server.pacing.Work;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -29,6 +31,7 @@ final class WatcherTable {
   private final SequencedMap<Holder, Backlog> catchingUp = new LinkedHashMap<>();
 
   private final Ledger memory;
+  private final Pacing pacing;
 
   /// Watchers may take half of their share: the rest is for what they are sent.
   private final FairPool pool;
@@ -38,7 +41,8 @@ final class WatcherTable {
   /// Each user as often as it has watchers.
   private final Multiset<Holder> users = HashMultiset.create();
 
-  WatcherTable(Ledger memory) {
+  WatcherTable(Ledger memory, Pacing pacing) {
+    this.pacing = pacing;
     this.memory = memory;
     this.pool = new FairPool(() -> memory.bytesMax(Share.WATCHES) / 2);
   }
@@ -53,11 +57,19 @@ final class WatcherTable {
     return catchingUp.isEmpty();
   }
 
-  /// The backlog whose turn it is. Some watcher must be catching up.
-  Backlog nextBacklog() {
-    Map.Entry<Holder, Backlog> next = catchingUp.firstEntry();
-    catchingUp.putLast(next.getKey(), next.getValue());
-    return next.getValue();
+  /// Takes the turn of the next user that has a backlog and need not wait.
+  Optional<Map.Entry<Holder, Backlog>> nextBacklog() {
+    for (Map.Entry<Holder, Backlog> next : catchingUp.entrySet()) {
+      if (!pacing.mustWait(next.getKey(), Work.WATCH)) {
+        return Optional.of(moveToEnd(next.getKey(), next.getValue()));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private Map.Entry<Holder, Backlog> moveToEnd(Holder user, Backlog backlog) {
+    catchingUp.putLast(user, backlog);
+    return Map.entry(user, backlog);
   }
 
   /// Without users all watchers share one backlog, so that one pass over the history serves many connections.

@@ -9,4 +9,9 @@ public interface Clock {
 
   /// Milliseconds since the epoch. May jump.
   long wallMillis();
+
+  /// The CPU time of the calling thread; compare by difference. A clock that cannot measure it reports the elapsed time.
+  default long threadCpuNanos() {
+    return nanoTime();
+  }
 }

@@ -53,6 +53,7 @@ import io.coxswain.server.mvcc.RangeQuery;
 import io.coxswain.server.mvcc.RangeScan;
 import io.coxswain.server.mvcc.ReadCost;
 import io.coxswain.server.mvcc.TenantSpace;
+import io.coxswain.server.pacing.Pacer;
 import io.coxswain.server.platform.SystemClock;
 import io.coxswain.server.tenant.TenantMeters;
 import io.coxswain.server.tenant.Tenants;
@@ -109,6 +110,7 @@ public final class FakeMember
   public volatile Tenants tenants = Tenants.NONE;
   public volatile TenantSpace tenantSpace = TenantSpace.NONE;
   private final TenantMeters tenantMeters = new TenantMeters();
+  private final Pacer pacer = new Pacer(new SystemClock(), this::tenants, tenantMeters);
   public volatile CompletableFuture<Void> caughtUp = CompletableFuture.completedFuture(null);
   public volatile List<AlarmMember> alarms = List.of();
   public volatile long revision = 1;
@@ -162,7 +164,7 @@ public final class FakeMember
         new NoExports(),
         () -> auth,
         new Authentication(
-            new PasswordHasher(Runnable::run, () -> 1, 4),
+            new PasswordHasher(Runnable::run, () -> 1, 4, pacer),
             new SimpleTokenProvider(new SystemClock(), () -> 1, Duration.ofMinutes(5)),
             true),
         memory);
@@ -465,6 +467,11 @@ public final class FakeMember
   @Override
   public long leasesOf(Tenant tenant) {
     return leaseIds.size();
+  }
+
+  @Override
+  public Pacer pacer() {
+    return pacer;
   }
 
   @Override

@@ -262,6 +262,8 @@ class KvServiceTest {
     assertThat(answer.only().getRangeResponse().getKvsCount()).isBetween(10, 50);
     server.member.put("a-later-key", "v");
     answer.request(100);
+    assertThat(answer.messages).as("later chunks yield to other calls").hasSize(1);
+    server.runLoop();
     assertThat(answer.end).contains(Status.OK);
     List<RangeResponse> chunks = chunksOf(answer);
     assertThat(chunks.subList(0, chunks.size() - 1))
@@ -290,6 +292,7 @@ class KvServiceTest {
         .as("what the client has not taken yet")
         .isPositive();
     answer.request(1_000);
+    server.runLoop();
     assertThat(answer.end).contains(Status.OK);
     assertThat(chunksOf(answer))
         .allSatisfy(chunk ->

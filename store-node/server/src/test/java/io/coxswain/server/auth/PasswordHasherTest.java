@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coxswain.api.error.WireError;
 import io.coxswain.server.memory.CallOrigin;
 import io.coxswain.server.memory.Holder;
+import io.coxswain.server.pacing.FakePacing;
 import io.grpc.Context;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -20,7 +21,8 @@ class PasswordHasherTest {
       OpenBSDBCrypt.generate("2a", "right".getBytes(UTF_8), new byte[16], 4);
 
   private final Queue<Runnable> tasks = new ArrayDeque<>();
-  private final PasswordHasher hasher = new PasswordHasher(tasks::add, () -> 1, 4);
+  private final FakePacing pacing = new FakePacing();
+  private final PasswordHasher hasher = new PasswordHasher(tasks::add, () -> 1, 4, pacing);
 
   @Test
   void aFullQueueRejectsItsLargestConnectionAndTheOthersGetTheNextTurn() {
@@ -97,6 +99,28 @@ class PasswordHasherTest {
 
     assertThat(broken).isCompletedExceptionally();
     assertThat(next).isCompletedWithValue(true);
+  }
+
+  @Test
+  void onlyAConnectionThatSentAWrongPasswordIsPaced() {
+    pacing.allow(Holder.ANONYMOUS, 0);
+    PasswordCall noisy =
+        new PasswordCall(
+            new CallOrigin(Holder.connection(1), "host:1", Holder.ANONYMOUS), Context.ROOT);
+    var _ = hasher.matches(noisy, "wrong", HASH);
+    var second = hasher.matches(noisy, "wrong", HASH);
+    run(2);
+    var quiet = logIn("host", 2, "right");
+    run(2);
+    assertThat(quiet).isCompletedWithValue(true);
+    assertThat(second).isNotDone();
+    assertThat(tasks).isEmpty();
+
+    pacing.stop();
+    hasher.tick();
+    run(1);
+
+    assertThat(second).isCompletedWithValue(false);
   }
 
   private List<CompletableFuture<Boolean>> logIns(int count, int connection, String password) {

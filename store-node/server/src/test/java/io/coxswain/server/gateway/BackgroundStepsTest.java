@@ -4,11 +4,13 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coxswain.server.memory.Holder;
+import io.coxswain.server.pacing.FakePacing;
 import io.coxswain.server.platform.Sockets;
 import io.netty.channel.IoEventLoop;
 import io.netty.channel.SingleThreadIoEventLoop;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -24,7 +26,8 @@ class BackgroundStepsTest {
           return super.runIo();
         }
       };
-  private final BackgroundSteps steps = new BackgroundSteps(loop);
+  private final FakePacing pacing = new FakePacing();
+  private final BackgroundSteps steps = new BackgroundSteps(loop, pacing);
   private final CompletableFuture<String> result = new CompletableFuture<>();
 
   @AfterEach
@@ -54,5 +57,20 @@ class BackgroundStepsTest {
         });
 
     assertThat(result.get(60, SECONDS)).isEqualTo("next");
+  }
+
+  @Test
+  void aPacedHolderIsSkippedAndResumesByItself() throws Exception {
+    Holder noisy = Holder.user("noisy");
+    pacing.allow(noisy, 0);
+    steps.submit(noisy, () -> result.complete(trace.toString()));
+    steps.submit(
+        Holder.user("quiet"),
+        () -> {
+          trace.append('q');
+          var _ = loop.schedule(pacing::stop, 1, TimeUnit.MILLISECONDS);
+        });
+
+    assertThat(result.get(60, SECONDS)).contains("q");
   }
 }

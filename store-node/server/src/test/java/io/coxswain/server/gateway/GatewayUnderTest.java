@@ -9,6 +9,7 @@ import io.coxswain.server.api.FakeMember;
 import io.coxswain.server.memory.Ledger;
 import io.coxswain.server.memory.MemoryPlan;
 import io.coxswain.server.metrics.Metrics;
+import io.coxswain.server.pacing.FakePacing;
 import io.coxswain.server.tls.PortSecurity;
 import io.coxswain.server.validation.ApiLimits;
 import io.coxswain.server.world.Clock;
@@ -56,7 +57,7 @@ public final class GatewayUnderTest implements AutoCloseable {
   final Metrics metrics = new Metrics();
   public final ClientPort port;
   public final ClientGateway gateway;
-  private final NettyLoops loops = new NettyLoops(2, "test-client");
+  private final NettyLoops loops = new NettyLoops(2, "test-client", new FakePacing());
   private final HttpClient http =
       HttpClient.newBuilder().version(Version.HTTP_1_1).connectTimeout(PATIENCE).build();
 

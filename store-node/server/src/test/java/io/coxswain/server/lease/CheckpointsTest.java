@@ -56,7 +56,7 @@ class CheckpointsTest extends LessorFixture {
   void aLeaderWithoutTheGateGivesTheWholeTimeAndStillClears() {
     grant(1, 3600);
     book.checkpoint(batch, 1, 5);
-    Lessor without = new Lessor(crank, book, member, clock, () -> RETRY, false);
+    Lessor without = new Lessor(crank, book, member, clock, () -> RETRY, false, pacing);
     crank.run(without);
     lead(5);
     pass(3000);
@@ -80,7 +80,7 @@ class CheckpointsTest extends LessorFixture {
 
   @Test
   void afterShortTermsALeaderWithoutTheGateWritesCheckpointsUntilItHasLasted() {
-    crank.run(new Lessor(crank, book, member, clock, () -> RETRY, false));
+    crank.run(new Lessor(crank, book, member, clock, () -> RETRY, false, pacing));
     lead(5, 10_000_000_000L);
     grant(1, 3600);
     grant(2, 4);
@@ -95,7 +95,7 @@ class CheckpointsTest extends LessorFixture {
 
   @Test
   void withoutTheGateACheckpointOfAnEarlierLeaseOfItsIdTakesNoTimeAway() {
-    crank.run(new Lessor(crank, book, member, clock, () -> RETRY, false));
+    crank.run(new Lessor(crank, book, member, clock, () -> RETRY, false, pacing));
     lead(5, 10_000_000_000L);
     grant(1, 10);
     pass(1);

@@ -5,6 +5,7 @@ import io.coxswain.api.etcd.LeaseCheckpoint;
 import io.coxswain.server.contract.RequestFailed;
 import io.coxswain.server.lane.Crank;
 import io.coxswain.server.memory.MemoryPlan;
+import io.coxswain.server.pacing.FakePacing;
 import io.coxswain.server.world.FakeClock;
 import io.coxswain.server.world.StateStore;
 import java.time.Duration;
@@ -23,7 +24,8 @@ abstract class LessorFixture {
   final FakeMember member = new FakeMember();
   final LeaseStore book =
       new LeaseStore(() -> crank.offer(new Lessor.Event.Look()), MemoryPlan.DEFAULT);
-  final Lessor lessor = new Lessor(crank, book, member, clock, () -> RETRY, true);
+  final FakePacing pacing = new FakePacing();
+  final Lessor lessor = new Lessor(crank, book, member, clock, () -> RETRY, true, pacing);
   final StateStore.Batch batch = new DiscardedBatch();
 
   LessorFixture() {

@@ -58,7 +58,7 @@ class LessorTest extends LessorFixture {
   /// The lane's thread may run while the one that ended the round has not returned yet.
   @Test
   void theEndOfARoundIsNoticedHoweverFastTheLaneIs() {
-    Lessor fast = new Lessor(new RunningMailbox(), book, member, clock, () -> RETRY, false);
+    Lessor fast = new Lessor(new RunningMailbox(), book, member, clock, () -> RETRY, false, pacing);
     crank.run(fast);
     crank.offer(new Lessor.Event.Led(5, 0, Long.MAX_VALUE));
     CompletableFuture<Long> renewal = fast.renew(1);

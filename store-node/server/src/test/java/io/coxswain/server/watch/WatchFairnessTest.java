@@ -2,9 +2,11 @@ package io.coxswain.server.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coxswain.server.memory.Holder;
 import io.coxswain.server.watch.WatchOutlet.Notice;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -45,6 +47,28 @@ class WatchFairnessTest {
       assertThat(noisy.eventsOf(id)).isEqualTo(all);
     }
     assertThat(world.counts().synced()).isEqualTo(WATCHERS + 1);
+  }
+
+  @Test
+  void aPacedUsersEventsWaitAndArriveCompleteWithoutAnotherWrite() {
+    WatchWorld world = new WatchWorld(1 << 20);
+    RecordingOutlet noisy = RecordingOutlet.ofUser("noisy");
+    RecordingOutlet quiet = RecordingOutlet.ofUser("quiet");
+    world.open(noisy).create(1, WatchWorld.key("k", 0));
+    world.open(quiet).create(1, WatchWorld.key("k", 0));
+    world.settle();
+    world.pacing.allow(Holder.user("noisy"), 1);
+
+    for (int put = 0; put < 3; put++) {
+      world.put("k");
+    }
+    world.passSeconds(1);
+    assertThat(noisy.eventsOf(1)).hasSize(1);
+    assertThat(quiet.eventsOf(1)).hasSize(3);
+
+    world.pacing.stop();
+    world.passSeconds(1);
+    assertThat(noisy.eventsOf(1)).isEqualTo(quiet.eventsOf(1));
   }
 
   private static int eventsSentTo(RecordingOutlet outlet) {

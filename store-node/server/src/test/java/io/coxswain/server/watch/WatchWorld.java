@@ -11,6 +11,7 @@ import io.coxswain.server.mvcc.RangeQuery;
 import io.coxswain.server.mvcc.RangeScan;
 import io.coxswain.server.mvcc.ReadCost;
 import io.coxswain.server.mvcc.ToyKv;
+import io.coxswain.server.pacing.FakePacing;
 import io.coxswain.server.watch.WatchStream.WatchSpec;
 import io.coxswain.server.world.FakeClock;
 import java.util.List;
@@ -25,13 +26,14 @@ final class WatchWorld {
   private final FakeClock clock = new FakeClock();
   private final Crank<WatchLane.Wake> crank = new Crank<>(clock, 1);
   private final WatchLane lane;
+  final FakePacing pacing = new FakePacing();
 
   /// What may wait for clients.
   final Ledger memory = new Ledger(MemoryPlan.DEFAULT);
 
   WatchWorld(long ringBytesMax) {
     var settings = new WatchLane.Settings(ringBytesMax, 1000, PROGRESS_SECONDS * 1_000_000_000L);
-    lane = new WatchLane(crank, settings, new Reads(kv), kv::historyFrom, clock, memory);
+    lane = new WatchLane(crank, settings, new Reads(kv), kv::historyFrom, clock, memory, pacing);
     crank.run(lane);
   }
 

@@ -14,6 +14,7 @@ import io.coxswain.server.txn.RangeTranslation;
 import io.grpc.stub.ServerCallStreamObserver;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -129,28 +130,32 @@ public final class RangeChunks {
     }
   }
 
+  /// Each chunk after the first is one background step, so that a fast reader does not occupy the loop.
   private void sendWhenReady() {
-    while (scan != null && !done && !waiting && client.isReady()) {
+    if (scan != null && !done && !waiting && client.isReady()) {
       release();
       CompletableFuture<AnswerBudget.Grant> turn =
           budget
               .queueFor(scan.summary().messageBytes())
               .take(Math.max(lastBytes, CHUNK_BYTES), lastBytes > 0, call);
-      boolean later = !turn.isDone();
-      waiting = later;
-      replies.onLoop(
-          turn,
-          (granted, refused) -> {
-            waiting = false;
-            if (granted != null) {
-              sendNext(granted);
-            } else if (refused != null) {
-              fail(refused);
-            }
-            if (later) {
-              sendWhenReady();
-            }
-          });
+      waiting = true;
+      Executor steps =
+          lastBytes == 0 && turn.isDone()
+              ? Runnable::run
+              : replies.loops().background(call.origin().holder());
+      var _ = turn.thenAccept(AnswerBudget.Grant::building);
+      var _ =
+          turn.whenCompleteAsync(
+              (granted, refused) -> {
+                if (granted != null) {
+                  sendNext(granted);
+                } else if (refused != null) {
+                  fail(refused);
+                }
+                waiting = false;
+                sendWhenReady();
+              },
+              steps);
     }
   }
 

@@ -125,15 +125,17 @@ final class RangePieces implements ChunkedCall.Pieces {
     var _ =
         before
             .another(lastBytes) // the next one will be about as large
-            .thenAccept(next ->
-                loop.execute(() -> {
-                  grant = next;
-                  if (ended) {
-                    next.release();
-                  } else {
-                    sendNext(outlet, over);
-                  }
-                }));
+            .thenAccept(next -> {
+              next.building(); // The client is not to blame for the wait for a step.
+              loop.execute(() -> {
+                grant = next;
+                if (ended) {
+                  next.release();
+                } else {
+                  sendNext(outlet, over);
+                }
+              });
+            });
   }
 
   private ByteString nextPiece() {

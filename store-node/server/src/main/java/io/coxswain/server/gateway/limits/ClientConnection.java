@@ -2,6 +2,7 @@ package io.coxswain.server.gateway.limits;
 
 import io.coxswain.server.memory.CallOrigin;
 import io.coxswain.server.memory.Holder;
+import io.coxswain.server.pacing.Pacing;
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.AsciiString;
@@ -29,13 +30,14 @@ public final class ClientConnection {
   private final Channel channel;
   private final Users users;
   private final Consumer<Holder> userChanged;
+  private final PacedInput input;
   private CallOrigin origin;
 
   /// Saves verifying the same token for every request.
   private @Nullable CharSequence verifiedToken;
 
   private ClientConnection(
-      Channel channel, long number, Users users, Consumer<Holder> userChanged) {
+      Channel channel, long number, Users users, Pacing pacing, Consumer<Holder> userChanged) {
     this.channel = channel;
     this.users = users;
     this.userChanged = userChanged;
@@ -45,15 +47,21 @@ public final class ClientConnection {
             ? NetUtil.toSocketAddressString(remote)
             : "";
     this.origin = new CallOrigin(self, address, users.isAuthEnabled() ? Holder.ANONYMOUS : self);
+    this.input = new PacedInput(channel, pacing, () -> origin.holder());
   }
 
-  static void attach(Channel channel, long number, Users users, Consumer<Holder> userChanged) {
-    channel.attr(KEY).set(new ClientConnection(channel, number, users, userChanged));
+  static void attach(
+      Channel channel, long number, Users users, Pacing pacing, Consumer<Holder> userChanged) {
+    channel.attr(KEY).set(new ClientConnection(channel, number, users, pacing, userChanged));
   }
 
   /// @param channel accepted by a [ConnectionLimit]
   public static ClientConnection of(Channel channel) {
     return Objects.requireNonNull(channel.attr(KEY).get());
+  }
+
+  public PacedInput input() {
+    return input;
   }
 
   /// The origin of the request whose headers were read last.

@@ -4,6 +4,7 @@ import com.sun.management.UnixOperatingSystemMXBean;
 import io.coxswain.server.memory.Holder;
 import io.coxswain.server.memory.Ledger;
 import io.coxswain.server.memory.Share;
+import io.coxswain.server.pacing.Pacing;
 import io.coxswain.server.world.Clock;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFactory;
@@ -63,6 +64,7 @@ public final class ConnectionLimit {
   private final long fileDescriptors;
 
   private final Users users;
+  private final Pacing pacing;
   private final StreamBudget calls;
   private final AtomicLong accepted = new AtomicLong();
   private final OpenConnections<Channel> open = new OpenConnections<>();
@@ -71,7 +73,8 @@ public final class ConnectionLimit {
   /// Whether the log says already that clients are refused.
   private final AtomicBoolean refusing = new AtomicBoolean();
 
-  ConnectionLimit(Ledger memory, Clock clock, Users users) {
+  ConnectionLimit(Ledger memory, Clock clock, Users users, Pacing pacing) {
+    this.pacing = pacing;
     this.users = users;
     this.calls = new StreamBudget(this::bytesMax, clock);
     this.memory = memory;
@@ -248,7 +251,11 @@ public final class ConnectionLimit {
         return;
       }
       ClientConnection.attach(
-          connection, accepted.incrementAndGet(), users, user -> open.reassign(connection, user));
+          connection,
+          accepted.incrementAndGet(),
+          users,
+          pacing,
+          user -> open.reassign(connection, user));
       var _ = connection.closeFuture().addListener(_ -> left(connection));
       if (Epoll.isAvailable()) {
         connection.config().setOption(EpollChannelOption.TCP_NOTSENT_LOWAT, UNSENT_BYTES_MAX);

@@ -6,6 +6,7 @@ import io.coxswain.server.memory.Holder;
 import io.coxswain.server.memory.Holdings;
 import io.coxswain.server.memory.Ledger;
 import io.coxswain.server.memory.Share;
+import io.coxswain.server.pacing.Pacing;
 import io.coxswain.server.world.Clock;
 import java.time.Duration;
 import java.util.Collection;
@@ -78,10 +79,10 @@ public final class InboundBudget {
   private final Holdings<Arrival> admittedBytes = new Holdings<>();
 
   /// @param bodyBytesMax of one HTTP request
-  public InboundBudget(Ledger memory, Clock clock, int bodyBytesMax, Users users) {
+  public InboundBudget(Ledger memory, Clock clock, int bodyBytesMax, Users users, Pacing pacing) {
     this.memory = memory;
     this.clock = clock;
-    this.connections = new ConnectionLimit(memory, clock, users);
+    this.connections = new ConnectionLimit(memory, clock, users, pacing);
     this.openRequests = new FairPool(memory.plan()::openRequestBytes);
     this.bodyBytesMax = bodyBytesMax;
   }
@@ -98,7 +99,7 @@ public final class InboundBudget {
     return openRequests;
   }
 
-  /// What a request counts against [#openRequests()]. One request always fits into an idle pool, however high `--max-request-bytes` is.
+  /// The bytes that a request takes from [#openRequests()]. One request always fits into an idle pool, however high `--max-request-bytes` is.
   public long retainedCost(long bytes) {
     return Math.min(bytes, openRequests.capacity() / 2);
   }

@@ -101,7 +101,10 @@ public final class StreamLimit extends Http2FrameListenerDecorator {
                 headers::get,
                 () -> StreamResets.reset(h2, context, streamId, Http2Error.INTERNAL_ERROR));
     stream.setProperty(booked, slot);
+    PacedInput input = ClientConnection.of(context.channel()).input();
+    input.opened(headers.path());
     if (!slot.tryGrow(bytes)) {
+      input.rejected();
       var _ =
           h2.resetStream(context, streamId, Http2Error.REFUSED_STREAM.code(), context.newPromise());
       h2.flush(context);

@@ -6,6 +6,7 @@ import io.coxswain.server.memory.Holder;
 import io.coxswain.server.memory.Ledger;
 import io.coxswain.server.memory.MemoryPlan;
 import io.coxswain.server.memory.Share;
+import io.coxswain.server.pacing.FakePacing;
 import io.coxswain.server.world.FakeClock;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +25,8 @@ class InboundBudgetTest {
   private final Ledger memory = new Ledger(MemoryPlan.of(1024L * MIB, 256L * MIB, 64L * MIB));
 
   private final FakeClock clock = new FakeClock();
-  private final InboundBudget inbound = new InboundBudget(memory, clock, 4 * MIB, new NoUsers());
+  private final InboundBudget inbound =
+      new InboundBudget(memory, clock, 4 * MIB, new NoUsers(), new FakePacing());
   private final List<Client> clients = new ArrayList<>();
 
   @AfterEach

@@ -3,6 +3,7 @@ package io.coxswain.server.gateway.limits;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coxswain.server.memory.Holder;
+import io.coxswain.server.pacing.FakePacing;
 import io.coxswain.server.world.FakeClock;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.util.ArrayList;
@@ -38,7 +39,7 @@ class StreamBudgetTest implements Users {
 
   @BeforeEach
   void connect() {
-    ClientConnection.attach(channel, 1, this, connectionHolders::add);
+    ClientConnection.attach(channel, 1, this, new FakePacing(), connectionHolders::add);
   }
 
   @Test

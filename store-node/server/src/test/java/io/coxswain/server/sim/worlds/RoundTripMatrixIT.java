@@ -29,6 +29,7 @@ import io.coxswain.server.gateway.health.MemberHealth;
 import io.coxswain.server.memory.CallOrigin;
 import io.coxswain.server.node.Backends;
 import io.coxswain.server.node.MemberCore;
+import io.coxswain.server.pacing.FakePacing;
 import io.coxswain.server.sim.SimulatedClock;
 import io.coxswain.server.sim.cluster.SimulatedHost;
 import io.coxswain.server.watch.WatchOutlet;
@@ -170,7 +171,8 @@ class RoundTripMatrixIT {
 
   private static Authentication enableAuthentication(FarCluster far) {
     var world = far.cluster.world();
-    PasswordHasher passwords = new PasswordHasher(Runnable::run, world.split(), 4);
+    PasswordHasher passwords =
+        new PasswordHasher(Runnable::run, world.split(), 4, new FakePacing());
     MemberCore.Running leader = far.leader();
     var user =
         AuthUserAddRequest.newBuilder()

@@ -1,0 +1,56 @@
+package io.coxswain.server.gateway;
+
+import io.coxswain.server.pacing.Pacer;
+import io.coxswain.server.pacing.Pacing;
+import io.coxswain.server.world.Clock;
+import io.netty.util.concurrent.EventExecutor;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/// Drives the [Pacer] from each client event loop in turn. The timer's lateness is the scheduling delay: like a request, it waits for a CPU, for
+/// the garbage collector and for the loop's other work.
+final class PacerTimer {
+  private final List<EventExecutor> loops = new ArrayList<>();
+  private final Pacer pacer;
+  private final Clock clock;
+  private final Runnable releaseWrites;
+  private int turn;
+  private long releasedNanos;
+  private volatile boolean stopped;
+
+  PacerTimer(Iterable<EventExecutor> loops, Pacer pacer, Clock clock, Runnable releaseWrites) {
+    loops.forEach(this.loops::add);
+    this.pacer = pacer;
+    this.clock = clock;
+    this.releaseWrites = releaseWrites;
+    this.releasedNanos = clock.nanoTime();
+  }
+
+  void start() {
+    schedule(0);
+  }
+
+  void stop() {
+    stopped = true;
+  }
+
+  private void schedule(long nanos) {
+    long due = clock.nanoTime() + nanos;
+    var _ = loops.get(turn).schedule(() -> tick(due), nanos, TimeUnit.NANOSECONDS);
+  }
+
+  private void tick(long dueNanos) {
+    if (stopped) {
+      return;
+    }
+    long now = clock.nanoTime();
+    long next = pacer.tick(Math.max(0, now - dueNanos));
+    if (now + next - releasedNanos > Pacing.RETRY_NANOS) {
+      releasedNanos = now;
+      loops.get(turn).execute(releaseWrites);
+      turn = (turn + 1) % loops.size();
+    }
+    schedule(next);
+  }
+}

@@ -1,0 +1,137 @@
+package io.coxswain.server.pacing;
+
+import java.util.EnumMap;
+import java.util.Map;
+
+/// The recent work of one tenant or user, and a token bucket of CPU time for each kind of [Work]. Guarded by its [Pacer].
+final class Account {
+  /// The time constant of the moving average.
+  private static final double AVERAGE_NANOS = 500e6;
+
+  /// An account is active for this long after its last work, and heavy for this long after it last had to wait.
+  private static final long MEMORY_NANOS = 2_000_000_000L;
+
+  private static final long BURST_NANOS = 2 * Pacing.RETRY_NANOS;
+
+  /// Bounds the wait after one long task.
+  private static final long DEBT_NANOS_MAX = 100_000_000;
+
+  private static final class Bucket {
+    private long balanceNanos;
+    private long roundNanos;
+  }
+
+  private final Map<Work, Bucket> buckets = new EnumMap<>(Work.class);
+  private final int weight;
+  private final boolean tenant;
+  private long roundNanos;
+  private long idleNanos;
+  private long heavyForNanos;
+  private double load;
+  private double largestShare;
+
+  /// The allowance as a share of one CPU, or 0 if the account is not paced.
+  private double allowance;
+
+  Account(int weight, boolean tenant) {
+    this.weight = weight;
+    this.tenant = tenant;
+  }
+
+  int weight() {
+    return weight;
+  }
+
+  boolean isTenant() {
+    return tenant;
+  }
+
+  /// The average share of one CPU that all its work takes.
+  double load() {
+    return load;
+  }
+
+  double loadPerWeight() {
+    return load / weight;
+  }
+
+  /// The largest share of one CPU that one kind of work took in the last round.
+  double largestShare() {
+    return largestShare;
+  }
+
+  boolean isIdle() {
+    return idleNanos > MEMORY_NANOS;
+  }
+
+  boolean isHeavy() {
+    return heavyForNanos > 0;
+  }
+
+  void markHeavy() {
+    heavyForNanos = MEMORY_NANOS;
+  }
+
+  private boolean isPaced() {
+    return allowance > 0;
+  }
+
+  void setAllowance(double share) {
+    boolean begins = !isPaced();
+    allowance = share;
+    if (begins) {
+      buckets.values().forEach(bucket -> bucket.balanceNanos = burstNanos());
+    }
+  }
+
+  /// Pacing lowers the load of a flood, so its backlog has to keep it active and heavy.
+  boolean mustWait(Work work) {
+    boolean waits = isPaced() && bucket(work).balanceNanos < 0;
+    if (waits) {
+      idleNanos = 0;
+      markHeavy();
+    }
+    return waits;
+  }
+
+  /// Counts work that cannot be deferred.
+  void addLoad(long nanos) {
+    roundNanos += nanos;
+    idleNanos = 0;
+  }
+
+  void charge(Work work, long nanos) {
+    addLoad(nanos);
+    Bucket bucket = bucket(work);
+    bucket.roundNanos += nanos;
+    bucket.balanceNanos = Math.max(-DEBT_NANOS_MAX, bucket.balanceNanos - nanos);
+  }
+
+  void refill(long elapsedNanos) {
+
+    for (Bucket bucket : buckets.values()) {
+      bucket.balanceNanos =
+          Math.min(burstNanos(), bucket.balanceNanos + (long) (allowance * elapsedNanos));
+    }
+  }
+
+  void endRound(long elapsedNanos) {
+    load += ((double) roundNanos / elapsedNanos - load) * Math.min(1, elapsedNanos / AVERAGE_NANOS);
+    roundNanos = 0;
+    idleNanos += elapsedNanos;
+    heavyForNanos = Math.max(0, heavyForNanos - elapsedNanos);
+    largestShare = 0;
+    for (Bucket bucket : buckets.values()) {
+      largestShare = Math.max(largestShare, (double) bucket.roundNanos / elapsedNanos);
+      bucket.roundNanos = 0;
+    }
+  }
+
+  private long burstNanos() {
+    return (long) (allowance * BURST_NANOS);
+  }
+
+  private Bucket bucket(Work work) {
+    return buckets.computeIfAbsent(work, _ -> new Bucket());
+  }
+}

@@ -1,0 +1,59 @@
+package io.coxswain.server.pacing;
+
+/// The share of one CPU that a paced user may spend on each kind of work. It falls quickly while the member's threads start late, and rises
+/// otherwise until it limits nothing. Not thread-safe.
+final class DutyCycle {
+  /// The delay may have another cause, such as a busy host, so paced work never stops.
+  static final double MIN = 0.03;
+
+  private static final double MAX = 64;
+
+  /// The tolerated mean delay. A write is handed from thread to thread more than ten times, and meets it each time.
+  private static final double TARGET_NANOS = 400_000;
+
+  /// A delay up to this long that all samples of a round share is the timer's resolution.
+  private static final long RESOLUTION_NANOS_MAX = 1_000_000;
+
+  private static final double GROWTH = 1.08;
+  private static final double STRONGEST_CUT = 0.25;
+  private static final double MILDEST_CUT = 0.8;
+
+  private double share = MAX;
+  private long delaySumNanos;
+  private long resolutionNanos = RESOLUTION_NANOS_MAX;
+  private int samples;
+
+  double share() {
+    return share;
+  }
+
+  void sample(long delayNanos) {
+    delaySumNanos += delayNanos;
+    resolutionNanos = Math.min(resolutionNanos, delayNanos);
+    samples++;
+  }
+
+  /// Ends a round of at least one sample.
+  ///
+  /// @param used the largest share that a paced user took. A cut starts from there, because an unused allowance has no effect.
+  void adapt(double used) {
+    double delay = (double) delaySumNanos / samples - resolutionNanos;
+    double next =
+        delay > TARGET_NANOS
+            ? Math.min(share, used) * Math.clamp(TARGET_NANOS / delay, STRONGEST_CUT, MILDEST_CUT)
+            : share * GROWTH;
+    startRound(Math.clamp(next, MIN, MAX));
+  }
+
+  /// Ends a round in which nobody was paced.
+  void reset() {
+    startRound(MAX);
+  }
+
+  private void startRound(double next) {
+    share = next;
+    delaySumNanos = 0;
+    resolutionNanos = RESOLUTION_NANOS_MAX;
+    samples = 0;
+  }
+}

@@ -1,0 +1,193 @@
+package io.coxswain.server.pacing;
+
+import io.coxswain.api.admin.Tenant;
+import io.coxswain.api.admin.TenantMode;
+import io.coxswain.server.memory.Holder;
+import io.coxswain.server.tenant.TenantMeters;
+import io.coxswain.server.tenant.Tenants;
+import io.coxswain.server.world.Clock;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// Limits heavy users to the [DutyCycle] for as long as a quiet tenant is active. Thread-safe.
+///
+/// The users of an enforced tenant share an account. Every other user has its own, and anonymous clients have one together. Only a tenant counts
+/// as quiet, so the operator's polling slows nobody down.
+public final class Pacer implements Pacing {
+  private static final long SAMPLE_NANOS = 5_000_000;
+  private static final long ROUND_NANOS = 100_000_000;
+  private static final long DISABLED_NANOS = 1_000_000_000;
+
+  /// A heavy account takes at least this share of one CPU, and [#HEAVY_RATIO] times as much per weight as some tenant.
+  private static final double HEAVY_LOAD = 0.1;
+
+  private static final double HEAVY_RATIO = 3;
+
+  /// The estimated cost of replicating and applying a write.
+  private static final long APPLY_NANOS = 100_000;
+
+  private final Clock clock;
+  private final Supplier<Tenants> currentTenants;
+  private final TenantMeters meters;
+
+  // These keep callers away from the lock while there is nothing to decide.
+  private volatile boolean enabled;
+  private volatile boolean shared;
+  private volatile boolean pacing;
+
+  /// By tenant name or by holder.
+  private final Map<Object, Account> accounts = new HashMap<>();
+
+  private final DutyCycle duty = new DutyCycle();
+  private Tenants tenants = Tenants.NONE;
+  private long tickNanos;
+  private long roundStartNanos;
+
+  /// @param meters count the applied writes, which reveal the tenants that use other members
+  public Pacer(Clock clock, Supplier<Tenants> tenants, TenantMeters meters) {
+    this.clock = clock;
+    this.currentTenants = tenants;
+    this.meters = meters;
+    this.tickNanos = clock.nanoTime();
+    this.roundStartNanos = tickNanos;
+  }
+
+  @Override
+  public boolean isShared() {
+    return shared;
+  }
+
+  @Override
+  public boolean isPacing() {
+    return pacing;
+  }
+
+  @Override
+  public boolean mustWait(Holder holder, Work work) {
+    return pacing && isOverdrawn(holder, work);
+  }
+
+  @Override
+  public void charge(Holder holder, Work work, long nanos) {
+    if (enabled && (holder.isUser() || holder.equals(Holder.ANONYMOUS))) {
+      synchronized (this) {
+        open(holder).charge(work, nanos);
+      }
+    }
+  }
+
+  @Override
+  public void run(Holder holder, Work work, Runnable task) {
+    boolean timed = shared; // Reading the CPU time is a system call.
+    long start = timed ? clock.threadCpuNanos() : 0;
+    task.run();
+    charge(holder, work, timed ? clock.threadCpuNanos() - start : 0);
+  }
+
+  /// The duty cycle, or 0 if nobody is paced.
+  public synchronized double dutyCycle() {
+    return pacing ? duty.share() : 0;
+  }
+
+  /// Refills the allowances and adapts them.
+  ///
+  /// @param delayNanos how much later than requested this call is
+  /// @return the time until the next call
+  public synchronized long tick(long delayNanos) {
+    long now = clock.nanoTime();
+    duty.sample(delayNanos);
+    accounts.values().forEach(account -> account.refill(now - tickNanos));
+    tickNanos = now;
+    if (now - roundStartNanos >= ROUND_NANOS) {
+      endRound(now - roundStartNanos);
+      roundStartNanos = now;
+    }
+    if (pacing) {
+      return SAMPLE_NANOS;
+    }
+    return enabled ? ROUND_NANOS : DISABLED_NANOS;
+  }
+
+  private void endRound(long elapsedNanos) {
+    Tenants current = currentTenants.get();
+    if (!current.equals(tenants)) {
+      tenants = current;
+      enabled =
+          current.all().stream().anyMatch(each -> isEnforced(each) && each.getUsersCount() > 0);
+      accounts.clear();
+    }
+    meters.drainWrites((user, writes) -> open(Holder.user(user)).addLoad(writes * APPLY_NANOS));
+    accounts.values().forEach(account -> account.endRound(elapsedNanos));
+    accounts.values().removeIf(Account::isIdle);
+    markHeavyAccounts();
+    setAllowances();
+  }
+
+  private void markHeavyAccounts() {
+    double lightest = Double.POSITIVE_INFINITY;
+    for (Account account : accounts.values()) {
+      if (account.isTenant()) {
+        lightest = Math.min(lightest, account.loadPerWeight());
+      }
+    }
+    shared = accounts.size() > 1 && Double.isFinite(lightest);
+    for (Account account : accounts.values()) {
+      if (account.load() > HEAVY_LOAD && account.loadPerWeight() > HEAVY_RATIO * lightest) {
+        account.markHeavy();
+      }
+    }
+  }
+
+  private void setAllowances() {
+    int leastWeight = Integer.MAX_VALUE;
+    // Both are per weight, and negative if there is no such account.
+    double mostOfHeavy = -1;
+    double mostOfQuiet = -1;
+    for (Account account : accounts.values()) {
+      if (account.isHeavy()) {
+        mostOfHeavy = Math.max(mostOfHeavy, account.largestShare() / account.weight());
+      } else if (account.isTenant()) {
+        mostOfQuiet = Math.max(mostOfQuiet, account.loadPerWeight());
+      } else {
+        continue;
+      }
+      leastWeight = Math.min(leastWeight, account.weight());
+    }
+    pacing = mostOfHeavy >= 0 && mostOfQuiet >= 0;
+    if (pacing) {
+      duty.adapt(mostOfHeavy * leastWeight);
+    } else {
+      duty.reset();
+    }
+    // A paced user never gets less than the tenant that it yields to.
+    double perWeight = Math.max(duty.share() / leastWeight, mostOfQuiet);
+    for (Account account : accounts.values()) {
+      account.setAllowance(pacing && account.isHeavy() ? perWeight * account.weight() : 0);
+    }
+  }
+
+  private synchronized boolean isOverdrawn(Holder holder, Work work) {
+    Tenant tenant = tenantOf(holder);
+    Account account = accounts.get(tenant == null ? holder : tenant.getName());
+    return account != null && account.mustWait(work);
+  }
+
+  private Account open(Holder holder) {
+    Tenant tenant = tenantOf(holder);
+    return tenant == null
+        ? accounts.computeIfAbsent(holder, _ -> new Account(1, false))
+        : accounts.computeIfAbsent(tenant.getName(), _ -> new Account(tenant.getWeight(), true));
+  }
+
+  private @Nullable Tenant tenantOf(Holder holder) {
+    return holder.isUser()
+        ? tenants.ofUser(holder.name()).filter(Pacer::isEnforced).orElse(null)
+        : null;
+  }
+
+  private static boolean isEnforced(Tenant tenant) {
+    return tenant.getMode() == TenantMode.TENANT_MODE_ENFORCE;
+  }
+}

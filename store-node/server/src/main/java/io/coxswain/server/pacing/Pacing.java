@@ -1,0 +1,24 @@
+package io.coxswain.server.pacing;
+
+import io.coxswain.server.memory.Holder;
+
+/// Accounts for work, and tells when it has to wait. Thread-safe, and never blocks.
+public interface Pacing {
+  /// How often deferred work checks [#mustWait] again. Work that gathers for this long runs in efficient batches.
+  long RETRY_NANOS = 20_000_000;
+
+  /// Whether a tenant and another user are both active.
+  boolean isShared();
+
+  /// Whether any holder is limited to an allowance.
+  boolean isPacing();
+
+  /// Whether the holder is paced and has used up its allowance.
+  boolean mustWait(Holder holder, Work work);
+
+  /// Charges an estimated CPU time.
+  void charge(Holder holder, Work work, long nanos);
+
+  /// Runs a task at once, and charges the CPU time that it takes.
+  void run(Holder holder, Work work, Runnable task);
+}
