@@ -99,7 +99,8 @@ class ManyClustersTest {
         "all are ready",
         PATIENCE,
         () -> {
-          LockSupport.parkNanos(Duration.ofSeconds(5).toNanos());
+          // Each LIST takes CPU from the controllers that are awaited.
+          LockSupport.parkNanos(Duration.ofSeconds(30).toNanos());
           return ready(kubernetes);
         },
         ready -> ready == clusters);
