@@ -21,7 +21,7 @@ class MetersTest {
       }
       wakeLate(meter, 400 * MILLI);
     }
-    // Four wakings of 24 004, but 1.6 s of 241.6 s: well within the 99.9th percentile by time.
+    // Four wakings of 24 004, but 1.6 s of 421.6 s: well within the 99.9th percentile by time.
     assertThat(meter.figures().p999Nanos()).isEqualTo(400 * MILLI);
     assertThat(meter.figures().p50Nanos()).isLessThan(MILLI);
     assertThat(meter.peaks(clock.nanoTime()).getRecurringMillis()).isEqualTo(400);
@@ -53,6 +53,24 @@ class MetersTest {
     assertThat(log.stalls(clock.nanoTime()))
         .extracting(WriteStall::getKind)
         .containsExactly(WriteStall.Kind.QUORUM_GAP, WriteStall.Kind.LEADER_PAUSE);
+  }
+
+  @Test
+  void theMonitorWakesLessOftenOnlyWhileItSeesNeitherPausesNorDelays() {
+    PauseMonitor meter = new PauseMonitor(clock, _ -> new byte[0]);
+    assertThat(periodAfter(meter, 10, 0)).isEqualTo(40 * MILLI);
+    assertThat(periodAfter(meter, 50, 2 * MILLI)).isEqualTo(10 * MILLI);
+    assertThat(periodAfter(meter, 200, 0)).isEqualTo(40 * MILLI);
+    assertThat(periodAfter(meter, 1, 25 * MILLI)).isEqualTo(10 * MILLI);
+    assertThat(periodAfter(meter, 29_999, 0)).isEqualTo(10 * MILLI);
+    assertThat(periodAfter(meter, 1, 0)).isEqualTo(40 * MILLI);
+  }
+
+  private long periodAfter(PauseMonitor meter, int wakeUps, long lateNanos) {
+    for (int i = 0; i < wakeUps; i++) {
+      wakeLate(meter, lateNanos);
+    }
+    return meter.nextDeadlineNanos() - clock.nanoTime();
   }
 
   private void wakeLate(PauseMonitor meter, long nanos) {
