@@ -22,8 +22,11 @@ final class LaneThread<E> implements Lanes.Unstarted<E> {
   /// Until it is set, the thread that is still to start has the baton.
   private Lane<E> lane = _ -> {};
 
-  /// When the sleeping thread will wake by itself; passed on with the baton.
-  private long wakeAtNanos = Long.MAX_VALUE;
+  /// When the sleeping thread will wake by itself.
+  private volatile long wakeAtNanos = Long.MAX_VALUE;
+
+  /// Whether an event was ever deferred. Such a lane gets a last turn when it is stopped.
+  private volatile boolean defers;
 
   private volatile boolean stopped;
   private volatile @Nullable Throwable failure;
@@ -61,6 +64,19 @@ final class LaneThread<E> implements Lanes.Unstarted<E> {
       wake();
     } else if (baton.promise() && !afterwards.run(this::redeem)) {
       redeem();
+    }
+    return true;
+  }
+
+  @Override
+  public boolean offerDeferred(E event) {
+    defers = true;
+    if (!put(ordinary, event)) {
+      return false;
+    }
+    // The thread looks at the queue again after it has changed this.
+    if (wakeAtNanos == Long.MAX_VALUE) {
+      wake();
     }
     return true;
   }
@@ -142,6 +158,9 @@ final class LaneThread<E> implements Lanes.Unstarted<E> {
       while (!stopped) {
         turn();
         sleepUntil(lane.nextDeadlineNanos());
+      }
+      if (defers && failure == null) {
+        turn();
       }
     });
   }

@@ -9,6 +9,11 @@ public interface Mailbox<E> {
   /// caller must answer its client or drop.
   boolean offer(E event);
 
+  /// As [#offer], for an event that can wait for the lane's next deadline. A lane without a deadline takes it at once.
+  default boolean offerDeferred(E event) {
+    return offer(event);
+  }
+
   /// Queues in front of all ordinary events (heartbeats, votes, "persisted up to"); a separate bound.
   boolean offerUrgent(E event);
 

@@ -54,11 +54,11 @@ final class ReadyHandler implements ConsensusLoop.Outlets {
     if (ready.mustSync()) {
       witnesses.measured().disk().handed(ready.sequence());
     }
+    LogCommand write =
+        new LogCommand.Write(
+            ready.sequence(), ready.entriesToPersist(), ready.hardState(), ready.mustSync());
     LaneStuck.require(
-        log.offer(
-            new LogCommand.Write(
-                ready.sequence(), ready.entriesToPersist(), ready.hardState(), ready.mustSync())),
-        "the WAL writer");
+        ready.mustSync() ? log.offer(write) : log.offerDeferred(write), "the WAL writer");
   }
 
   @Override

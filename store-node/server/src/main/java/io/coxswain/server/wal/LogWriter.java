@@ -135,8 +135,9 @@ public final class LogWriter implements Lane<LogCommand> {
       long bytes = log.sync();
       observer.synced(clock.nanoTime() - start, bytes);
     }
+    // The commit index of these entries follows. With a deadline set, it need not wake this lane.
+    syncAtNanos = mustSync ? clock.nanoTime() + RIDE_NANOS_MAX : Long.MAX_VALUE;
     mustSync = false;
-    syncAtNanos = Long.MAX_VALUE;
     syncedSequence = writtenSequence;
   }
 

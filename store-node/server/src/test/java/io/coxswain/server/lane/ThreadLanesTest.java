@@ -49,6 +49,45 @@ class ThreadLanesTest {
   }
 
   @Test
+  void aLaneWithoutADeadlineTakesADeferredEventAtOnce() {
+    Mailbox<Runnable> mailbox = lanes.open("idle", ROOMY, _ -> new TaskLane());
+    for (int i = 0; i < 100; i++) {
+      CountDownLatch taken = new CountDownLatch(1);
+      mailbox.offerDeferred(taken::countDown);
+      await(taken);
+    }
+  }
+
+  @Test
+  void aDeferredEventIsTakenBeforeTheLaneStops() {
+    long deadline = clock.nanoTime() + TimeUnit.HOURS.toNanos(1);
+    Mailbox<Runnable> mailbox =
+        lanes.open(
+            "timed",
+            ROOMY,
+            _ ->
+                new Lane<Runnable>() {
+                  @Override
+                  public void on(Runnable task) {
+                    task.run();
+                  }
+
+                  @Override
+                  public long nextDeadlineNanos() {
+                    return deadline;
+                  }
+                });
+    Thread thread = threadOf(mailbox);
+    while (thread.getState() != Thread.State.TIMED_WAITING) {
+      Thread.onSpinWait();
+    }
+    CountDownLatch taken = new CountDownLatch(1);
+    mailbox.offerDeferred(taken::countDown);
+    lanes.close();
+    assertThat(taken.getCount()).isZero();
+  }
+
+  @Test
   void aLaneThatHasNotStartedCanBeClosed() {
     Mailbox<Runnable> mailbox = lanes.mailbox("unstarted", ROOMY);
     lanes.close();

@@ -115,6 +115,12 @@ class LogWriterTest {
     writer.onDeadline();
     writer.endOfTurn();
     assertThat(persisted).containsExactly(7L);
+    nowNanos = writer.nextDeadlineNanos();
+    assertThat(nowNanos).as("waits for the commit index").isEqualTo(500 + LogWriter.RIDE_NANOS_MAX);
+    int before = disk.syncs();
+    writer.onDeadline();
+    writer.endOfTurn();
+    assertThat(disk.syncs()).isEqualTo(before);
     assertThat(writer.nextDeadlineNanos()).isEqualTo(Long.MAX_VALUE);
   }
 
