@@ -28,7 +28,9 @@ final class AppendEntriesHandler {
       log.take(append.entries());
       long lastSent = append.prevIndex() + append.entries().size();
       core.commitTo(Math.min(append.commit(), lastSent));
-      accepted(append.from(), lastSent);
+      if (!append.commitOnly()) {
+        accepted(append.from(), lastSent);
+      }
     } else {
       reject(append);
     }

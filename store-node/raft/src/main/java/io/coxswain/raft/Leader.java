@@ -1,6 +1,7 @@
 package io.coxswain.raft;
 
 import io.coxswain.raft.ProposalResult.Reason;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
@@ -17,6 +18,8 @@ final class Leader implements Role {
   private final Replication replication;
   private final HeartbeatRounds rounds = new HeartbeatRounds();
   private final ReadRounds reads;
+  private final ReadQuorum readQuorum = new ReadQuorum();
+  private final CommitDelay commitDelay = new CommitDelay();
   private final ProposalGate gate;
   private long heartbeatNanos;
   private long confirmedRound;
@@ -32,8 +35,8 @@ final class Leader implements Role {
     tempo = new LeaderTempo(core, peers, retryNanos);
     transfer = new LeadershipTransfer(core);
     hints = new HintHandler(core, peers, tempo, transfer);
-    replication = new Replication(core);
-    reads = new ReadRounds(core);
+    replication = new Replication(core, commitDelay);
+    reads = new ReadRounds(core, peers);
     gate = new ProposalGate(core, core.log.lastIndex() + 1, core.log.uncommittedBytes());
   }
 
@@ -64,10 +67,16 @@ final class Leader implements Role {
 
   @Override
   public long deadlineNanos() {
-    long heartbeat =
-        Deadline.earlier(heartbeatNanos + tempo.heartbeatNanos(), reads.deadlineNanos());
+    long sending =
+        Deadline.earlier(
+            broadcastDeadlineNanos(),
+            Deadline.earlier(reads.deadlineNanos(), commitDelay.deadlineNanos()));
     return Deadline.earlier(
-        Deadline.earlier(heartbeat, quorumDeadlineNanos()), transfer.deadlineNanos());
+        Deadline.earlier(sending, quorumDeadlineNanos()), transfer.deadlineNanos());
+  }
+
+  private long broadcastDeadlineNanos() {
+    return Deadline.earlier(heartbeatNanos + tempo.heartbeatNanos(), readQuorum.deadlineNanos());
   }
 
   private long quorumDeadlineNanos() {
@@ -80,10 +89,14 @@ final class Leader implements Role {
   @Override
   public void tick() {
     transfer.expire();
+    if (Deadline.due(core.now(), commitDelay.deadlineNanos())) {
+      commitDelay.end();
+      dirty = true;
+    }
     dirty |= reads.wantsRound();
     if (Deadline.due(core.now(), quorumDeadlineNanos())) {
       core.follow(core.term(), MemberId.NONE);
-    } else if (Deadline.due(core.now(), heartbeatNanos + tempo.heartbeatNanos())) {
+    } else if (Deadline.due(core.now(), broadcastDeadlineNanos())) {
       tempo.settle(gate.ownTermCommitted());
       broadcastHeartbeat();
     }
@@ -91,12 +104,25 @@ final class Leader implements Role {
 
   private void broadcastHeartbeat() {
     heartbeatNanos = core.now();
-    long round = rounds.begin(core.now());
+    readQuorum.askedEverybody();
+    sendHeartbeats(rounds.begin(core.now()), peers.all());
+  }
+
+  private void beginReadRound() {
+    if (readQuorum.isKnown(core.now())) {
+      long round = rounds.begin(core.now());
+      sendHeartbeats(round, readQuorum.ask(round, core.now()));
+    } else {
+      broadcastHeartbeat();
+    }
+  }
+
+  private void sendHeartbeats(long round, Collection<Peer> receivers) {
     if (gate.ownTermCommitted()) {
       reads.begin(round);
     }
     List<Long> succession = peers.succession(tempo.windowNanos());
-    for (Peer peer : peers.all()) {
+    for (Peer peer : receivers) {
       core.outbox.now(
           new Message.Heartbeat(
               core.id(),
@@ -114,11 +140,14 @@ final class Leader implements Role {
     long round = peers.quorumRound(rounds.latest());
     if (round > confirmedRound) {
       confirmedRound = round;
+      boolean answeredReads = reads.confirm(round);
       if (rounds.remembers(round)) {
         tempo.quorumAnswered(core.now() - rounds.sentNanos(round));
+        if (answeredReads) {
+          readQuorum.confirmed(round, peers.votersAt(round), rounds.sentNanos(round), core.now());
+        }
       }
-      reads.confirm(round);
-      dirty |= reads.wantsRound();
+      dirty |= reads.wantsRound() || (answeredReads && commitDelay.isWaiting());
     }
   }
 
@@ -134,10 +163,11 @@ final class Leader implements Role {
     switch (message) {
       case Message.AppendReply reply -> appendReply(peer, reply);
       case Message.HeartbeatReply reply -> heartbeatReply(peer, reply);
-      case Message.ReadRequest request -> addRead(peer.id, request.requestId());
+      case Message.ReadRequest request -> readRequest(peer, request.requestId());
       case Message.ProposeForward forward -> {
         if (!forward.payloads().isEmpty()) {
           propose(forward.payloads());
+          peer.awaitCommit(core.log.lastIndex());
         }
       }
       case Message.Append _,
@@ -184,6 +214,7 @@ final class Leader implements Role {
     }
     long firstIndex = core.log.lastIndex() + 1;
     payloads.forEach(this::append);
+    commitDelay.proposed(core.now());
     return new ProposalResult.Accepted(core.term(), firstIndex, payloads.size());
   }
 
@@ -217,6 +248,7 @@ final class Leader implements Role {
   @Override
   public void committed(long bytes) {
     gate.committed(bytes);
+    commitDelay.committed(core.now());
     if (gate.ownTermCommitted()) {
       core.roundsForgiven();
     }
@@ -225,6 +257,8 @@ final class Leader implements Role {
 
   @Override
   public void membershipChanged() {
+    peers.all().forEach(peer -> peer.awaitCommit(core.log.commit()));
+    readQuorum.forget();
     for (Peer gone : peers.align()) {
       // A last append tells it that its removal has committed; nobody will talk to it afterwards.
       replication.send(gone, tempo.windowNanos());
@@ -262,6 +296,16 @@ final class Leader implements Role {
     addRead(core.id(), requestId);
   }
 
+  /// The request left after its reads had arrived, and carries this term. So it proves as much as its sender's response to a heartbeat would.
+  private void readRequest(Peer peer, long requestId) {
+    if (gate.ownTermCommitted() && peers.isQuorumWith(peer)) {
+      reads.reply(peer.id, requestId, core.log.commit());
+      dirty = true;
+    } else {
+      addRead(peer.id, requestId);
+    }
+  }
+
   private void addRead(long from, long requestId) {
     reads.add(from, requestId);
     dirty = true;
@@ -287,14 +331,22 @@ final class Leader implements Role {
       dirty = false;
       sendAppends();
       if (reads.wantsRound() && gate.ownTermCommitted()) {
-        broadcastHeartbeat();
+        beginReadRound();
       }
     }
   }
 
   private void sendAppends() {
+    if (transfer.isUnderWay()) {
+      commitDelay.end();
+    }
+    boolean owesCommit = false;
     for (Peer peer : peers.all()) {
       replication.send(peer, tempo.windowNanos());
+      owesCommit |= peer.progress.owesCommit(core.log.commit());
+    }
+    if (!owesCommit) {
+      commitDelay.end();
     }
   }
 

@@ -59,6 +59,8 @@ public sealed interface Message {
   record VoteReply(long from, long to, long term, boolean granted) implements Message {}
 
   /// Entries that follow `(prevTerm, prevIndex)` in the leader's log; none to probe or to tell `commit`.
+  ///
+  /// @param commitOnly it only announces `commit`, so a follower that accepts it need not respond
   record Append(
       long from,
       long to,
@@ -66,10 +68,23 @@ public sealed interface Message {
       long prevIndex,
       long prevTerm,
       List<Entry> entries,
-      long commit)
+      long commit,
+      boolean commitOnly)
       implements Message {
     public Append {
       entries = List.copyOf(entries);
+    }
+
+    /// An append that the follower responds to.
+    public Append(
+        long from,
+        long to,
+        long term,
+        long prevIndex,
+        long prevTerm,
+        List<Entry> entries,
+        long commit) {
+      this(from, to, term, prevIndex, prevTerm, entries, commit, false);
     }
   }
 

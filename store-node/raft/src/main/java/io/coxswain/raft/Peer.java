@@ -23,6 +23,9 @@ final class Peer {
   /// When the exchange of appends last moved; a stall is looked into at the pace of heartbeats.
   private long appendNanos;
 
+  /// A request at this member waits until it knows this index to be committed.
+  private long awaitedIndex;
+
   Peer(long id, Progress progress, long nowNanos) {
     this.id = id;
     this.progress = progress;
@@ -70,6 +73,14 @@ final class Peer {
 
   long timingEpoch() {
     return timingEpoch;
+  }
+
+  void awaitCommit(long index) {
+    awaitedIndex = Math.max(awaitedIndex, index);
+  }
+
+  boolean awaitsCommit() {
+    return !progress.wasSentCommit(awaitedIndex);
   }
 
   void appendMoved(long nowNanos) {

@@ -77,6 +77,23 @@ final class Peers {
         core.conf().voters(), id -> id == core.id() ? own : voter(id).answeredRound());
   }
 
+  /// The voters that have answered `round` or a later one.
+  List<Peer> votersAt(long round) {
+    List<Peer> voters = new ArrayList<>();
+    for (Peer peer : byId.values()) {
+      if (peer.answeredRound() >= round && core.conf().isVoter(peer.id)) {
+        voters.add(peer);
+      }
+    }
+    return voters;
+  }
+
+  /// Whether this member and `peer` are a quorum.
+  boolean isQuorumWith(Peer peer) {
+    return Quorum.reachedBy(core.conf().voters(), id -> id == core.id() || id == peer.id ? 1 : 0)
+        == 1;
+  }
+
   /// How long ago a quorum was heard.
   long quorumSilenceNanos() {
     return -Quorum.reachedBy(
@@ -101,13 +118,13 @@ final class Peers {
   /// Voters in the order in which they should try to succeed this leader: who has more of the log goes
   /// first, who is unfit or isn't heard goes last.
   List<Long> succession(long windowNanos) {
-    return byId.values().stream()
-        .filter(peer -> core.conf().isVoter(peer.id))
-        .sorted(
-            Comparator.comparingInt((Peer peer) -> peer.isHeard(core.now(), windowNanos) ? 0 : 1)
-                .thenComparing(peer -> core.isRankedLast(peer.id))
-                .thenComparingLong(peer -> -peer.progress.match()))
-        .map(peer -> peer.id)
-        .toList();
+    List<Peer> voters = votersAt(0);
+    voters.sort(
+        Comparator.comparingInt((Peer peer) -> peer.isHeard(core.now(), windowNanos) ? 0 : 1)
+            .thenComparing(peer -> core.isRankedLast(peer.id))
+            .thenComparingLong(peer -> -peer.progress.match()));
+    List<Long> ids = new ArrayList<>(voters.size());
+    voters.forEach(peer -> ids.add(peer.id));
+    return ids;
   }
 }

@@ -22,12 +22,14 @@ final class ReadRounds {
   private record Round(long number, long index, long beganNanos, List<Read> reads) {}
 
   private final Core core;
+  private final Peers peers;
   private List<Read> waiting = new ArrayList<>();
   private final ArrayDeque<Round> underWay = new ArrayDeque<>();
   private int reads;
 
-  ReadRounds(Core core) {
+  ReadRounds(Core core, Peers peers) {
     this.core = core;
+    this.peers = peers;
   }
 
   void add(long from, long requestId) {
@@ -62,21 +64,31 @@ final class ReadRounds {
     }
   }
 
-  /// A quorum has answered `round` or a later one.
-  void confirm(long round) {
+  /// A quorum has answered `round` or a later one. Returns whether that answered any read.
+  boolean confirm(long round) {
+    int before = reads;
     while (!underWay.isEmpty() && underWay.getFirst().number() <= round) {
       Round confirmed = underWay.removeFirst();
       reads -= confirmed.reads().size();
       confirmed.reads().forEach(read -> answer(read, confirmed.index()));
     }
+    return reads < before;
   }
 
   private void answer(Read read, long index) {
     if (read.from() == core.id()) {
       core.outbox.read(read.requestId(), index);
     } else {
-      core.outbox.now(
-          new Message.ReadReply(core.id(), read.from(), core.term(), read.requestId(), index));
+      reply(read.from(), read.requestId(), index);
+    }
+  }
+
+  /// Answers a follower, which can serve the read only once it knows `index` to be committed.
+  void reply(long to, long requestId, long index) {
+    core.outbox.now(new Message.ReadReply(core.id(), to, core.term(), requestId, index));
+    Peer peer = peers.get(to);
+    if (peer != null) {
+      peer.awaitCommit(index);
     }
   }
 

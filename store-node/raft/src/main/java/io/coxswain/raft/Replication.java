@@ -7,12 +7,14 @@ import java.util.List;
 /// The leader's side of replication: keeps every peer's log growing towards the leader's own.
 final class Replication {
   private final Core core;
+  private final CommitDelay commitDelay;
 
-  Replication(Core core) {
+  Replication(Core core, CommitDelay commitDelay) {
     this.core = core;
+    this.commitDelay = commitDelay;
   }
 
-  /// Sends `peer` whatever it lacks, as far as its window allows, and the commit index if it is behind.
+  /// Sends `peer` whatever it lacks, as far as its window allows, and the commit index unless that can wait.
   void send(Peer peer, long windowNanos) {
     Progress progress = peer.progress;
     if (progress.next() <= core.log.baseIndex()) {
@@ -24,10 +26,11 @@ final class Replication {
       if (entries.isEmpty() && progress.state() == ProgressState.REPLICATE) {
         break; // they are being read back from the disk
       }
-      sendAppend(peer, entries);
+      sendAppend(peer, entries, false);
     }
-    if (progress.owesCommit(core.log.commit())) {
-      sendAppend(peer, List.of());
+    boolean canWait = commitDelay.isWaiting() && !peer.awaitsCommit();
+    if (progress.owesCommit(core.log.commit()) && !canWait) {
+      sendAppend(peer, List.of(), true);
     }
   }
 
@@ -49,7 +52,7 @@ final class Replication {
     core.outbox.sendSnapshot(peer.id, core.term(), minimumIndex);
   }
 
-  private void sendAppend(Peer peer, List<Entry> entries) {
+  private void sendAppend(Peer peer, List<Entry> entries, boolean commitOnly) {
     Progress progress = peer.progress;
     long prevIndex = progress.next() - 1;
     long commit = core.log.commit();
@@ -61,7 +64,8 @@ final class Replication {
             prevIndex,
             core.log.termAt(prevIndex),
             entries,
-            commit));
+            commit,
+            commitOnly));
     progress.sent(entries.size(), Entry.sizeBytesOf(entries), commit);
   }
 
@@ -77,7 +81,7 @@ final class Replication {
     }
     peer.appendMoved(core.now());
     if (progress.next() > core.log.baseIndex()) {
-      sendAppend(peer, List.of());
+      sendAppend(peer, List.of(), false);
     } else {
       progress.allowProbe();
     }

@@ -10,6 +10,8 @@ import java.util.Set;
 enum World {
   /// The consensus core over simulated disks and links.
   RAFT("io.coxswain.raft.simulation.HostileWorld"),
+  /// The consensus core without faults, with its messages and delays counted.
+  MESSAGES("io.coxswain.raft.MessageCountTest$Door"),
   /// Whole members with their clients.
   MEMBER("io.coxswain.server.sim.worlds.HostileMembers"),
   /// Whole members that tune their timing, with one that is far, pauses or stalls.

@@ -70,6 +70,11 @@ public final class Progress {
     return state == ProgressState.REPLICATE && sentCommit < commit;
   }
 
+  /// Whether an append has carried a commit index of at least `index`.
+  public boolean wasSentCommit(long index) {
+    return sentCommit >= index;
+  }
+
   /// An append went out: `count` entries from `next` on, `bytes` long, carrying `commit`.
   public void sent(int count, long bytes, long commit) {
     sentCommit = Math.max(sentCommit, commit);

@@ -21,10 +21,7 @@ final class Checksums {
 
   private Checksums() {}
 
-  static Envelope sealed(Envelope.Builder message) {
-    return message.setCrc32C(of(message.build())).build();
-  }
-
+  /// For an envelope whose checksum is not its last field. [EnvelopeCodec] checks the others.
   static boolean isIntact(Envelope message) {
     return !message.hasCrc32C()
         || message.getCrc32C() == of(message.toBuilder().clearCrc32C().build());

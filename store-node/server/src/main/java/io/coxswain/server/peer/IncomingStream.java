@@ -59,7 +59,7 @@ final class IncomingStream implements StreamObserver<Envelope> {
     }
     long arrivedNanos = clock.nanoTime();
     sealed |= envelope.hasCrc32C();
-    if (sealed != envelope.hasCrc32C() || !Checksums.isIntact(envelope)) {
+    if (sealed != envelope.hasCrc32C() || EnvelopeCodec.isDamaged(envelope)) {
       service.meter(peer).ifPresent(meter -> meter.damaged(arrivedNanos));
       log.warn(
           "received a peer message with a wrong checksum; closing the connection", peer, Map.of());
@@ -101,13 +101,13 @@ final class IncomingStream implements StreamObserver<Envelope> {
     // An echo that can't leave now would measure the queue: the next probe will do.
     if (replies.isReady()) {
       replies.onNext(
-          Checksums.sealed(
-              Envelope.newBuilder()
-                  .setProbe(
-                      Probe.newBuilder()
-                          .setEchoNanos(probe.getSentNanos())
-                          .setSettling(meter.isEmpty() || meter.get().isSettling())
-                          .setEchoHeldNanos(clock.nanoTime() - arrivedNanos))));
+          Envelope.newBuilder()
+              .setProbe(
+                  Probe.newBuilder()
+                      .setEchoNanos(probe.getSentNanos())
+                      .setSettling(meter.isEmpty() || meter.get().isSettling())
+                      .setEchoHeldNanos(clock.nanoTime() - arrivedNanos))
+              .build());
     }
   }
 
@@ -120,12 +120,12 @@ final class IncomingStream implements StreamObserver<Envelope> {
     route = first.getRoute();
     peer = route.getFromId();
     replies.onNext(
-        Checksums.sealed(
-            Envelope.newBuilder()
-                .setRoute(
-                    self.routeTo(peer).toBuilder()
-                        .setCallerPort(origin.port())
-                        .setCallerProgress(service.progress().of(peer)))));
+        Envelope.newBuilder()
+            .setRoute(
+                self.routeTo(peer).toBuilder()
+                    .setCallerPort(origin.port())
+                    .setCallerProgress(service.progress().of(peer)))
+            .build());
     if (purpose == Purpose.CONTROL) {
       origin.address().ifPresent(address -> service.callers().opened(peer, this, address));
     }

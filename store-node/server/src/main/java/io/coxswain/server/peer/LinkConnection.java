@@ -1,15 +1,16 @@
 package io.coxswain.server.peer;
 
 import io.coxswain.api.peer.Envelope;
-import io.coxswain.api.peer.PeerGrpc;
 import io.coxswain.api.peer.Probe;
 import io.coxswain.api.peer.Route;
 import io.coxswain.server.platform.TcpInfo;
 import io.coxswain.server.timing.Deadlines;
 import io.coxswain.server.world.Network.Purpose;
+import io.grpc.CallOptions;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.stub.ClientCallStreamObserver;
+import io.grpc.stub.ClientCalls;
 import io.grpc.stub.ClientResponseObserver;
 import io.netty.channel.Channel;
 import java.net.InetAddress;
@@ -87,13 +88,13 @@ final class LinkConnection implements ClientResponseObserver<Envelope, Envelope>
   }
 
   void open(Route route) {
-    PeerGrpc.PeerStub stub = PeerGrpc.newStub(channel);
-    var requests =
+    var method =
         switch (purpose) {
-          case CONTROL -> stub.control(this);
-          case APPEND -> stub.append(this);
+          case CONTROL -> EnvelopeCodec.CONTROL;
+          case APPEND -> EnvelopeCodec.APPEND;
         };
-    requests.onNext(Checksums.sealed(Envelope.newBuilder().setRoute(route)));
+    ClientCalls.asyncBidiStreamingCall(channel.newCall(method, CallOptions.DEFAULT), this)
+        .onNext(Envelope.newBuilder().setRoute(route).build());
   }
 
   boolean isReady() {
@@ -114,11 +115,11 @@ final class LinkConnection implements ClientResponseObserver<Envelope, Envelope>
       lastProbeNanos = nowNanos;
     }
     lastSentNanos = nowNanos;
-    Envelope complete = Checksums.sealed(envelope);
+    Envelope complete = envelope.build();
     if (stream != null) {
       stream.onNext(complete);
     }
-    return complete.getSerializedSize();
+    return complete.getSerializedSize() + EnvelopeCodec.CHECKSUM_BYTES;
   }
 
   /// Notes an echo and answers the round trip.
@@ -152,13 +153,15 @@ final class LinkConnection implements ClientResponseObserver<Envelope, Envelope>
 
   /// Whether a message that leaves now is to measure the link.
   boolean carriesProbe(long nowNanos) {
-    return purpose == Purpose.CONTROL && nowNanos - lastProbeNanos >= PROBE_SPACING_NANOS;
+    return purpose == Purpose.CONTROL
+        ? nowNanos - lastProbeNanos >= PROBE_SPACING_NANOS
+        : wantsProbe(nowNanos);
   }
 
-  /// Whether it is time to measure: heartbeats carry probes by themselves, appends don't.
+  /// Whether a probe is due, because no message has carried one lately.
   boolean wantsProbe(long nowNanos) {
-    boolean idle = nowNanos - lastSentNanos >= context.settings().probeInterval().toNanos() / 2;
-    return purpose == Purpose.APPEND ? unanswered.isEmpty() : idle;
+    boolean due = nowNanos - lastProbeNanos >= context.settings().probeInterval().toNanos() / 2;
+    return due && (purpose == Purpose.CONTROL || unanswered.isEmpty());
   }
 
   /// The other side has said who it is.
@@ -221,7 +224,7 @@ final class LinkConnection implements ClientResponseObserver<Envelope, Envelope>
 
   @Override
   public void onNext(Envelope envelope) {
-    if (Checksums.isIntact(envelope)) {
+    if (!EnvelopeCodec.isDamaged(envelope)) {
       link.onEnvelope(this, envelope);
     } else {
       link.onDamage(this);

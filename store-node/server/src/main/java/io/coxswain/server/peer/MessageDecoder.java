@@ -23,7 +23,7 @@ final class MessageDecoder {
   /// @throws UnreadableEntry if the envelope holds no message that makes sense
   static Message decode(Envelope envelope) throws UnreadableEntry {
     try {
-      return decode(envelope.getMessage(), envelope.getTiming());
+      return decode(envelope.getMessage(), envelope.getTiming(), envelope.getCommitOnly());
     } catch (IllegalArgumentException nonsense) {
       throw new UnreadableEntry(
           "invalid " + envelope.getMessage().getType() + " message: " + nonsense.getMessage(),
@@ -54,7 +54,7 @@ final class MessageDecoder {
   }
 
   private static Message decode(
-      io.coxswain.api.raftpb.Message raft, io.coxswain.api.peer.Timing timing)
+      io.coxswain.api.raftpb.Message raft, io.coxswain.api.peer.Timing timing, boolean commitOnly)
       throws UnreadableEntry {
     long from = raft.getFrom();
     long to = raft.getTo();
@@ -80,7 +80,8 @@ final class MessageDecoder {
               raft.getIndex(),
               raft.getLogTerm(),
               entries(raft.getEntriesList()),
-              raft.getCommit());
+              raft.getCommit(),
+              commitOnly);
       case MsgAppResp ->
           new Message.AppendReply(
               from,

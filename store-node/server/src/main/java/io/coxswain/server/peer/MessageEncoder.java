@@ -31,6 +31,7 @@ final class MessageEncoder {
   static Envelope.Builder encode(Message message) {
     Envelope.Builder envelope = Envelope.newBuilder();
     timing(message, envelope);
+    envelope.setCommitOnly(message instanceof Message.Append append && append.commitOnly());
     return envelope.setMessage(raftMessage(message));
   }
 

@@ -11,11 +11,14 @@ import io.coxswain.api.peer.SnapshotChunk;
 import io.coxswain.api.peer.SnapshotReply;
 import io.coxswain.raft.MemberId;
 import io.coxswain.server.world.Network.Purpose;
+import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
+import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
@@ -89,6 +92,19 @@ final class PeerService extends PeerGrpc.PeerImplBase {
     } else {
       reply.onError(foreign(request.getClusterId()).asException());
     }
+  }
+
+  /// This service, with [EnvelopeCodec] in place of the generated marshallers.
+  ServerServiceDefinition definition() {
+    ServerServiceDefinition.Builder all =
+        ServerServiceDefinition.builder(PeerGrpc.SERVICE_NAME)
+            .addMethod(EnvelopeCodec.CONTROL, ServerCalls.asyncBidiStreamingCall(this::control))
+            .addMethod(EnvelopeCodec.APPEND, ServerCalls.asyncBidiStreamingCall(this::append));
+    Set<Object> replaced = Set.of(PeerGrpc.getControlMethod(), PeerGrpc.getAppendMethod());
+    bindService().getMethods().stream()
+        .filter(method -> !replaced.contains(method.getMethodDescriptor()))
+        .forEach(all::addMethod);
+    return all.build();
   }
 
   /// Why a stream or call is not for this member, if so.

@@ -146,7 +146,7 @@ public final class PeerTransport implements MemberNetwork {
             .addTransportFilter(readBarrier)
             .addService(
                 MalformedMessages.refusedBy(
-                    ServerInterceptors.intercept(service.bindService(), new CallerSocket())))
+                    ServerInterceptors.intercept(service.definition(), new CallerSocket())))
             .build()
             .start();
     servers.add(server);

@@ -35,7 +35,24 @@ final class SendQueue {
     return true;
   }
 
+  /// Takes the next message. Of several acknowledgements in a row only the last is sent, because it covers the others.
   @Nullable Message poll() {
+    Message message = take();
+    while (message instanceof Message.AppendReply reply && isCovered(reply, queue.peek())) {
+      message = take();
+    }
+    return message;
+  }
+
+  private static boolean isCovered(Message.AppendReply reply, @Nullable Message next) {
+    return next instanceof Message.AppendReply later
+        && !reply.rejected()
+        && !later.rejected()
+        && later.term() == reply.term()
+        && later.index() >= reply.index();
+  }
+
+  private @Nullable Message take() {
     Message message = queue.poll();
     if (message != null) {
       count.decrementAndGet();
@@ -51,7 +68,7 @@ final class SendQueue {
   /// Throws away everything and answers how much that was.
   int clear() {
     int dropped = 0;
-    while (poll() != null) {
+    while (take() != null) {
       dropped++;
     }
     return dropped;

@@ -96,7 +96,7 @@ class DialBackTest {
     open.add(channel::shutdownNow);
     BlockingClientCall<Envelope, Envelope> stream = PeerGrpc.newBlockingV2Stub(channel).control();
     stream.write(
-        Checksums.sealed(
+        ReleasedEnvelopes.sealed(
             Envelope.newBuilder().setRoute(new PeerIdentity(CLUSTER, 2, 22).routeTo(1))));
     assertThat(stream.read().getRoute().getFromId()).isEqualTo(1);
     return stream;
@@ -167,7 +167,7 @@ class DialBackTest {
     knowTwoAs(UNKNOWN_NAME);
     callFrom(InetAddress.getLoopbackAddress())
         .write(
-            Checksums.sealed(
+            ReleasedEnvelopes.sealed(
                 Envelope.newBuilder()
                     .setCallerAddress(ByteString.copyFrom(MOVED_TO.getAddress()))));
     requireTwoIsReached();
@@ -222,7 +222,7 @@ class DialBackTest {
   @Test
   void anEarlierReleaseFindsTheChecksumOfAStatedAddressIntact() {
     ByteString address = ByteString.copyFrom(MOVED_TO.getAddress());
-    Envelope sent = Checksums.sealed(Envelope.newBuilder().setCallerAddress(address));
+    Envelope sent = ReleasedEnvelopes.sealed(Envelope.newBuilder().setCallerAddress(address));
     UnknownFieldSet unknown =
         UnknownFieldSet.newBuilder()
             .addField(

@@ -49,7 +49,8 @@ class LevelHandshakeTest {
     member.level = FeatureLevel.TWO;
 
     String why = "member 2 supports only feature level 1, and the cluster is at level 2";
-    stream.write(Checksums.sealed(Envelope.newBuilder().setProbe(Probe.getDefaultInstance())));
+    stream.write(
+        ReleasedEnvelopes.sealed(Envelope.newBuilder().setProbe(Probe.getDefaultInstance())));
     assertThatThrownBy(stream::read).hasMessageContaining(why);
     assertThatThrownBy(open(RELEASED)::read).hasMessageContaining(why);
   }
@@ -73,7 +74,7 @@ class LevelHandshakeTest {
 
   private BlockingClientCall<Envelope, Envelope> open(Route route) throws Exception {
     BlockingClientCall<Envelope, Envelope> stream = PeerGrpc.newBlockingV2Stub(channel).control();
-    stream.write(Checksums.sealed(Envelope.newBuilder().setRoute(route)));
+    stream.write(ReleasedEnvelopes.sealed(Envelope.newBuilder().setRoute(route)));
     return stream;
   }
 }

@@ -138,6 +138,23 @@ class LinkPartsTest {
     }
   }
 
+  @Test
+  void onlyTheLastOfSeveralAcknowledgementsInARowIsSent() {
+    SendQueue queue = new SendQueue(10, 1000);
+    List<Message> kept =
+        List.of(
+            Message.AppendReply.accepted(2, 1, 3, 7),
+            Message.AppendReply.accepted(2, 1, 3, 4),
+            Message.AppendReply.rejected(2, 1, 3, 9, 7, 3),
+            Message.AppendReply.accepted(2, 1, 3, 9),
+            Message.AppendReply.accepted(2, 1, 4, 9));
+    queue.offer(Message.AppendReply.accepted(2, 1, 3, 5));
+    queue.offer(Message.AppendReply.accepted(2, 1, 3, 6));
+    kept.forEach(queue::offer);
+    kept.forEach(message -> assertThat(queue.poll()).isEqualTo(message));
+    assertThat(queue.isEmpty()).isTrue();
+  }
+
   private static Message append(int bytes) {
     Payload payload = new Payload.Command(Bytes.wrap(new byte[bytes]));
     return new Message.Append(1, 2, 1, 0, 0, List.of(new Entry(1, 1, payload)), 0);

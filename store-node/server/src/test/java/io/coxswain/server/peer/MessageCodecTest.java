@@ -44,6 +44,7 @@ class MessageCodecTest {
         new Message.Vote(A, B, 5, 10, 4, 0, false),
         new Message.VoteReply(A, B, 5, true),
         new Message.Append(A, B, 5, 0, 0, List.of(), 0),
+        new Message.Append(A, B, 5, 9, 5, List.of(), 9, true),
         new Message.Append(
             A,
             B,
@@ -74,15 +75,26 @@ class MessageCodecTest {
 
   @ParameterizedTest
   @MethodSource("messages")
+  void releasedMembersAgreeOnTheChecksum(Message message) throws Exception {
+    Envelope released = ReleasedEnvelopes.sealed(MessageEncoder.encode(message));
+    assertThat(EnvelopeCodec.decode(released.toByteArray())).isEqualTo(released);
+    assertThat(Envelope.parseFrom(EnvelopeCodec.encode(MessageEncoder.encode(message).build())))
+        .isEqualTo(released);
+  }
+
+  @ParameterizedTest
+  @MethodSource("messages")
   void noFlippedBitPassesTheChecksum(Message message) throws Exception {
-    Envelope sent = Checksums.sealed(MessageEncoder.encode(message));
-    assertThat(Checksums.isIntact(Envelope.parseFrom(sent.toByteArray()))).isTrue();
+    byte[] encoded = EnvelopeCodec.encode(MessageEncoder.encode(message).build());
+    Envelope sent = EnvelopeCodec.decode(encoded);
+    assertThat(MessageDecoder.decode(sent)).isEqualTo(message);
     for (int bit = 0; bit < 8 * sent.getSerializedSize(); bit++) {
-      byte[] wire = sent.toByteArray();
+      byte[] wire = encoded.clone();
       wire[bit / 8] ^= (byte) (1 << (bit % 8));
       try {
-        Envelope arrived = Envelope.parseFrom(wire);
-        assertThat(arrived.hasCrc32C() && Checksums.isIntact(arrived) && !arrived.equals(sent))
+        Envelope arrived = EnvelopeCodec.decode(wire);
+        assertThat(
+                arrived.hasCrc32C() && !EnvelopeCodec.isDamaged(arrived) && !arrived.equals(sent))
             .as("bit %d", bit)
             .isFalse();
       } catch (InvalidProtocolBufferException refused) {

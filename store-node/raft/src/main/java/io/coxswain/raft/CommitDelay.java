@@ -1,0 +1,47 @@
+package io.coxswain.raft;
+
+/// Decides how long a new commit index waits for an append that carries it to the followers anyway.
+///
+/// It waits only while most commits are soon followed by a proposal. With sparse writes, waiting would delay watchers and save no message.
+final class CommitDelay {
+  /// Followers are promised 2 ms, and a timer fires a little late.
+  static final long NANOS = 1_800_000;
+
+  private static final int SCORE_TO_WAIT = 4;
+  private static final int SCORE_MAX = 8;
+
+  /// Rises when a proposal follows a commit within [#NANOS], and falls when it comes later.
+  private int score;
+
+  /// [#NANOS] after the first commit since the last proposal.
+  private long proposalExpectedNanos = Deadline.NEVER;
+
+  private long deadlineNanos = Deadline.NEVER;
+
+  void proposed(long nowNanos) {
+    if (proposalExpectedNanos != Deadline.NEVER) {
+      boolean late = Deadline.due(nowNanos, proposalExpectedNanos);
+      score = Math.clamp(score + (late ? -1L : 1L), 0, SCORE_MAX);
+      proposalExpectedNanos = Deadline.NEVER;
+    }
+  }
+
+  void committed(long nowNanos) {
+    proposalExpectedNanos = Deadline.earlier(proposalExpectedNanos, nowNanos + NANOS);
+    if (score >= SCORE_TO_WAIT) {
+      deadlineNanos = Deadline.earlier(deadlineNanos, nowNanos + NANOS);
+    }
+  }
+
+  boolean isWaiting() {
+    return deadlineNanos != Deadline.NEVER;
+  }
+
+  long deadlineNanos() {
+    return deadlineNanos;
+  }
+
+  void end() {
+    deadlineNanos = Deadline.NEVER;
+  }
+}

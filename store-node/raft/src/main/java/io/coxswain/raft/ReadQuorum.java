@@ -1,0 +1,51 @@
+package io.coxswain.raft;
+
+import java.util.List;
+
+/// Picks the followers that get the heartbeats of a read round.
+///
+/// While rounds follow each other closely, only the voters that confirmed the previous round are asked. If one of them is late, everybody is
+/// asked. Periodic heartbeats always go to everybody, so the fastest voters are picked again in every interval.
+final class ReadQuorum {
+  /// The most that a slow follower can add to a read.
+  static final long WAIT_NANOS = 1_800_000;
+
+  private List<Peer> fastest = List.of();
+  private long confirmedNanos;
+  private long askedRound;
+  private long deadlineNanos = Deadline.NEVER;
+
+  /// Records that `voters` and the leader have confirmed `round` for some reads.
+  void confirmed(long round, List<Peer> voters, long sentNanos, long nowNanos) {
+    fastest = nowNanos - sentNanos < WAIT_NANOS ? voters : List.of();
+    confirmedNanos = nowNanos;
+    if (round >= askedRound) {
+      deadlineNanos = Deadline.NEVER;
+    }
+  }
+
+  boolean isKnown(long nowNanos) {
+    return !fastest.isEmpty() && nowNanos - confirmedNanos < WAIT_NANOS;
+  }
+
+  /// Returns the followers to ask in `round`, and starts to wait for them.
+  List<Peer> ask(long round, long nowNanos) {
+    askedRound = round;
+    deadlineNanos = Deadline.earlier(deadlineNanos, nowNanos + WAIT_NANOS);
+    return fastest;
+  }
+
+  /// When everybody has to be asked.
+  long deadlineNanos() {
+    return deadlineNanos;
+  }
+
+  void askedEverybody() {
+    forget();
+    deadlineNanos = Deadline.NEVER;
+  }
+
+  void forget() {
+    fastest = List.of();
+  }
+}
