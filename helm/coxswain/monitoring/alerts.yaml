@@ -103,7 +103,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: Keys and leases of StoreCluster {{ $labels.namespace }}/{{ $labels.storecluster }} use {{ $value | humanizePercentage }} of the memory reserved for them.
-          description: New keys are rejected at 100 %. Raise spec.pod.resources.limits.memory (effective up to about 6Gi), or delete keys.
+          description: New keys are rejected at 100 %. Raise spec.pod.resources.limits.memory, or delete keys.
           runbook: docs/monitoring.md#coxswainkeymemorynearlyfull
 
       - alert: CoxswainTenantNearLimit

@@ -86,6 +86,7 @@ public final class Launcher {
     options.add("-Xmx" + mebibytes(plan.heapBytes()));
     options.add("-XX:NewSize=" + mebibytes(plan.youngBytes() / 4));
     options.add("-XX:MaxNewSize=" + mebibytes(plan.youngBytes()));
+    options.add("-XX:G1HeapRegionSize=" + mebibytes(MemoryPlan.REGION_BYTES));
     options.add("-XX:MaxDirectMemorySize=" + mebibytes(plan.directBytes()));
     options.add("-Dcoxswain.memory.mib=" + (plan.limitBytes() >> 20));
     options.add("-Djava.library.path=" + home.resolve("lib/native"));

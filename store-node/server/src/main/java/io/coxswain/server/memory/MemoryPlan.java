@@ -19,6 +19,15 @@ public record MemoryPlan(long limitBytes, long heapBytes, long directBytes) {
   /// Code, classes and stacks.
   private static final long JVM_MIB = 150;
 
+  /// From 32 GiB on, the JVM doubles the size of references and cannot use the AOT cache. This heap holds about 100 million keys.
+  private static final long HEAP_MIB_MAX = 31 << 10;
+
+  /// G1's region (`-XX:G1HeapRegionSize`). By default it grows with the heap, until the young generation has only six.
+  public static final long REGION_BYTES = MIB;
+
+  /// The heap that an entry takes while its payload is only in the WAL.
+  private static final long HELD_ENTRY_BYTES = 64;
+
   /// A longer tail would only spare reads of the log.
   private static final long LOG_TAIL_MAX = 128 * MIB;
 
@@ -41,14 +50,14 @@ public record MemoryPlan(long limitBytes, long heapBytes, long directBytes) {
   }
 
   /// Sockets and RocksDB get an eighth each, a twentieth stays free, and G1 needs a tenth of the heap for its tables. The heap is
-  /// the rest, between 64 MiB and 4 GiB.
+  /// the rest, between 64 MiB and 31 GiB.
   ///
   /// @param limitMib what the process may take in all
   /// @throws IllegalArgumentException below 64 MiB
   public static MemoryPlan forLimit(long limitMib) {
     long direct = Math.clamp(limitMib / 8, 64, 512);
     long rest = limitMib - limitMib / 20 - direct - rocksBytes(limitMib * MIB) / MIB - JVM_MIB;
-    return of(limitMib * MIB, Math.clamp(rest * 10 / 11, 64, 4096) * MIB, direct * MIB);
+    return of(limitMib * MIB, Math.clamp(rest * 10 / 11, 64, HEAP_MIB_MAX) * MIB, direct * MIB);
   }
 
   /// The largest young generation (`-XX:MaxNewSize`).
@@ -85,6 +94,11 @@ public record MemoryPlan(long limitBytes, long heapBytes, long directBytes) {
     return Math.min(heapBytes / 6, LOG_TAIL_MAX);
   }
 
+  /// The most entries that a leader keeps in its WAL for a member that receives a snapshot. They borrow from the collector's quarter.
+  public long heldEntriesMax() {
+    return heapBytes / 16 / HELD_ENTRY_BYTES;
+  }
+
   /// Requests on their way in.
   public long requestBytes() {
     return inTransit();
@@ -115,9 +129,8 @@ public record MemoryPlan(long limitBytes, long heapBytes, long directBytes) {
   ///
   /// @param length in bytes
   public long onHeap(long length) {
-    long region = Math.clamp(Long.highestOneBit(heapBytes / 2048), MIB, 32 * MIB);
     long whole = length + AROUND_AN_ARRAY;
-    return whole < region / 2 ? length : Math.ceilDiv(whole, region) * region;
+    return whole < REGION_BYTES / 2 ? length : Math.ceilDiv(whole, REGION_BYTES) * REGION_BYTES;
   }
 
   /// On the heap first, then in the sockets' buffers: it has to fit both, and a quarter of those is for the other members.

@@ -1,6 +1,8 @@
 package io.coxswain.server.rocks;
 
+import com.sun.management.UnixOperatingSystemMXBean;
 import io.coxswain.server.world.StateStore.Family;
+import java.lang.management.ManagementFactory;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.Cache;
 import org.rocksdb.ColumnFamilyOptions;
@@ -14,6 +16,7 @@ import org.rocksdb.WriteBufferManager;
 final class Tuning {
   private static final int KIB = 1 << 10;
   private static final int MIB = 1 << 20;
+  private static final int OPEN_FILES_MIN = 256;
 
   private final Cache cache;
   private final WriteBufferManager memtables;
@@ -58,12 +61,23 @@ final class Tuning {
         .setBytesPerSync(512L * KIB)
         // Whoever closes decides whether to flush; a stopping member has 1.5 s.
         .setAvoidFlushDuringShutdown(true)
-        .setMaxOpenFiles(256)
+        .setMaxOpenFiles(openFilesMax())
         .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
         .setMaxLogFileSize(MIB)
         .setKeepLogFileNum(2)
         .setStatsDumpPeriodSec(0)
         .setStatsPersistPeriodSec(0);
+  }
+
+  /// A read from a file that is not open must load its metadata first, and 20 GB are 1200 files. Clients may take half of the file
+  /// descriptors, and two stores are open while a snapshot is installed.
+  private int openFilesMax() {
+    long byMemory = budget.blockCacheBytes() / (256L * KIB);
+    return byMemory > OPEN_FILES_MIN
+            && ManagementFactory.getOperatingSystemMXBean()
+                instanceof UnixOperatingSystemMXBean unix
+        ? Math.clamp(unix.getMaxFileDescriptorCount() / 8, OPEN_FILES_MIN, (int) byMemory)
+        : OPEN_FILES_MIN;
   }
 
   ColumnFamilyOptions family(Family family) {

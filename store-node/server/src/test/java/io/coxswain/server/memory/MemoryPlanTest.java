@@ -17,9 +17,13 @@ class MemoryPlanTest {
       textBlock =
           """
           # limit, heap, direct, RocksDB
+              384,   79,     64,      64
               512,  190,     64,      64
               768,  352,     96,      96
              2048, 1167,    256,     256
+             8192, 5542,    512,    1024
+            32768, 26767,   512,    1024
+            65536, 31744,   512,    1024
           """)
   void thePartsFitTheLimit(long limit, long heap, long direct, long rocks) {
     MemoryPlan plan = MemoryPlan.forLimit(limit);
