@@ -5,6 +5,7 @@ import io.coxswain.api.etcd.SnapshotResponse;
 import io.coxswain.server.bbolt.BoltWriter;
 import io.coxswain.server.bbolt.MetaPage;
 import io.coxswain.server.config.ApiVersion;
+import io.coxswain.server.world.Milestones;
 import java.io.IOException;
 import java.security.MessageDigest;
 import java.util.ArrayDeque;
@@ -12,9 +13,13 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Makes the messages of one `Maintenance.Snapshot`. The state is packed twice, first only for the head of the file, so no copy of it lies on disk.
 final class SnapshotExport implements ExportLane.Work {
+  private static final Logger LOG = LoggerFactory.getLogger(SnapshotExport.class);
+
   /// Four times etcd's: each message costs both ends a switch of threads.
   private static final int BLOB_BYTES = 128 << 10;
 
@@ -22,6 +27,7 @@ final class SnapshotExport implements ExportLane.Work {
   private final MessageDigest digest = EtcdSchema.sha256();
   private final Deque<ByteString> unsent = new ArrayDeque<>();
   private BoltWriter writer = new BoltWriter(_ -> {});
+  private final Milestones progress = Milestones.ofBytes();
   private boolean measured;
   private long unsentBytes;
   private long remainingBytes;
@@ -38,6 +44,12 @@ final class SnapshotExport implements ExportLane.Work {
       return false;
     }
     remainingBytes -= blobBytes;
+    if (progress.advance(blobBytes)) {
+      LOG.atInfo()
+          .addKeyValue("bytes", progress.done())
+          .addKeyValue("total-bytes", progress.done() + remainingBytes)
+          .log("still sending a snapshot to a client");
+    }
     ByteString blob = blobBytes == 0 ? ByteString.copyFrom(digest.digest()) : take(blobBytes);
     out.accept(
         SnapshotResponse.newBuilder()

@@ -5,6 +5,7 @@ import io.coxswain.server.keys.KeyRange;
 import io.coxswain.server.mvcc.KeysAt.OfIndex;
 import io.coxswain.server.mvcc.index.KeyMeta;
 import io.coxswain.server.mvcc.index.Revision;
+import io.coxswain.server.world.Milestones;
 import io.coxswain.server.world.StateStore;
 import io.coxswain.server.world.StateStore.Cursor;
 import io.coxswain.server.world.StateStore.Family;
@@ -13,6 +14,8 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.zip.CRC32C;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// HashKV as etcd defines it (server/storage/mvcc/hash.go): CRC-32C over the bucket's name `key`, then over
 /// key and stored message of every record up to a revision that compaction keeps.
@@ -22,6 +25,8 @@ import java.util.zip.CRC32C;
 /// its keep set when it is empty). Deletions at or below the compacted revision never count. So the answer
 /// does not depend on how far the sweep has come.
 final class KvHash {
+  private static final Logger LOG = LoggerFactory.getLogger(KvHash.class);
+
   private final StateStore.View view;
   private final Published published;
   private final long revision;
@@ -36,11 +41,18 @@ final class KvHash {
   }
 
   int compute() {
+    Milestones progress = Milestones.ofRecords();
     CRC32C crc = new CRC32C();
     crc.update("key".getBytes(StandardCharsets.US_ASCII));
     Optional<byte[]> behind = Optional.of(HistoryKey.firstOf(revision + 1));
     try (Cursor cursor = view.scan(Family.HISTORY, HistoryKey.firstOf(0), behind)) {
       while (cursor.next()) {
+        if (progress.advance(1)) {
+          LOG.atInfo()
+              .addKeyValue("revision", HistoryKey.decode(cursor.key()).revision().main())
+              .addKeyValue("target-revision", revision)
+              .log("still hashing the history");
+        }
         HistoryRecord record = HistoryRecord.decode(cursor.value());
         if (counts(HistoryKey.decode(cursor.key()), record)) {
           crc.update(cursor.key());

@@ -10,6 +10,7 @@ import io.coxswain.server.mvcc.index.KeyTree;
 import io.coxswain.server.mvcc.index.KeyTreeBuilder;
 import io.coxswain.server.mvcc.index.Revision;
 import io.coxswain.server.mvcc.index.Varints;
+import io.coxswain.server.world.Milestones;
 import io.coxswain.server.world.StateStore;
 import io.coxswain.server.world.StateStore.Cursor;
 import io.coxswain.server.world.StateStore.Family;
@@ -18,6 +19,8 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Every revision of every key, on a state store.
 ///
@@ -41,12 +44,15 @@ import org.jspecify.annotations.Nullable;
 /// Threads: one writer ([KvWrites]); any number of readers, which see the last published state, hold no
 /// lock, and notice by a missing record that a compaction overtook them.
 public final class MvccStore implements KvReads, KvWrites {
+  private static final Logger LOG = LoggerFactory.getLogger(MvccStore.class);
+
   private final StateStore store;
   private final History history;
   private final RecentTrees recent;
   private final Working working;
   private final OpenScans scans = new OpenScans();
-  private final RangeReader valuesNow = new RangeReader(this::valueNow);
+  private final PageCounts pages = new PageCounts();
+  private final RangeReader valuesNow = new RangeReader(this::valueNow, pages);
   private volatile Published published;
   private volatile TenantSpace tenantSpace;
 
@@ -87,15 +93,19 @@ public final class MvccStore implements KvReads, KvWrites {
 
   private static KeyTreeBuilder load(StateStore store, IndexBytes index) throws IOException {
     KeyTreeBuilder builder = new KeyTreeBuilder();
-    byte[] key = {};
+    Milestones progress = Milestones.ofRecords();
     byte[] first = {};
     try (StateStore.View view = store.view();
         Cursor cursor = view.scan(Family.KEY_INDEX, new byte[0], Optional.empty())) {
       while (cursor.next()) {
-        if (first.length > 0 && IndexKey.belongsTo(cursor.key(), first)) {
+        if (progress.advance(1)) {
+          LOG.atInfo().addKeyValue("records", progress.done()).log("still loading the key index");
+        }
+        byte[] entry = cursor.key();
+        if (first.length > 0 && IndexKey.belongsTo(entry, first)) {
           continue; // an older revision of the same key
         }
-        key = IndexKey.keyOf(cursor.key());
+        byte[] key = IndexKey.keyOf(entry);
         first = IndexKey.firstOf(key);
         KeyMeta newest = KeyMeta.readFrom(new Varints.Reader(cursor.value(), 0));
         if (!newest.isTombstone()) {
@@ -181,7 +191,7 @@ public final class MvccStore implements KvReads, KvWrites {
   private RangeScan scan(RangeQuery query, long heldBytesMax, Published now, StateStore.View view) {
     boolean current = query.revision() <= 0 || query.revision() == now.revision();
     KeysAt keys = current ? new KeysAt.OfTree(now.keys()) : keysThen(view, query, now);
-    return new RangeReader(revision -> history.in(view, revision))
+    return new RangeReader(revision -> history.in(view, revision), pages)
         .scan(query, keys, now.revision(), heldBytesMax, view);
   }
 
@@ -230,7 +240,7 @@ public final class MvccStore implements KvReads, KvWrites {
       // Nothing is removed before readers can know; what we do not see compacted now is in the
       // view.
       refuseCompacted(query.revision(), published);
-      RangeReader inView = new RangeReader(revision -> history.in(view, revision));
+      RangeReader inView = new RangeReader(revision -> history.in(view, revision), pages);
       return reading.read(inView, keysThen(view, query, now), now.revision());
     }
   }

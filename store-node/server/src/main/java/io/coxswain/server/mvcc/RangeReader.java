@@ -6,13 +6,21 @@ import io.coxswain.server.mvcc.index.Revision;
 import io.coxswain.server.world.StateStore;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /// Answers one query, touching as few values as it can.
 final class RangeReader {
   private final Function<Revision, KeyValue> values;
+  private final @Nullable PageCounts pages;
 
   /// @param values reads the key and value that were written at a revision
   RangeReader(Function<Revision, KeyValue> values) {
+    this(values, null);
+  }
+
+  /// @param pages only for reads of published revisions outside of the applier, where members may differ in their costs
+  RangeReader(Function<Revision, KeyValue> values, @Nullable PageCounts pages) {
+    this.pages = pages;
     this.values = values;
   }
 
@@ -21,7 +29,7 @@ final class RangeReader {
   /// @throws KvReads.AnswerTooLarge if it would take more; told before values are read, unless they are sorted by
   RangeAnswer read(RangeQuery query, KeysAt keys, long revision, ReadCost max) {
     Selection selection = new Selection(query, max.bytes(), values);
-    Search search = search(query, keys, selection);
+    Search search = search(query, keys, selection, pages, revision);
     if (!search.step(max.nanos())) {
       throw new KvReads.AnswerTooLarge();
     }
@@ -35,7 +43,7 @@ final class RangeReader {
   RangeScan scan(
       RangeQuery query, KeysAt keys, long revision, long heldBytesMax, StateStore.View view) {
     Selection selection = Selection.inPieces(query, heldBytesMax, values);
-    Search search = search(query, keys, selection);
+    Search search = search(query, keys, selection, pages, revision);
     return new RangeScan(
         () ->
             search.step(ReadCost.STEP_NANOS)
@@ -50,15 +58,21 @@ final class RangeReader {
   /// What that answer would take.
   ReadCost cost(RangeQuery query, KeysAt keys, ReadCost max) {
     Selection selection = new Selection(query, max.bytes(), values);
-    Search search = search(query, keys, selection);
+    Search search = search(query, keys, selection, null, 0);
     if (!search.step(max.nanos())) {
       throw new KvReads.AnswerTooLarge();
     }
     return new ReadCost(selection.peakBytes(), search.spent());
   }
 
-  private static Search search(RangeQuery query, KeysAt keys, Selection selection) {
-    return new Search(query, keys, query.countOnly() ? null : selection);
+  private static Search search(
+      RangeQuery query,
+      KeysAt keys,
+      Selection selection,
+      @Nullable PageCounts pages,
+      long current) {
+    long revision = query.revision() > 0 ? query.revision() : current;
+    return new Search(query, keys, query.countOnly() ? null : selection, pages, revision);
   }
 
   /// Shows every key of the range, with its value unless only keys were asked for.

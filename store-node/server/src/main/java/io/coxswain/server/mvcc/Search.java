@@ -4,6 +4,7 @@ import io.coxswain.server.keys.KeyRange;
 import io.coxswain.server.mvcc.KeysAt.Row;
 import io.coxswain.server.mvcc.index.KeyMeta;
 import java.util.ArrayDeque;
+import java.util.OptionalLong;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +27,25 @@ final class Search {
   private long count;
   private int passed;
 
-  Search(RangeQuery query, KeysAt keys, @Nullable Selection selection) {
+  private final @Nullable PageCounts pages;
+  private final long revision;
+  private OptionalLong knownCount = OptionalLong.empty();
+
+  /// The first key beyond the limit, with which the next page starts.
+  private byte @Nullable [] nextPage;
+
+  private long countBeforeNextPage;
+
+  /// @param pages null if the cost must not depend on earlier reads
+  /// @param revision of `keys`
+  Search(
+      RangeQuery query,
+      KeysAt keys,
+      @Nullable Selection selection,
+      @Nullable PageCounts pages,
+      long revision) {
+    this.pages = pages;
+    this.revision = revision;
     this.query = query;
     this.keys = keys;
     this.selection = selection;
@@ -55,14 +74,17 @@ final class Search {
       }
     }
     if (!over) {
-      count = keys.count(KeyRange.of(query.key(), query.rangeEnd()));
+      count = knownCount.orElseGet(() -> keys.count(KeyRange.of(query.key(), query.rangeEnd())));
       over = true;
+    }
+    if (pages != null && nextPage != null) {
+      pages.remember(revision, nextPage, query.rangeEnd(), count - countBeforeNextPage);
     }
     return true;
   }
 
   private boolean isLooking() {
-    return choosing || !keys.countsAtOnce();
+    return choosing || (!keys.countsAtOnce() && knownCount.isEmpty());
   }
 
   private void take(byte[] key, @Nullable KeyMeta meta) {
@@ -71,10 +93,17 @@ final class Search {
     if (meta == null) {
       return;
     }
+    if (count == 0 && pages != null && !keys.countsAtOnce()) {
+      knownCount = pages.find(revision, key, query.rangeEnd());
+    }
     count++;
     if (choosing && selection != null) {
       long before = selection.matching();
       choosing = selection.offer(new Row(key, meta));
+      if (!choosing) {
+        nextPage = key;
+        countBeforeNextPage = count - 1;
+      }
       if (selection.matching() > before) {
         spent += selection.readsToChoose() ? ReadCost.nanosOfValue(meta.storedBytes()) : 0;
         if (passed > KeysAt.PASSED_MAX) {

@@ -6,13 +6,19 @@ import io.coxswain.server.mvcc.index.IndexBytes;
 import io.coxswain.server.mvcc.index.KeyTree;
 import io.coxswain.server.mvcc.index.KeyTreeEditor;
 import io.coxswain.server.mvcc.index.Revision;
+import io.coxswain.server.world.Milestones;
 import io.coxswain.server.world.StateStore;
 import io.coxswain.server.world.StateStore.Family;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// The applier's state: everything published, and what has been applied since. One thread.
 final class Working {
+  private static final Logger LOG = LoggerFactory.getLogger(Working.class);
+
+  private Milestones sweepProgress = Milestones.ofRecords();
   private final StateStore store;
   private final History history;
   private final KeyTreeEditor keys;
@@ -177,6 +183,14 @@ final class Working {
     // A reader may still hold the older state until the compaction has been published.
     if (counters.compacted() == published.compacted() && sweepPending()) {
       counters = Compaction.step(store, batch, counters, recordsMax, tally.compactedKeys());
+      if (!sweepPending()) {
+        sweepProgress = Milestones.ofRecords();
+      } else if (sweepProgress.advance(recordsMax)) {
+        LOG.atInfo()
+            .addKeyValue("revision", counters.sweptTo().main())
+            .addKeyValue("target-revision", counters.compacted())
+            .log("still compacting the history");
+      }
     }
     return sweepPending();
   }

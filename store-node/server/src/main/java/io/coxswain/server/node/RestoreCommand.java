@@ -16,14 +16,19 @@ import io.coxswain.server.platform.FileDisk;
 import io.coxswain.server.rocks.MemoryBudget;
 import io.coxswain.server.rocks.RocksStateStores;
 import io.coxswain.server.world.Disk;
+import io.coxswain.server.world.Milestones;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// `coxswain-store restore` on a real machine.
 public final class RestoreCommand {
+  private static final Logger LOG = LoggerFactory.getLogger(RestoreCommand.class);
+
   private RestoreCommand() {}
 
   /// Restores, and answers what to tell the user.
@@ -97,8 +102,23 @@ public final class RestoreCommand {
     try (RocksStateStores stores =
         new RocksStateStores(dataDir, MemoryBudget.of(memory.rocksBytes()))) {
       return new Restore(disk, stores, memory, MemberCore.configuredTiming(member.timing()))
-          .run(Restore.Request.of(source, config));
+          .run(Restore.Request.of(withProgress(source), config));
     }
+  }
+
+  /// A restore reads the file twice: for its checksum, and for its content.
+  private static Disk.File withProgress(Disk.File source) throws IOException {
+    long total = 2 * source.size();
+    Milestones progress = Milestones.ofBytes();
+    return new ObservedFile(
+        source,
+        bytes -> {
+          if (progress.advance(bytes)) {
+            LOG.atInfo()
+                .addKeyValue("percent", Math.min(99, 100 * progress.done() / total))
+                .log("still restoring the snapshot");
+          }
+        });
   }
 
   private static String describe(Restore.Restored restored, Path dataDir) {

@@ -23,8 +23,11 @@ public final class Applier implements Lane<ApplierEvent> {
 
   private static final long GROUP_BYTES_MAX = 4L << 20;
 
-  /// Pause between two steps of housekeeping (etcd's `--compaction-sleep-interval`).
+  /// Housekeeping starts when no entry has been applied for this long.
   private static final long TIDY_PAUSE_NANOS = 10_000_000;
+
+  /// The pause between its steps, which is about as long as a step.
+  private static final long TIDY_STEP_PAUSE_NANOS = 1_000_000;
 
   private final StateMachine state;
   private final Clock clock;
@@ -101,7 +104,7 @@ public final class Applier implements Lane<ApplierEvent> {
 
   @Override
   public void onDeadline() {
-    tidyAtNanos = state.tidy() ? clock.nanoTime() + TIDY_PAUSE_NANOS : Long.MAX_VALUE;
+    tidyAtNanos = state.tidy() ? clock.nanoTime() + TIDY_STEP_PAUSE_NANOS : Long.MAX_VALUE;
   }
 
   private void take(Entry entry) {

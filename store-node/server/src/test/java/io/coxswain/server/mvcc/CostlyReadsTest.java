@@ -76,6 +76,33 @@ class CostlyReadsTest {
   }
 
   @Test
+  void laterPagesOfAnOldRevisionDoNotCountTheRestAgain() {
+    RangeAnswer page = member.kv().range(query(0, 100, Order.NONE, Target.KEY, Filters.NONE));
+    member.txn(txn -> txn.deleteRange(bytes("key01"), bytes("key03"), false));
+    for (int read = 100; read < 1000; read += 100) {
+      assertThat(page.more()).isTrue();
+      page = member.kv().range(pageAfter(read - 1, ZERO, 3), SOON);
+      assertThat(page.count()).isEqualTo(KEYS - read);
+    }
+    assertThat(member.kv().range(pageAfter(99, key(5000), 3)).count()).isEqualTo(4900);
+    member.txn(txn -> txn.deleteRange(bytes("key03"), ZERO, false));
+    assertThat(member.kv().range(pageAfter(99, ZERO, 4)).count()).isEqualTo(KEYS - 20_100);
+  }
+
+  private static RangeQuery pageAfter(int last, ByteString end, long revision) {
+    return new RangeQuery(
+        key(last).concat(ZERO),
+        end,
+        revision,
+        100,
+        Order.NONE,
+        Target.KEY,
+        false,
+        false,
+        Filters.NONE);
+  }
+
+  @Test
   void comparingValuesCostsMoreThanComparingRevisions() {
     RangeQuery values = RangeQuery.ofRange(ZERO, ZERO);
     RangeQuery revisions =

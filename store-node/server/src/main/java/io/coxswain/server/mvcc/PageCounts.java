@@ -1,0 +1,34 @@
+package io.coxswain.server.mvcc;
+
+import com.google.protobuf.ByteString;
+import java.util.LinkedHashMap;
+import java.util.OptionalLong;
+import java.util.SequencedMap;
+
+/// Remembers how many keys follow the latest pages of paginated lists. Each page reports that count, and at an older revision counting
+/// reads the rest of the range from disk, which would make a list quadratic. A count at a revision never changes. Thread-safe.
+final class PageCounts {
+  private static final int PAGES_MAX = 256;
+  private static final int KEY_BYTES_MAX = 2048;
+
+  private final SequencedMap<Rest, Long> counts = new LinkedHashMap<>();
+
+  private record Rest(long revision, ByteString from, ByteString rangeEnd) {}
+
+  /// The number of keys from `from` to the end of the range, if it is known.
+  synchronized OptionalLong find(long revision, byte[] from, ByteString rangeEnd) {
+    Long count = counts.get(new Rest(revision, ByteString.copyFrom(from), rangeEnd));
+    return count == null ? OptionalLong.empty() : OptionalLong.of(count);
+  }
+
+  synchronized void remember(long revision, byte[] from, ByteString rangeEnd, long count) {
+    if (from.length + rangeEnd.size() <= KEY_BYTES_MAX) {
+      // The copy keeps no request buffer alive.
+      ByteString end = ByteString.copyFrom(rangeEnd.asReadOnlyByteBuffer());
+      counts.putLast(new Rest(revision, ByteString.copyFrom(from), end), count);
+      if (counts.size() > PAGES_MAX) {
+        counts.pollFirstEntry();
+      }
+    }
+  }
+}
