@@ -14,6 +14,7 @@ import io.coxswain.server.lease.LeaseReads.TimeToLive;
 import io.coxswain.server.mvcc.HashAnswer;
 import io.coxswain.server.peer.MemberNetwork;
 import io.coxswain.server.timing.Deadlines;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -42,8 +43,10 @@ public final class ForwardClient implements PeerCalls {
   }
 
   @Override
-  public CompletableFuture<HashAnswer> hash(long member, long revision) {
-    return answer(member, ForwardCodec.hash(revision)).thenApply(ForwardCodec::hashed);
+  public CompletableFuture<HashAnswer> hash(long member, long revision, Duration own) {
+    return ForwardCodec.orFailure(
+            transport.forward(member, ForwardCodec.hash(revision), deadlines.hash(member, own)))
+        .thenApply(ForwardCodec::hashed);
   }
 
   @Override

@@ -6,6 +6,7 @@ import io.coxswain.api.telemetry.Telemetry;
 import io.coxswain.server.consensus.MembershipProposer;
 import io.coxswain.server.lease.LeaseReads.TimeToLive;
 import io.coxswain.server.mvcc.HashAnswer;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -20,7 +21,9 @@ public interface PeerCalls extends MembershipProposer.ToLeader {
   CompletableFuture<Optional<TimeToLive>> inspect(long leader, long leaseId);
 
   /// Asks a member for a hash of everything up to a revision.
-  CompletableFuture<HashAnswer> hash(long member, long revision);
+  ///
+  /// @param own how long this member took for the same hash
+  CompletableFuture<HashAnswer> hash(long member, long revision, Duration own);
 
   /// Asks a member for its telemetry, and shows it an assessment.
   CompletableFuture<Telemetry> telemetry(long member, Assessment assessment);

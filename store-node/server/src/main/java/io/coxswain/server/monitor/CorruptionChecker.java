@@ -13,6 +13,7 @@ import io.coxswain.server.lane.Lane;
 import io.coxswain.server.lane.Mailbox;
 import io.coxswain.server.mvcc.HashAnswer;
 import io.coxswain.server.world.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -83,10 +84,14 @@ public final class CorruptionChecker implements Lane<CorruptionChecker.Event> {
   ///
   /// @param revision 0 = the newest
   public CompletableFuture<HashComparison> compare(long revision) {
-    return member.hashes().hashKv(revision).thenCompose(this::withOthers);
+    long began = clock.nanoTime();
+    return member
+        .hashes()
+        .hashKv(revision)
+        .thenCompose(ours -> withOthers(ours, Duration.ofNanos(clock.nanoTime() - began)));
   }
 
-  private CompletableFuture<HashComparison> withOthers(HashAnswer ours) {
+  private CompletableFuture<HashComparison> withOthers(HashAnswer ours, Duration took) {
     List<Long> members = member.facts().members().get();
     Map<Long, HashAnswer> answers = new ConcurrentHashMap<>(Map.of(member.id(), ours));
     CompletableFuture<?>[] asked =
@@ -95,7 +100,7 @@ public final class CorruptionChecker implements Lane<CorruptionChecker.Event> {
             .map(id ->
                 member
                     .peers()
-                    .hash(id, ours.hashRevision())
+                    .hash(id, ours.hashRevision(), took)
                     .handle((answer, failure) -> {
                       if (failure == null) {
                         answers.put(id, answer);

@@ -133,7 +133,13 @@ final class LaneFactory {
 
   StateFlusher flusher() {
     return new StateFlusher(
-        world.disk(), state, config.limits().snapshotCatchupEntries(), lanes.log());
+        world.disk(),
+        state,
+        new StateFlusher.Retention(
+            config.limits().snapshotCatchupEntries(),
+            outside.peers()::logNeededAfter,
+            world.memory().plan().heldEntriesMax()),
+        lanes.log());
   }
 
   Applier applier(LeadershipNotifier notifier) {

@@ -15,6 +15,7 @@ import io.coxswain.server.membership.ReconfigCheck;
 import io.coxswain.server.peer.LinkFigures;
 import io.coxswain.server.peer.MemberNetwork;
 import io.coxswain.server.state.DamagedSnapshots;
+import io.coxswain.server.state.LogHolds;
 import io.coxswain.server.state.OutgoingSnapshots;
 import io.coxswain.server.timing.Deadlines;
 import io.coxswain.server.world.Clock;
@@ -37,6 +38,7 @@ public final class PeerClient implements PeerLinks {
   private final MemberList known;
   private final Clock clock;
   private final OutgoingSnapshots snapshots;
+  private final LogHolds holds;
   private final PeerCalls asked;
   private final Mailbox<ConsensusEvent> consensus;
 
@@ -57,6 +59,7 @@ public final class PeerClient implements PeerLinks {
     this.known = known;
     this.clock = clock;
     this.consensus = lanes.consensus();
+    this.holds = new LogHolds(clock, deadlines);
     this.snapshots =
         new OutgoingSnapshots(
             memberId,
@@ -64,6 +67,7 @@ public final class PeerClient implements PeerLinks {
             disk,
             damage,
             clock,
+            holds,
             lanes.applier(),
             new StateReports(lanes.consensus()));
     this.asked = new ForwardClient(transport, deadlines);
@@ -71,6 +75,7 @@ public final class PeerClient implements PeerLinks {
 
   @Override
   public void send(Message message) {
+    holds.sent(message);
     if (!transport.send(message) && message instanceof Message.Append) {
       consensus.offerUrgent(new ConsensusEvent.Feed(new Input.Unreachable(message.to())));
     }
@@ -153,6 +158,11 @@ public final class PeerClient implements PeerLinks {
   @Override
   public void sendSnapshot(Ready.SnapshotRequest request) {
     snapshots.send(request);
+  }
+
+  @Override
+  public long logNeededAfter() {
+    return holds.neededAfter();
   }
 
   @Override

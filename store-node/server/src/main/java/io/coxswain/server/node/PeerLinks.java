@@ -23,6 +23,9 @@ interface PeerLinks {
   /// `Input.SnapshotSent`.
   void sendSnapshot(Ready.SnapshotRequest request);
 
+  /// The index after which members that catch up from a snapshot need the log, or `Long.MAX_VALUE`.
+  long logNeededAfter();
+
   /// Talk to these members, under these addresses, and to nobody else.
   void update(MemberList members);
 

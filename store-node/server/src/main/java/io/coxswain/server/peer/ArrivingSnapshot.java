@@ -1,28 +1,38 @@
 package io.coxswain.server.peer;
 
+import com.google.common.math.LongMath;
 import io.coxswain.api.peer.SnapshotData;
 import io.coxswain.api.peer.SnapshotFile;
 import io.coxswain.api.peer.SnapshotHead;
 import io.coxswain.api.peer.SnapshotTail;
+import io.coxswain.raft.MemberId;
 import io.coxswain.raft.Message;
 import io.coxswain.server.fault.FaultCode;
 import io.coxswain.server.fault.StoreFault;
 import io.coxswain.server.wire.UnreadableEntry;
 import io.coxswain.server.world.Disk;
+import io.coxswain.server.world.Milestones;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Map;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// The files of a snapshot on their way into a directory. Nothing that the sender says is trusted.
 final class ArrivingSnapshot {
+  private static final Logger LOG = LoggerFactory.getLogger(ArrivingSnapshot.class);
+
   private final Disk disk;
   private final String directory;
   private final Message.InstallSnapshot message;
   private final List<SnapshotFile> files;
   private final int[] checksums;
-  private final CRC32C crc = new CRC32C();
+  private final Map<String, FilePrefix> reused;
+  private final Milestones progress = Milestones.ofBytes();
+  private CRC32C crc = new CRC32C();
   private int file;
   private final Syncing syncing;
   private long offset;
@@ -37,11 +47,10 @@ final class ArrivingSnapshot {
   ///
   /// @param syncing how its files become durable
   /// @throws IOException if the head makes no sense or there is no room
-  ArrivingSnapshot(Disk disk, Syncing syncing, String directory, SnapshotHead head)
+  ArrivingSnapshot(Disk disk, Syncing syncing, SnapshotStaging staging, SnapshotHead head)
       throws IOException {
     this.disk = disk;
     this.syncing = syncing;
-    this.directory = directory;
     this.files = head.getFilesList();
     this.checksums = new int[files.size()];
     try {
@@ -50,7 +59,24 @@ final class ArrivingSnapshot {
       throw new IOException(nonsense.getMessage(), nonsense);
     }
     requireSense();
-    disk.createDirectories(directory);
+    SnapshotStaging.Prepared prepared = staging.prepare(files);
+    this.directory = prepared.directory();
+    this.reused = prepared.reused();
+    long retained = reused.values().stream().mapToLong(FilePrefix::bytes).sum();
+    requireRoom(retained);
+    durable(staging::sync);
+    beginFile();
+    progress.advance(retained);
+    logProgress(
+        retained > 0 ? "resuming an interrupted snapshot transfer" : "receiving a snapshot");
+  }
+
+  private void logProgress(String what) {
+    LOG.atInfo()
+        .addKeyValue("member", MemberId.format(message.from()))
+        .addKeyValue("bytes", progress.done())
+        .addKeyValue("total-bytes", files.stream().mapToLong(SnapshotFile::getBytes).sum())
+        .log(what);
   }
 
   Message.InstallSnapshot message() {
@@ -65,13 +91,19 @@ final class ArrivingSnapshot {
     if (files.size() > SnapshotFiles.FILES_MAX) {
       throw new IOException("a snapshot of %d files is too large".formatted(files.size()));
     }
-    long free = disk.freeBytes();
     for (SnapshotFile next : files) {
       if (!SnapshotFiles.isPlainName(next.getName()) || next.getBytes() < 0) {
         throw new IOException("'%s' is not a valid file name".formatted(next.getName()));
       }
+    }
+  }
+
+  private void requireRoom(long retainedBytes) throws IOException {
+    long free = LongMath.saturatedAdd(disk.freeBytes(), retainedBytes);
+    for (SnapshotFile next : files) {
       free -= next.getBytes();
       if (free < 0) {
+        discard();
         throw new IOException(
             "the snapshot does not fit on the disk, which has %d bytes free"
                 .formatted(disk.freeBytes()));
@@ -94,13 +126,26 @@ final class ArrivingSnapshot {
       throw new IOException("a chunk of %s is corrupt".formatted(files.get(file).getName()));
     }
     if (open == null) {
-      open = disk.create(directory + "/" + files.get(file).getName());
+      String name = files.get(file).getName();
+      String path = directory + "/" + name;
+      open = reused.containsKey(name) ? disk.open(path) : disk.create(path);
     }
     crc.update(bytes.duplicate());
     open.write(offset, bytes);
     offset += piece.getData().size();
     if (offset == files.get(file).getBytes()) {
       finishFile(open);
+    }
+    if (progress.advance(piece.getData().size())) {
+      logProgress("still receiving a snapshot");
+    }
+  }
+
+  private void beginFile() {
+    if (file < files.size()) {
+      FilePrefix prefix = reused.getOrDefault(files.get(file).getName(), FilePrefix.none());
+      offset = prefix.bytes();
+      crc = prefix.crc();
     }
   }
 
@@ -109,9 +154,8 @@ final class ArrivingSnapshot {
     written.close();
     open = null;
     checksums[file] = (int) crc.getValue();
-    crc.reset();
-    offset = 0;
     file++;
+    beginFile();
   }
 
   /// Everything has come: checks the files and makes their names durable.
@@ -131,10 +175,12 @@ final class ArrivingSnapshot {
 
   /// A disk that fails one sync is not asked again, whatever it was for: this member would go on without being
   /// able to keep anything.
-  private static void durable(Sync sync) {
+  private void durable(Sync sync) {
     try {
       sync.run();
     } catch (IOException failed) {
+      // The page cache may show bytes that the disk has lost, so no transfer may resume from them.
+      discard();
       throw new StoreFault(
           FaultCode.STATE_WRITE_FAILED,
           "A received snapshot could not be written to disk",
@@ -150,16 +196,19 @@ final class ArrivingSnapshot {
     void run() throws IOException;
   }
 
+  /// Stops writing, and leaves the files for the next transfer.
+  void suspend() {
+    SnapshotFiles.closeQuietly(open);
+    open = null;
+  }
+
   /// Deletes what has come so far.
   void discard() {
+    suspend();
     try {
-      if (open != null) {
-        open.close();
-        open = null;
-      }
       disk.delete(directory);
     } catch (IOException _) {
-      // The next start deletes it.
+      // The next transfer deletes it.
     }
   }
 }

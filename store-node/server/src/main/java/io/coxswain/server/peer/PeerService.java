@@ -6,6 +6,8 @@ import io.coxswain.api.peer.ForwardRequest;
 import io.coxswain.api.peer.PeerGrpc;
 import io.coxswain.api.peer.RecallReply;
 import io.coxswain.api.peer.RecallRequest;
+import io.coxswain.api.peer.RetainedFilesReply;
+import io.coxswain.api.peer.RetainedFilesRequest;
 import io.coxswain.api.peer.Route;
 import io.coxswain.api.peer.SnapshotChunk;
 import io.coxswain.api.peer.SnapshotReply;
@@ -69,6 +71,15 @@ final class PeerService extends PeerGrpc.PeerImplBase {
   @Override
   public StreamObserver<SnapshotChunk> snapshot(StreamObserver<SnapshotReply> reply) {
     return snapshots.receive(this::check, (ServerCallStreamObserver<SnapshotReply>) reply);
+  }
+
+  @Override
+  public void retainedFiles(
+      RetainedFilesRequest request, StreamObserver<RetainedFilesReply> reply) {
+    check(request.getRoute())
+        .ifPresentOrElse(
+            refusal -> reply.onError(refusal.asException()),
+            () -> answer(snapshots.retainedAfter(request.getAfter()), reply));
   }
 
   @Override

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
 
 /// Conventions between sender and receiver of a snapshot.
 final class SnapshotFiles {
@@ -34,6 +35,25 @@ final class SnapshotFiles {
   /// Whether nothing but a file directly inside the directory can be meant.
   static boolean isPlainName(String name) {
     return PLAIN_NAME.matcher(name).matches();
+  }
+
+  static ByteBuffer read(Disk.File file, long offset, int length) throws IOException {
+    ByteBuffer bytes = ByteBuffer.allocate(length);
+    while (bytes.hasRemaining() && file.read(offset + bytes.position(), bytes) >= 0) {}
+    if (bytes.hasRemaining()) {
+      throw new IOException("a snapshot file was truncated during the transfer");
+    }
+    return bytes.flip();
+  }
+
+  static void closeQuietly(Disk.@Nullable File file) {
+    try {
+      if (file != null) {
+        file.close();
+      }
+    } catch (IOException _) {
+      // The file was only read, or it is checked before it is used again.
+    }
   }
 
   static int crc32c(ByteBuffer bytes) {

@@ -1,11 +1,13 @@
 package io.coxswain.server.peer;
 
+import io.coxswain.api.peer.RetainedFilesReply;
 import io.coxswain.api.peer.Route;
 import io.coxswain.api.peer.SnapshotChunk;
 import io.coxswain.api.peer.SnapshotReply;
 import io.coxswain.raft.MemberId;
 import io.coxswain.server.lane.Lane;
 import io.coxswain.server.lane.Mailbox;
+import io.coxswain.server.timing.Deadlines;
 import io.coxswain.server.world.Clock;
 import io.coxswain.server.world.Disk;
 import io.grpc.Status;
@@ -13,6 +15,7 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -20,35 +23,65 @@ import org.jspecify.annotations.Nullable;
 /// and hands the directory over. A piece is asked for only when the one before is written. One transfer at a
 /// time: a newer one ends an older one. May block inside the disk.
 ///
-/// A transfer that breaks begins anew: the checkpoint it was of is gone with its sender, and the state has moved on. What
-/// a broken transfer or a crash leaves behind is deleted.
+/// The files of an interrupted transfer stay in [SnapshotStaging] until the next transfer, or for [Deadlines#SNAPSHOT_RETENTION].
 final class SnapshotReceiver implements Lane<SnapshotReceiver.Event> {
   private final Mailbox<Event> own;
   private final Disk disk;
-  private final String staging;
+  private final SnapshotStaging staging;
   private final Clock clock;
   private final LinkObserver witness;
   private final PeerHandler handler;
   private @Nullable Session current;
-  private long count;
+  private long clearAtNanos = Long.MAX_VALUE;
 
   /// What happens to this lane.
   sealed interface Event {
     record Chunk(Session session, SnapshotChunk chunk) implements Event {}
 
+    record ListRetained(String after, CompletableFuture<RetainedFilesReply> reply)
+        implements Event {}
+
     record Broken(Session session) implements Event {}
   }
 
-  /// @param world what is arriving lies in its staging directory, which is emptied now
+  /// @param world what is arriving lies in its staging directory
   SnapshotReceiver(Mailbox<Event> own, PeerTransport.World world, PeerHandler handler)
       throws IOException {
     this.own = own;
     this.disk = world.disk();
-    this.staging = world.staging();
+    this.staging = new SnapshotStaging(disk, world.staging());
     this.clock = world.clock();
     this.witness = world.witness();
     this.handler = handler;
-    disk.delete(staging);
+    if (!disk.list(world.staging()).isEmpty()) {
+      retain();
+    }
+  }
+
+  private void retain() {
+    clearAtNanos = clock.nanoTime() + Deadlines.SNAPSHOT_RETENTION.toNanos();
+  }
+
+  @Override
+  public long nextDeadlineNanos() {
+    return current == null ? clearAtNanos : Long.MAX_VALUE;
+  }
+
+  @Override
+  public void onDeadline() {
+    if (current == null) {
+      clearAtNanos = Long.MAX_VALUE;
+      staging.clear();
+    }
+  }
+
+  /// Lists one page of the retained files for a sender that is about to begin. Any thread.
+  CompletableFuture<RetainedFilesReply> retainedAfter(String name) {
+    CompletableFuture<RetainedFilesReply> reply = new CompletableFuture<>();
+    if (!own.offer(new Event.ListRetained(name, reply))) {
+      reply.completeExceptionally(new IOException("this member is overloaded or stopping"));
+    }
+    return reply;
   }
 
   /// Begins to listen to a transfer. Any thread.
@@ -69,8 +102,26 @@ final class SnapshotReceiver implements Lane<SnapshotReceiver.Event> {
         if (session.equals(current)) {
           current = null;
         }
-        session.discard();
+        session.suspend();
       }
+      case Event.ListRetained(String after, CompletableFuture<RetainedFilesReply> reply) -> {
+        displace();
+        try {
+          reply.complete(
+              RetainedFilesReply.newBuilder().addAllFiles(staging.listAfter(after)).build());
+        } catch (IOException unreadable) {
+          reply.completeExceptionally(unreadable);
+        }
+      }
+    }
+    retain();
+  }
+
+  private void displace() {
+    Session older = current;
+    if (older != null) {
+      older.suspend();
+      refuse(older, "a newer snapshot has arrived");
     }
   }
 
@@ -101,13 +152,10 @@ final class SnapshotReceiver implements Lane<SnapshotReceiver.Event> {
       session.reply.onError(refusal.get().asException());
       return;
     }
-    if (current != null) {
-      refuse(current, "a newer snapshot has arrived");
-    }
+    displace();
     current = session;
     session.begins(chunk.getHead().getRoute().getFromId());
-    String directory = "%s/%016x".formatted(staging, count++);
-    session.arriving = new ArrivingSnapshot(disk, this::synced, directory, chunk.getHead());
+    session.arriving = new ArrivingSnapshot(disk, this::synced, staging, chunk.getHead());
     session.reply.request(1);
   }
 
@@ -199,10 +247,17 @@ final class SnapshotReceiver implements Lane<SnapshotReceiver.Event> {
     }
 
     private void discard() {
+      if (arriving != null) {
+        arriving.discard();
+      }
+      suspend();
+    }
+
+    private void suspend() {
       over = true;
       ends(false);
       if (arriving != null) {
-        arriving.discard();
+        arriving.suspend();
         arriving = null;
       }
     }

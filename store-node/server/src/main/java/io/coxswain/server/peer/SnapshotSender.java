@@ -2,13 +2,13 @@ package io.coxswain.server.peer;
 
 import static java.util.Objects.requireNonNull;
 
-import com.google.protobuf.UnsafeByteOperations;
 import io.coxswain.api.peer.PeerGrpc;
+import io.coxswain.api.peer.RetainedFile;
+import io.coxswain.api.peer.RetainedFilesReply;
+import io.coxswain.api.peer.RetainedFilesRequest;
 import io.coxswain.api.peer.SnapshotChunk;
 import io.coxswain.api.peer.SnapshotData;
-import io.coxswain.api.peer.SnapshotFile;
 import io.coxswain.api.peer.SnapshotReply;
-import io.coxswain.api.peer.SnapshotTail;
 import io.coxswain.raft.Message;
 import io.coxswain.server.lane.Lane;
 import io.coxswain.server.lane.Mailbox;
@@ -20,11 +20,10 @@ import io.grpc.Status;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
 import java.io.IOException;
-import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /// The lane that sends snapshots, one after the other, each over a connection of its own. Reads a piece only
@@ -43,6 +42,8 @@ final class SnapshotSender implements Lane<SnapshotSender.Event> {
   /// What happens to this lane.
   sealed interface Event {
     record Send(Job job) implements Event {}
+
+    record Retained(Transfer transfer, List<RetainedFile> page) implements Event {}
 
     record Ready(Transfer transfer) implements Event {}
 
@@ -78,6 +79,11 @@ final class SnapshotSender implements Lane<SnapshotSender.Event> {
         waiting.add(job);
         next();
       }
+      case Event.Retained(Transfer transfer, List<RetainedFile> page) -> {
+        if (transfer.equals(running)) {
+          reading(transfer, () -> transfer.compare(page));
+        }
+      }
       case Event.Ready(Transfer transfer) -> {
         if (transfer.equals(running)) {
           proceed(transfer);
@@ -110,7 +116,7 @@ final class SnapshotSender implements Lane<SnapshotSender.Event> {
       end(
           running,
           Status.DEADLINE_EXCEEDED,
-          "the transfer made no progress for " + deadlines.snapshotSilence());
+          "the transfer made no progress for " + running.patience());
     }
   }
 
@@ -122,19 +128,20 @@ final class SnapshotSender implements Lane<SnapshotSender.Event> {
     Transfer transfer = new Transfer(job);
     running = transfer;
     witness.snapshots().began(SnapshotObserver.Way.SENT, job.message().to());
-    try {
-      transfer.begin();
-    } catch (IOException unreadable) {
-      end(
-          transfer,
-          Status.DATA_LOSS,
-          "the snapshot files cannot be read: " + unreadable.getMessage());
-    }
+    reading(transfer, transfer::begin);
   }
 
   private void proceed(Transfer transfer) {
+    reading(transfer, transfer::sendWhileReady);
+  }
+
+  private interface Step {
+    void run() throws IOException;
+  }
+
+  private void reading(Transfer transfer, Step step) {
     try {
-      transfer.sendWhileReady();
+      step.run();
     } catch (IOException unreadable) {
       end(
           transfer,
@@ -166,12 +173,7 @@ final class SnapshotSender implements Lane<SnapshotSender.Event> {
   /// One snapshot on its way. gRPC's callbacks become events of the lane.
   final class Transfer implements ClientResponseObserver<SnapshotChunk, SnapshotReply> {
     private final Job job;
-    private final CRC32C fileCrc = new CRC32C();
-    private final SnapshotTail.Builder tail = SnapshotTail.newBuilder();
-    private List<SnapshotFile> files = List.of();
-    private int file;
-    private long offset;
-    private Disk.@Nullable File open;
+    private @Nullable DepartingSnapshot files;
     private @Nullable ClientCallStreamObserver<SnapshotChunk> stream;
     private boolean allSent;
     private final long begunAtNanos = clock.nanoTime();
@@ -182,7 +184,45 @@ final class SnapshotSender implements Lane<SnapshotSender.Event> {
     }
 
     void begin() throws IOException {
-      files = SnapshotFiles.in(disk, job.directory);
+      files = new DepartingSnapshot(disk, job.directory);
+      requestRetained("");
+    }
+
+    private void requestRetained(String after) {
+      SingleAnswer<RetainedFilesReply> reply = new SingleAnswer<>();
+      PeerGrpc.newStub(job.channel)
+          .retainedFiles(
+              RetainedFilesRequest.newBuilder()
+                  .setRoute(self.routeTo(job.message.to()))
+                  .setAfter(after)
+                  .build(),
+              reply);
+      var _ =
+          reply
+              .future()
+              .whenComplete((page, failure) -> {
+                if (failure == null) {
+                  own.offerUrgent(new Event.Retained(this, page.getFilesList()));
+                } else if (Status.fromThrowable(failure).getCode() == Status.Code.UNIMPLEMENTED) {
+                  own.offerUrgent(new Event.Retained(this, List.of()));
+                } else {
+                  onError(failure);
+                }
+              });
+    }
+
+    /// The receiver reads its next page while this member compares this one.
+    void compare(List<RetainedFile> page) throws IOException {
+      movedAtNanos = clock.nanoTime();
+      if (page.isEmpty()) {
+        sendHead();
+      } else {
+        requestRetained(page.getLast().getName());
+        requireNonNull(files).skipMatching(page);
+      }
+    }
+
+    private void sendHead() throws IOException {
       PeerGrpc.newStub(job.channel).snapshot(this);
       requireNonNull(stream)
           .onNext(
@@ -191,7 +231,7 @@ final class SnapshotSender implements Lane<SnapshotSender.Event> {
                       Checksums.sealed(
                           MessageEncoder.encode(job.message)
                               .setRoute(self.routeTo(job.message.to()))
-                              .addAllFiles(files)))
+                              .addAllFiles(requireNonNull(files).files())))
                   .build());
       sendWhileReady();
     }
@@ -203,19 +243,26 @@ final class SnapshotSender implements Lane<SnapshotSender.Event> {
 
     /// When it is given up, if nothing moves until then.
     long silentAtNanos() {
-      return movedAtNanos + deadlines.snapshotSilence().toNanos();
+      return movedAtNanos + patience().toNanos();
+    }
+
+    Duration patience() {
+      return allSent
+          ? deadlines.snapshotCheck(requireNonNull(files).bytes())
+          : deadlines.snapshotSilence();
     }
 
     void sendWhileReady() throws IOException {
       ClientCallStreamObserver<SnapshotChunk> to = requireNonNull(stream);
+      DepartingSnapshot source = requireNonNull(files);
       while (isPaced() && pace.isDue(clock.nanoTime())) {
         movedAtNanos = clock.nanoTime();
-        if (file == files.size()) {
-          to.onNext(SnapshotChunk.newBuilder().setTail(tail).build());
+        if (!source.hasNext()) {
+          to.onNext(SnapshotChunk.newBuilder().setTail(source.tail()).build());
           to.onCompleted();
           allSent = true;
         } else {
-          SnapshotData piece = piece();
+          SnapshotData piece = source.next(SnapshotFiles.CHUNK_BYTES);
           to.onNext(SnapshotChunk.newBuilder().setData(piece).build());
           witness.sent(job.message.to(), piece.getData().size());
           pace.took(piece.getData().size(), movedAtNanos);
@@ -223,50 +270,13 @@ final class SnapshotSender implements Lane<SnapshotSender.Event> {
       }
     }
 
-    /// The next piece; an empty file is one empty piece.
-    private SnapshotData piece() throws IOException {
-      SnapshotFile current = files.get(file);
-      if (open == null) {
-        open = disk.open(job.directory + "/" + current.getName());
-      }
-      int length = (int) Math.min(SnapshotFiles.CHUNK_BYTES, current.getBytes() - offset);
-      ByteBuffer bytes = ByteBuffer.allocate(length);
-      while (bytes.hasRemaining() && open.read(offset + bytes.position(), bytes) >= 0) {}
-      if (bytes.hasRemaining()) {
-        throw new IOException(current.getName() + " was truncated during the transfer");
-      }
-      bytes.flip();
-      fileCrc.update(bytes.duplicate());
-      SnapshotData piece =
-          SnapshotData.newBuilder()
-              .setFile(file)
-              .setOffset(offset)
-              .setCrc32C(SnapshotFiles.crc32c(bytes.duplicate()))
-              .setData(UnsafeByteOperations.unsafeWrap(bytes))
-              .build();
-      offset += length;
-      if (offset == current.getBytes()) {
-        tail.addCrc32C((int) fileCrc.getValue());
-        fileCrc.reset();
-        open.close();
-        open = null;
-        offset = 0;
-        file++;
-      }
-      return piece;
-    }
-
     void close() {
       if (stream != null) {
         stream.cancel("the transfer has ended", null);
       }
       job.channel.shutdownNow();
-      if (open != null) {
-        try {
-          open.close();
-        } catch (IOException _) {
-          // It was open for reading only.
-        }
+      if (files != null) {
+        files.close();
       }
     }
 

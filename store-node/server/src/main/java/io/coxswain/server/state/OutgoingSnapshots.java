@@ -33,6 +33,7 @@ public final class OutgoingSnapshots {
   private final AtomicLong checkpoints = new AtomicLong();
 
   private final SnapshotPauses pauses;
+  private final LogHolds holds;
 
   /// Peers to whom a snapshot is on its way.
   private final Set<Long> receiving = ConcurrentHashMap.newKeySet();
@@ -43,6 +44,7 @@ public final class OutgoingSnapshots {
       Disk disk,
       DamagedSnapshots damage,
       Clock clock,
+      LogHolds holds,
       Mailbox<ApplierEvent> applier,
       RaftProgress progress)
       throws IOException {
@@ -51,6 +53,7 @@ public final class OutgoingSnapshots {
     this.disk = disk;
     this.damage = damage;
     this.pauses = new SnapshotPauses(clock);
+    this.holds = holds;
     this.applier = applier;
     this.progress = progress;
     disk.delete(DataLayout.OUTGOING);
@@ -67,6 +70,7 @@ public final class OutgoingSnapshots {
     if (!receiving.add(request.to())) {
       return;
     }
+    holds.transferBegan(request.to(), request.minimumIndex());
     String directory = "%s/%016x".formatted(DataLayout.OUTGOING, checkpoints.incrementAndGet());
     CompletableFuture<AppliedMetadata> made = new CompletableFuture<>();
     var _ =
@@ -95,6 +99,7 @@ public final class OutgoingSnapshots {
     } else {
       pauses.failed(to);
     }
+    holds.transferEnded(to, failure == null);
     receiving.remove(to);
     progress.sent(to, failure == null);
     var line = LOG.atInfo().addKeyValue("member", Long.toHexString(to));

@@ -16,6 +16,7 @@ import io.coxswain.server.wal.LogCommand;
 import io.coxswain.server.wal.LogSnapshot;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,9 +24,12 @@ import org.slf4j.LoggerFactory;
 public final class StateFlusher implements Lane<StateFlusher.Task> {
   private static final Logger LOG = LoggerFactory.getLogger(StateFlusher.class);
 
+  /// The log is held for a follower only while this much of the disk, or a quarter of it, is free.
+  private static final long HOLD_FREE_BYTES = 2L << 30;
+
   private final ReservedDisk disk;
   private final AppliedState state;
-  private final long catchUpEntries;
+  private final Retention retention;
   private final Mailbox<LogCommand> log;
 
   /// What there is to do.
@@ -40,12 +44,18 @@ public final class StateFlusher implements Lane<StateFlusher.Task> {
     record Hash(long revision, CompletableFuture<HashAnswer> answer) implements Task {}
   }
 
+  /// What stays in the log although the state covers it.
+  ///
   /// @param catchUpEntries entries before a flush that stay in the log for slow followers
+  /// @param neededAfter see [LogHolds#neededAfter()]
+  /// @param heldEntriesMax the most entries that stay for that reason
+  public record Retention(long catchUpEntries, LongSupplier neededAfter, long heldEntriesMax) {}
+
   public StateFlusher(
-      ReservedDisk disk, AppliedState state, long catchUpEntries, Mailbox<LogCommand> log) {
+      ReservedDisk disk, AppliedState state, Retention retention, Mailbox<LogCommand> log) {
     this.disk = disk;
     this.state = state;
-    this.catchUpEntries = catchUpEntries;
+    this.retention = retention;
     this.log = log;
   }
 
@@ -70,12 +80,14 @@ public final class StateFlusher implements Lane<StateFlusher.Task> {
 
   /// A flush that finds no room would end the member: RocksDB takes no writes after it. The flush covers at least what was applied when it was asked for; only that index is passed on.
   private void flush(AppliedMetadata standing) {
+    long heldAfter;
     try {
       if (!disk.hasRoomFor(state.unflushedBytes())) {
         LOG.warn("postponed flushing the state store because there is not enough disk space");
         return;
       }
       state.flush();
+      heldAfter = heldAfter(standing.index());
     } catch (IOException failed) {
       throw new StoreFault(
           FaultCode.STATE_WRITE_FAILED,
@@ -89,10 +101,27 @@ public final class StateFlusher implements Lane<StateFlusher.Task> {
     log.offer(
         new LogCommand.Release(
             new LogSnapshot(standing.index(), standing.term(), conf.voters(), conf.learners()),
-            catchUpEntries));
+            retention.catchUpEntries(),
+            heldAfter));
     LOG.atDebug()
         .addKeyValue("index", standing.index())
         .log("flushed the state store and released the WAL");
+  }
+
+  private long heldAfter(long applied) throws IOException {
+    long needed = retention.neededAfter().getAsLong();
+    if (needed >= applied) {
+      return Long.MAX_VALUE;
+    }
+    boolean fitsMemory = applied - needed <= retention.heldEntriesMax();
+    if (fitsMemory && disk.hasRoomFor(Math.min(HOLD_FREE_BYTES, disk.capacityBytes() / 4))) {
+      return needed;
+    }
+    LOG.atWarn()
+        .addKeyValue("index", needed)
+        .addKeyValue("remedy", fitsMemory ? "enlarge the volume" : "raise the memory limit")
+        .log("cannot keep the WAL for a member that is catching up; it may need another snapshot");
+    return Long.MAX_VALUE;
   }
 
   private void compactFiles() {

@@ -31,6 +31,12 @@ public final class Deadlines {
   /// A starting member repeats a request after this time, and still uses a late response to the earlier one.
   public static final Duration BOOTSTRAP_RETRY = Duration.ofSeconds(2);
 
+  /// A member keeps the files of an interrupted snapshot transfer for this long, which covers a restart of either side.
+  public static final Duration SNAPSHOT_RETENTION = Duration.ofMinutes(10);
+
+  /// The slowest disk that a deadline allows for.
+  private static final long READ_BYTES_PER_SECOND_MIN = 10L << 20;
+
   /// etcd's allowance for queues and disks.
   private static final Duration HOST = Duration.ofSeconds(5);
 
@@ -116,6 +122,18 @@ public final class Deadlines {
   /// A snapshot transfer is abandoned when it makes no progress for this long.
   public Duration snapshotSilence() {
     return max(SNAPSHOT_SILENCE_MIN, election);
+  }
+
+  /// After the last chunk, the receiver reads the whole snapshot to verify it before it responds.
+  public Duration snapshotCheck(long bytes) {
+    return snapshotSilence().plusSeconds(bytes / READ_BYTES_PER_SECOND_MIN);
+  }
+
+  /// A request for the hash of a member's data.
+  ///
+  /// @param own how long this member took for the same hash
+  public Duration hash(long member, Duration own) {
+    return call(member).plus(own.multipliedBy(4));
   }
 
   /// A stopping leader waits this long for its successor, which must catch up, win the election and send a heartbeat.

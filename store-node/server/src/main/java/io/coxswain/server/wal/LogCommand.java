@@ -35,7 +35,12 @@ public sealed interface LogCommand {
   /// that nothing needs any more.
   ///
   /// @param catchUpEntries so many before the snapshot stay for followers that are behind, if they aren't too large
-  record Release(LogSnapshot snapshot, long catchUpEntries) implements LogCommand {
+  /// @param heldAfter all entries after this index stay, whatever their size
+  record Release(LogSnapshot snapshot, long catchUpEntries, long heldAfter) implements LogCommand {
+    public Release(LogSnapshot snapshot, long catchUpEntries) {
+      this(snapshot, catchUpEntries, Long.MAX_VALUE);
+    }
+
     public Release {
       requireNonNull(snapshot, "snapshot is null");
     }

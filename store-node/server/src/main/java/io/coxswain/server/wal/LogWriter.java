@@ -74,9 +74,9 @@ public final class LogWriter implements Lane<LogCommand> {
       }
       case LogCommand.Read read -> reads.add(read);
       case LogCommand.Copy copy -> copies.add(copy);
-      case LogCommand.Release(LogSnapshot snapshot, long catchUpEntries) -> {
+      case LogCommand.Release(LogSnapshot snapshot, long catchUpEntries, long heldAfter) -> {
         note(snapshot);
-        long released = log.releasable(catchUpEntries);
+        long released = Math.min(heldAfter, log.releasable(catchUpEntries));
         // Who reads the log hears of it first, so that nobody asks for what is gone. If it can't be
         // told now,
         // the next flush releases more.

@@ -216,7 +216,7 @@ class CorruptionCheckerTest {
     }
 
     @Override
-    public CompletableFuture<HashAnswer> hash(long member, long revision) {
+    public CompletableFuture<HashAnswer> hash(long member, long revision, Duration own) {
       HashAnswer found = answers.get(member);
       return found == null
           ? CompletableFuture.failedFuture(new RequestFailed(WireError.NO_LEADER))

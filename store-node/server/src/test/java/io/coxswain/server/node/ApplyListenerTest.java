@@ -84,6 +84,11 @@ class ApplyListenerTest {
     public void sendSnapshot(Ready.SnapshotRequest request) {}
 
     @Override
+    public long logNeededAfter() {
+      return Long.MAX_VALUE;
+    }
+
+    @Override
     public void update(MemberList members) {}
 
     @Override

@@ -201,12 +201,35 @@ class DataDirectoryRulesTest {
 
   /// A flush that failed may have written anything: what the log then let go of would be nowhere.
   @Test
+  void theLogIsHeldForAFollowerOnlyWithinItsLimits() throws IOException {
+    try (AppliedState state = state()) {
+      long needed = state.standing().index() - 10;
+      assertThat(heldAfter(state, needed, 10)).isEqualTo(needed);
+      assertThat(heldAfter(state, needed, 9)).isEqualTo(Long.MAX_VALUE);
+    }
+  }
+
+  private long heldAfter(AppliedState state, long needed, long entriesMax) throws IOException {
+    List<LogCommand> asked = new ArrayList<>();
+    new StateFlusher(
+            new ReservedDisk(disk, 1000, random),
+            state,
+            new StateFlusher.Retention(1, () -> needed, entriesMax),
+            new RecordedMailbox<>(asked))
+        .on(new StateFlusher.Task.Flush(state.standing()));
+    return ((LogCommand.Release) asked.getFirst()).heldAfter();
+  }
+
+  @Test
   void theLogLetsGoOfNothingThatIsNotFlushed() throws IOException {
     List<LogCommand> asked = new ArrayList<>();
     try (AppliedState state = state()) {
       StateFlusher flusher =
           new StateFlusher(
-              new ReservedDisk(disk, 1000, random), state, 1, new RecordedMailbox<>(asked));
+              new ReservedDisk(disk, 1000, random),
+              state,
+              new StateFlusher.Retention(1, () -> Long.MAX_VALUE, 0),
+              new RecordedMailbox<>(asked));
       flusher.on(new StateFlusher.Task.Flush(state.standing()));
       assertThat(asked).hasSize(1);
 

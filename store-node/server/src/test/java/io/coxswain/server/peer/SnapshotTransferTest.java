@@ -24,10 +24,16 @@ import io.coxswain.server.sim.SimulatedDisk;
 import io.coxswain.server.version.FeatureLevel;
 import io.coxswain.server.world.Disk;
 import io.grpc.ManagedChannel;
+import io.grpc.Server;
 import io.grpc.netty.NettyChannelBuilder;
+import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.StreamObserver;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
@@ -41,7 +47,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 class SnapshotTransferTest {
   private static final TimingHistory TIMING = TimingHistory.of(new Timing(1, 100, 1000, 10));
-  private static final Message.InstallSnapshot MESSAGE =
+  static final Message.InstallSnapshot MESSAGE =
       new Message.InstallSnapshot(
           1, 2, 5, new SnapshotMeta(100, 4, ConfState.ofVoters(1L, 2L), TIMING));
 
@@ -89,8 +95,7 @@ class SnapshotTransferTest {
   void aDiskThatFailsASyncEndsTheMemberAndNotTheTransferAlone() throws Exception {
     write(Map.of("f", 1000));
     SimulatedDisk broken = new SimulatedDisk(new SeededRandomness(1));
-    var transfer =
-        new SteppedTransfer(MESSAGE, sender.disk, "checkpoint", broken, "member/incoming/0");
+    var transfer = new SteppedTransfer(MESSAGE, sender.disk, "checkpoint", broken, "incoming");
     broken.trouble().failSyncsAfter(0);
 
     assertThatThrownBy(transfer::step)
@@ -170,6 +175,74 @@ class SnapshotTransferTest {
     String arrived = receiver.await(Happening.Snapshot.class).directory();
     assertThat(receiver.disk.list("incoming"))
         .containsExactly(Path.of(arrived).getFileName().toString());
+  }
+
+  /// Leaves one file and a part of another at the receiver.
+  private void interruptATransfer() throws Exception {
+    write(Map.of("a", 1 << 20, "b", 3000));
+    var first = new SteppedTransfer(MESSAGE, sender.disk, "checkpoint", receiver.disk, "incoming");
+    first.step();
+    first.step(1000);
+    first.suspend();
+  }
+
+  @Test
+  void aReceiverThatWasNeverAskedAboutAFileDoesNotReuseIt() throws Exception {
+    interruptATransfer();
+    SnapshotChunk.Builder head = head("a", 1 << 20);
+    head.getHeadBuilder().getFilesBuilder(0).setRetainedSha256(ByteString.copyFromUtf8("stale"));
+
+    refused("the retained part of a has changed", head);
+  }
+
+  @Test
+  void aTransferResumesAfterTheReceiversRestart() throws Exception {
+    interruptATransfer();
+    receiver.close();
+    receiver = new PeerUnderTest(directory, CLUSTER, 2, 22).listen();
+    sender.connectTo(receiver);
+
+    sender.transport.sendSnapshot(MESSAGE, "checkpoint").get(60, TimeUnit.SECONDS);
+
+    String arrived = receiver.await(Happening.Snapshot.class).directory();
+    for (String name : List.of("/a", "/b")) {
+      assertThat(read(receiver.disk, arrived + name))
+          .isEqualTo(read(sender.disk, "checkpoint" + name));
+    }
+    assertThat(receiver.witness.receivedBytes)
+        .as("2000 bytes and some probes")
+        .hasValueLessThan(1 << 20);
+  }
+
+  /// A released member has no `RetainedFiles`. The relay hides it, so the receiver also sees what a released sender sends.
+  @Test
+  void withAReleasedMemberATransferStartsFromTheBeginning() throws Exception {
+    interruptATransfer();
+    ManagedChannel onward =
+        NettyChannelBuilder.forAddress("127.0.0.1", receiver.port()).usePlaintext().build();
+    Server released =
+        NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+            .addService(
+                new PeerGrpc.PeerImplBase() {
+                  @Override
+                  public StreamObserver<SnapshotChunk> snapshot(
+                      StreamObserver<SnapshotReply> reply) {
+                    return PeerGrpc.newStub(onward).snapshot(reply);
+                  }
+                })
+            .build()
+            .start();
+    try {
+      sender.transport.update(
+          0, Map.of(2L, List.of(URI.create("http://127.0.0.1:" + released.getPort()))));
+      sender.transport.sendSnapshot(MESSAGE, "checkpoint").get(60, TimeUnit.SECONDS);
+    } finally {
+      released.shutdownNow();
+      onward.shutdownNow();
+    }
+
+    assertThat(receiver.witness.receivedBytes).hasValueGreaterThan(1 << 20);
+    assertThat(receiver.disk.list("incoming")).hasSize(1);
   }
 
   @Test

@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A snapshot on its way between real processes when one of the two ends is killed: it begins anew, and nothing
-/// of the first attempt stays. A connection that is cut: `SnapshotTransferTest`.
+/// A snapshot on its way between real processes when one of the two ends is killed: it resumes or starts again,
+/// and leaves no files behind. A connection that is cut: `SnapshotTransferTest`.
 @Timeout(600)
 class SnapshotInterruptedIT {
   private static final int VALUE_BYTES = 1 << 20;
@@ -79,12 +79,18 @@ class SnapshotInterruptedIT {
 
   @Test
   void theReceiverIsKilledInTheMiddle() throws Exception {
+    behind.await(
+        "to have received a whole file",
+        () ->
+            incoming(behind).stream()
+                .anyMatch(transfer -> files(behind, "incoming/" + transfer).size() > 1));
     behind.kill();
     assertThat(incoming(behind)).as("left by the process that was killed").isNotEmpty();
 
     behind.start();
 
     awaitTheWhole(cluster.member("b"));
+    assertThat(behind.log()).contains("resuming an interrupted snapshot transfer");
   }
 
   @Test

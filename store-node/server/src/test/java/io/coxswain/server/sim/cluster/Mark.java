@@ -52,6 +52,7 @@ public enum Mark {
   OUTCOME_UNKNOWN(
       "requests that a snapshot left without an outcome",
       "abandoned requests whose result may be in the installed snapshot"),
+  SNAPSHOT_RESUMED("snapshot transfers resumed", "resuming an interrupted snapshot transfer"),
   SNAPSHOT_INSTALLED("snapshots put in place", "installed a snapshot"),
   INSTALLATION_FINISHED(
       "installations finished at the next start", "completed an interrupted snapshot installation"),

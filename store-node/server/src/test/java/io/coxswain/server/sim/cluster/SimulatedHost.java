@@ -5,7 +5,6 @@ import io.coxswain.server.bootstrap.QuorumRecovery;
 import io.coxswain.server.bootstrap.RemotePeers;
 import io.coxswain.server.bootstrap.UrlComparison;
 import io.coxswain.server.config.NodeConfig;
-import io.coxswain.server.disk.DataLayout;
 import io.coxswain.server.disk.ReservedDisk;
 import io.coxswain.server.fault.StoreFault;
 import io.coxswain.server.monitor.DiskSpaceMonitor;
@@ -204,7 +203,6 @@ public final class SimulatedHost {
           .carryOut(config.bootstrap().recovery());
       Bootstrap.Plan plan =
           new Bootstrap(guarded, config, random, new UrlComparison(Optional::of)).plan(birth::find);
-      disk.delete(DataLayout.INCOMING);
       SimulatedLife begun = birth.begin(plan, guarded);
       life = begun;
       disk.trouble().atEachCall(begun.lanes::point);

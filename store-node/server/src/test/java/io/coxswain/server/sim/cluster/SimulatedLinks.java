@@ -34,7 +34,6 @@ final class SimulatedLinks implements MemberNetwork {
   private final AddressBook addresses;
   private final SimulatedConnections connections;
   private CompletableFuture<Void> lastTransfer = CompletableFuture.completedFuture(null);
-  private int transfers;
   private Consumer<SimulatedHost> onceItSends = _ -> {};
 
   SimulatedLinks(SimulatedCluster cluster, SimulatedHost host, PeerIdentity self) {
@@ -158,13 +157,11 @@ final class SimulatedLinks implements MemberNetwork {
       return CompletableFuture.failedFuture(new IOException("it can't be reached"));
     }
     host.rot().spoil(directory);
-    String target =
-        "%s/%x-%x-%d".formatted(DataLayout.INCOMING, self.memberId(), self.bootId(), transfers++);
     SimulatedHost to = cluster.host(name.get()).orElseThrow();
     onceItSends.accept(to);
     onceItSends = _ -> {};
     return new SimulatedTransfer(cluster, random, host, to, other.get())
-        .begin(message, directory, target);
+        .begin(message, directory, DataLayout.INCOMING);
   }
 
   @Override

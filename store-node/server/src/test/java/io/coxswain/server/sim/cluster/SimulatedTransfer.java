@@ -83,7 +83,7 @@ final class SimulatedTransfer {
     if (arriving == null) {
       return;
     }
-    if (arriving.step()) {
+    if (arriving.step(random.chance(0.5) ? 1 + random.below(1000) : Integer.MAX_VALUE)) {
       carry(this::step);
       return;
     }
@@ -106,7 +106,7 @@ final class SimulatedTransfer {
 
   private void arrive(Step step) {
     if (sender.life().filter(from::equals).isEmpty()) {
-      receiver.outside(to, this::discard);
+      receiver.outside(to, this::suspend);
     } else if (done.isDone()) {
       return;
     } else if (isStuck()) {
@@ -129,7 +129,10 @@ final class SimulatedTransfer {
     try {
       step.run();
     } catch (IOException failure) {
-      discard();
+      if (files != null) {
+        files.discard();
+      }
+      suspend();
       answer(failure);
     }
   }
@@ -175,7 +178,7 @@ final class SimulatedTransfer {
 
   private void displaced() {
     cluster.count(Mark.SNAPSHOT_DISPLACED);
-    discard();
+    suspend();
     answer(new IOException("a newer snapshot has come"));
   }
 
@@ -191,18 +194,18 @@ final class SimulatedTransfer {
   private boolean fail(String why) {
     boolean fails = done.completeExceptionally(new IOException(why));
     if (fails && network.connects(sender.name(), receiver.name())) {
-      receiver.outside(to, this::discard);
+      receiver.outside(to, this::suspend);
     }
     return fails;
   }
 
-  /// Throws away what has come, if not all has.
-  private void discard() {
+  /// Leaves what has arrived for the next transfer.
+  private void suspend() {
     if (to.arriving == this) {
       to.arriving = null;
     }
     if (files != null) {
-      files.discard();
+      files.suspend();
       files = null;
     }
   }
