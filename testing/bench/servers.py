@@ -74,6 +74,14 @@ def workload(name, size, endpoints):
     return json.loads(subprocess.run(command, stdout=subprocess.PIPE, check=True).stdout)
 
 
+def java_client(main_class, *arguments):
+    """The command for a client in testing/bench/src."""
+    java = ["sh", "-c", '. "$0" && exec "$JAVA_HOME/bin/java" "$@"', str(ROOT / ".mvn/find-jdk.sh")]
+    flags = ["-Xmx1g", "-Xmn256m", "-XX:+UseSerialGC", "--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow"]
+    class_path = f"{ROOT}/testing/bench/target/classes:{binary('ours').parents[1]}/lib/*"
+    return [*java, *flags, "-cp", class_path, f"io.coxswain.bench.{main_class}", *map(str, arguments)]
+
+
 def benchmark(cluster, command, clients, total, member=None):
     """One run of etcd's load generator against a cluster, or against one member of it."""
     before = cluster.cpu_seconds()
