@@ -12,7 +12,7 @@
 /// | `consensus` | the only caller of `RaftNode`; proposals, reads and leader transfers in flight | state apply lease membership contract timing wal version disk lane world |
 /// | `bootstrap` | bootstrap, join, restart, quorum recovery and restore | backup state apply auth membership peer contract timing wal mvcc version disk config memory fault world |
 /// | `backup` | export and import of etcd's snapshot file | state apply lease auth membership contract watch wal mvcc tenant bbolt version lane memory fault wire world |
-/// | `state` | the applied state: apply lane, flushes, sending and installing snapshots | apply lease auth membership peer contract watch wal mvcc tenant version disk lane memory fault wire world |
+/// | `state` | the applied state: apply lane, flushes, sending and installing snapshots | apply lease auth membership peer contract watch timing wal mvcc tenant version disk lane memory fault wire world |
 /// | `gateway` | one port for gRPC, HTTP/1.1 and JSON | gateway.health gateway.json gateway.http gateway.limits concurrency api api.access api.response api.backend auth contract pacing tls grpc platform config memory metrics world |
 /// | `gateway.health` | health probes and status pages | gateway.json gateway.http api.response contract mvcc memory metrics |
 /// | `gateway.json` | the JSON form of the gRPC services | gateway.http api.access api.response memory |
