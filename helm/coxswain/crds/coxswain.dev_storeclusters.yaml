@@ -95,7 +95,7 @@ spec:
                                 \ history under the prefixes that the user may write,\
                                 \ such as 200Mi. Default: unlimited."
                               minimum: 1.0
-                              pattern: "^([1-9][0-9]{0,14}([.][0-9]{1,3})?|0[.][0-9]{0,2}[1-9]0?)([KMGT]i|[kMGT])?$"
+                              pattern: "^([1-9][0-9]{0,14}(Ki|k)?|([1-9][0-9]{0,5}([.][0-9]{1,3})?|0[.][0-9]{0,2}[1-9]0?)([KMGT]i|[kMGT]))$"
                               x-kubernetes-int-or-string: true
                             keys:
                               description: "Maximum number of keys under the prefixes\
@@ -1024,7 +1024,7 @@ spec:
                           description: "Maximum size of the keys, values and uncompacted\
                             \ history under the prefix, such as 200Mi. Default: unlimited."
                           minimum: 1.0
-                          pattern: "^([1-9][0-9]{0,14}([.][0-9]{1,3})?|0[.][0-9]{0,2}[1-9]0?)([KMGT]i|[kMGT])?$"
+                          pattern: "^([1-9][0-9]{0,14}(Ki|k)?|([1-9][0-9]{0,5}([.][0-9]{1,3})?|0[.][0-9]{0,2}[1-9]0?)([KMGT]i|[kMGT]))$"
                           x-kubernetes-int-or-string: true
                         keys:
                           description: "Maximum number of keys under the prefix. Default:\

@@ -118,9 +118,9 @@ class SchemaTest {
     JSONSchemaProps entries = child(child(child(root(CLUSTER), "spec"), "store"), "prefixLimits");
     String pattern = child(entries.getItems().getSchema(), "bytes").getPattern();
 
-    assertThat(List.of("200Mi", "1.5Gi", "0.5Gi", "500M", "1k", "1000"))
+    assertThat(List.of("200Mi", "1.5Gi", "0.5Gi", "500M", "1k", "1000", "8589934592", "999999Ti"))
         .allMatch(size -> size.matches(pattern));
-    assertThat(List.of("", "0", "0.0Gi", "-1Mi", "200m", "200MB", "1K"))
+    assertThat(List.of("", "0", "0.0Gi", "-1Mi", "200m", "200MB", "1K", "0.5", "1.5", "9999999Ti"))
         .noneMatch(size -> size.matches(pattern));
   }
 
