@@ -54,10 +54,9 @@
       <artifactId>jul-to-slf4j</artifactId>
     </dependency>
     <dependency>
-      <!-- Log lines as JSON; only logback.xml names it. -->
+      <!-- Log lines as JSON. -->
       <groupId>net.logstash.logback</groupId>
       <artifactId>logstash-logback-encoder</artifactId>
-      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>io.micrometer</groupId>

@@ -2,6 +2,9 @@
   <!-- The keys of the store's log, and for the StoreCluster the labels of its metrics. -->
   <appender name="stdout" class="ch.qos.logback.core.ConsoleAppender">
     <encoder class="net.logstash.logback.encoder.LoggingEventCompositeJsonEncoder">
+      <jsonGeneratorDecorator class="net.logstash.logback.mask.MaskingJsonGeneratorDecorator">
+        <valueMasker class="io.coxswain.operator.log.BoundedValues"/>
+      </jsonGeneratorDecorator>
       <providers>
         <pattern>
           <omitEmptyFields>true</omitEmptyFields>

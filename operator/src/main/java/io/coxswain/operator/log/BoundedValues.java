@@ -1,0 +1,20 @@
+package io.coxswain.operator.log;
+
+import com.fasterxml.jackson.core.JsonStreamContext;
+import io.coxswain.api.text.SafeText;
+import net.logstash.logback.mask.ValueMasker;
+import org.jspecify.annotations.Nullable;
+
+/// Truncates the strings of the JSON log, which can hold text from the store's clients.
+public final class BoundedValues implements ValueMasker {
+  /// Leaves room for a stack trace with its causes.
+  static final int CHARS_MAX = 16_384;
+
+  /// Returns null for a value that stays as it is.
+  @Override
+  public @Nullable Object mask(JsonStreamContext context, Object value) {
+    return value instanceof String text && text.length() > CHARS_MAX
+        ? SafeText.truncate(text, CHARS_MAX)
+        : null;
+  }
+}
