@@ -1,12 +1,19 @@
 package io.coxswain.tools.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
+import io.coxswain.api.admin.DescribeRequest;
+import io.coxswain.api.admin.ListTenantsRequest;
+import io.coxswain.api.admin.PutTenantRequest;
 import io.coxswain.api.backup.AgentReport;
 import io.coxswain.harness.MemberProcess;
 import io.coxswain.harness.ProcessCluster;
 import io.coxswain.harness.StoreProcess;
+import io.coxswain.server.version.FeatureLevel;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -22,7 +29,18 @@ class StagedRestoreIT {
     try (ProcessCluster cluster = new ProcessCluster(directory, List.of("a"), List.of())) {
       cluster.start();
       MemberProcess member = cluster.member("a");
-      long revision = member.put("key", "before");
+      member.await(
+          "the highest feature level",
+          () ->
+              member
+                      .admin()
+                      .describe(DescribeRequest.getDefaultInstance())
+                      .getIdentity()
+                      .getClusterFeatureLevel()
+                  == FeatureLevel.HIGHEST.number());
+      limitKeys(member, "in-snapshot", "k", 5);
+      // The next put follows the snapshot, so the restore has to replay the log.
+      long revision = member.put("key", "in the snapshot") + 1;
       try (HelperProcess<AgentReport> agent =
               new HelperProcess<>(
                   directory.resolve("agent"),
@@ -51,7 +69,12 @@ class StagedRestoreIT {
                       "--initial-cluster=" + cluster.listOf(List.of("a")),
                       "--initial-cluster-token=one"))) {
         agent.await(report -> report.getBackupsCount() > 0);
+        limitKeys(member, "in-log", "ke", 1);
+        member.put("key", "before");
         member.put("key", "after");
+        limitKeys(member, "in-log", "ke", 100);
+        long written = Instant.now().getEpochSecond();
+        agent.await(report -> report.getRestorableUntil().getSeconds() > written);
         restore.setVariable("COXSWAIN_REQUEST_TOKEN", "secret");
         restore.start();
         assertThat(restore.awaitExit()).as(restore.log()).isZero();
@@ -63,6 +86,22 @@ class StagedRestoreIT {
       member.reconnect();
       member.awaitLeader();
       assertThat(member.pairs("key", "kez")).containsEntry("key", "before");
+      assertThat(
+              member.admin().listTenants(ListTenantsRequest.getDefaultInstance()).getTenantsList())
+          .map(each -> each.getTenant().getName() + " " + each.getKeys().getUsed())
+          .containsExactly("in-log 1", "in-snapshot 1");
+      assertThatThrownBy(() -> member.put("key2", "")).hasMessageContaining("space exceeded");
     }
+  }
+
+  private static void limitKeys(MemberProcess member, String tenant, String prefix, long keys) {
+    PutTenantRequest.Builder request = PutTenantRequest.newBuilder();
+    request
+        .getTenantBuilder()
+        .setName(tenant)
+        .addPrefixes(ByteString.copyFromUtf8(prefix))
+        .getLimitsBuilder()
+        .setKeys(keys);
+    var _ = member.admin().putTenant(request.build());
   }
 }
