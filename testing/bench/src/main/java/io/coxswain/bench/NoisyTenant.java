@@ -45,7 +45,7 @@ public final class NoisyTenant {
         outcome = tenant.sent + " " + tenant.rejected;
         threads.shutdown();
       } catch (StatusRuntimeException failed) {
-        outcome = "the flood could not start: " + failed.getStatus().getCode();
+        outcome = "the flood could not start: " + failed.getMessage();
       }
       IO.println(outcome);
     }

@@ -44,6 +44,8 @@ public final class QuietTenant {
   public static void main(String[] arguments) throws InterruptedException {
     try (TenantClient client = new TenantClient(USER, arguments[0], TIMEOUT)) {
       for (String seconds = IO.readln(); seconds != null; seconds = IO.readln()) {
+        // A collection during the measurement would count as latency of the store.
+        System.gc();
         IO.println(new QuietTenant().measure(client, Integer.parseInt(seconds)));
       }
     }

@@ -28,6 +28,9 @@ final class TenantClient implements AutoCloseable {
   private static final Metadata.Key<String> TOKEN =
       Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
 
+  /// The first login is not measured, and includes the start of the JVM.
+  private static final Duration FIRST_LOGIN_TIMEOUT = Duration.ofMinutes(1);
+
   private final String user;
   private final Duration timeout;
   private final List<ManagedChannel> connections = new ArrayList<>();
@@ -46,7 +49,7 @@ final class TenantClient implements AutoCloseable {
               .build();
       connections.add(connection);
       Metadata headers = new Metadata();
-      headers.put(TOKEN, logIn(members.size(), user));
+      headers.put(TOKEN, logIn(members.size(), user, FIRST_LOGIN_TIMEOUT));
       members.add(
           ClientInterceptors.intercept(
               connection, MetadataUtils.newAttachHeadersInterceptor(headers)));
@@ -63,8 +66,12 @@ final class TenantClient implements AutoCloseable {
   }
 
   String logIn(int turn, String password) {
+    return logIn(turn, password, timeout);
+  }
+
+  private String logIn(int turn, String password, Duration deadline) {
     return AuthGrpc.newBlockingStub(connections.get(turn % connections.size()))
-        .withDeadlineAfter(timeout)
+        .withDeadlineAfter(deadline)
         .authenticate(AuthenticateRequest.newBuilder().setName(user).setPassword(password).build())
         .getToken();
   }
