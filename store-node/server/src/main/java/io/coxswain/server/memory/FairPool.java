@@ -14,6 +14,9 @@ public final class FairPool {
   private final Holdings<Reservation> holdings = new Holdings<>();
   private long rejected;
 
+  /// The total of the holdings, for readers without the lock.
+  private volatile long used;
+
   /// @param capacity may change. A pool above its capacity does not grow.
   public FairPool(LongSupplier capacity) {
     this.capacity = capacity;
@@ -30,8 +33,8 @@ public final class FairPool {
     return capacity.getAsLong();
   }
 
-  public synchronized long used() {
-    return holdings.total();
+  public long used() {
+    return used;
   }
 
   /// The number of rejected requests and evicted reservations.
@@ -72,6 +75,7 @@ public final class FairPool {
         }
         size = wanted;
         holdings.set(holder, this, size);
+        used = holdings.total();
       }
       evicted.forEach(each -> each.evict.run());
       return true;
@@ -83,6 +87,7 @@ public final class FairPool {
         released = true;
         size = 0;
         holdings.set(holder, this, 0);
+        used = holdings.total();
       }
     }
   }

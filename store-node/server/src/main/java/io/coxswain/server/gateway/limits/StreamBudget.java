@@ -31,9 +31,14 @@ public final class StreamBudget {
   /// @param clientBytes the memory for connections and their calls. The pools leave a part of it, so that new clients can connect.
   StreamBudget(LongSupplier clientBytes, Clock clock) {
     this.clock = clock;
-    this.streams = new FairPool(() -> clientBytes.getAsLong() / 2);
-    this.waitingCalls = new FairPool(() -> clientBytes.getAsLong() / 4);
+    this.streams = new FairPool(() -> capacityBeside(waitingCalls(), clientBytes.getAsLong()));
+    this.waitingCalls = new FairPool(() -> capacityBeside(streams, clientBytes.getAsLong()));
     this.anonymousStreams = new FairPool(() -> clientBytes.getAsLong() / 32);
+  }
+
+  /// Streams and waiting calls each have a quarter of the memory, and share a third quarter.
+  private static long capacityBeside(FairPool other, long clientBytes) {
+    return Math.clamp(clientBytes * 3 / 4 - other.used(), clientBytes / 4, clientBytes / 2);
   }
 
   public FairPool streams() {

@@ -110,4 +110,18 @@ class StreamBudgetTest implements Users {
     budget.tick();
     channel.runPendingTasks();
   }
+
+  @Test
+  void waitingCallsAndStreamsBorrowFromEachOtherButLeaveAQuarterForConnections() {
+    StreamBudget shared = new StreamBudget(() -> 1000, new FakeClock());
+    var waiters = shared.waitingCalls().open(Holder.INTERNAL, () -> {});
+
+    assertThat(waiters.tryResize(501)).isFalse();
+    assertThat(waiters.tryResize(500)).isTrue();
+    assertThat(shared.streams().capacity()).isEqualTo(250);
+
+    waiters.release();
+    assertThat(shared.streams().open(Holder.INTERNAL, () -> {}).tryResize(500)).isTrue();
+    assertThat(shared.waitingCalls().capacity()).isEqualTo(250);
+  }
 }
