@@ -128,7 +128,7 @@ final class KvService extends KVGrpc.KVImplBase {
             request,
             () -> RequestChecks.put(request),
             Quota.costOf(request),
-            () -> txns.responseBytes(request));
+            _ -> txns.responseBytes(request));
     replies.reply(
         client,
         applied,
@@ -144,7 +144,7 @@ final class KvService extends KVGrpc.KVImplBase {
             request,
             () -> RequestChecks.deleteRange(request),
             Quota.NO_COST,
-            () -> txns.responseBytes(request));
+            _ -> txns.responseBytes(request));
     replies.reply(
         client,
         applied,
@@ -165,7 +165,7 @@ final class KvService extends KVGrpc.KVImplBase {
             request,
             () -> RequestChecks.txn(request, limits.maxTxnOps()),
             Quota.costOf(request),
-            () -> txns.responseBytes(request));
+            spentNanos -> txns.responseBytes(request, spentNanos));
     replies.reply(
         client,
         applied,

@@ -67,7 +67,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
         request.getID() == 0 ? request.toBuilder().setID(freshId()).build() : request;
     replies.reply(
         client,
-        pipeline.submit(RequestKind.LEASE_GRANT, withId, () -> {}, Quota.costOfLease(), () -> 0),
+        pipeline.submit(RequestKind.LEASE_GRANT, withId, () -> {}, Quota.costOfLease(), _ -> 0),
         result ->
             ((LeaseGrantResponse) result.response())
                 .toBuilder().setHeader(headers.of(result)).build());

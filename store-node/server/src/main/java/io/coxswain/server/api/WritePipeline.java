@@ -1,12 +1,15 @@
 package io.coxswain.server.api;
 
 import com.google.protobuf.MessageLite;
+import io.coxswain.api.etcd.TxnRequest;
 import io.coxswain.server.api.access.Access;
 import io.coxswain.server.api.access.CallerIdentity;
 import io.coxswain.server.api.response.ChunkedCall;
 import io.coxswain.server.api.response.ChunkedResponses;
 import io.coxswain.server.api.response.ResponsePermit;
 import io.coxswain.server.api.response.TxnAnswers;
+import io.coxswain.server.auth.AccessRules;
+import io.coxswain.server.contract.Caller;
 import io.coxswain.server.contract.Proposals.Applied;
 import io.coxswain.server.contract.RequestFailed;
 import io.coxswain.server.contract.RequestKind;
@@ -14,7 +17,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
+import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// Takes a write that may use storage or return keys through its steps: validate, authorize, check the tenants' limits and the quota, reserve memory for the response, wait for its turn, propose.
@@ -52,13 +55,13 @@ final class WritePipeline {
   ///
   /// @param validation throws if the request is invalid
   /// @param storedBytes what the write counts against the quota
-  /// @param responseBytes estimates the size of the response; called only for a valid and authorized request
+  /// @param responseBytes estimates the size of the response, given the nanoseconds that authorization takes; called only for a valid and authorized request
   CompletableFuture<Applied> submit(
       RequestKind kind,
       MessageLite request,
       Runnable validation,
       long storedBytes,
-      LongSupplier responseBytes) {
+      LongUnaryOperator responseBytes) {
     Write write = new Write(kind, request, validation, storedBytes, responseBytes);
     return RequestFailed.attempt(() -> runFrom(0, write));
   }
@@ -89,7 +92,9 @@ final class WritePipeline {
   }
 
   private CompletableFuture<Void> authorize(Write write) {
-    return access.isOpen() ? PASSED : access.ifAllowed(write.caller, write.request, () -> PASSED);
+    return access.isOpen()
+        ? PASSED
+        : access.ifAllowed(write.caller, write::authorize, () -> PASSED);
   }
 
   private CompletableFuture<Void> checkTenants(Write write) {
@@ -101,7 +106,7 @@ final class WritePipeline {
   }
 
   private CompletableFuture<Void> reserve(Write write) {
-    long bytes = write.responseBytes.getAsLong();
+    long bytes = write.responseBytes.applyAsLong(write.authorizationNanos);
     return TxnAnswers.needsPermit(bytes)
         ? responses.reserve(bytes, write.call).thenAccept(permit -> write.permit = permit)
         : PASSED;
@@ -126,20 +131,29 @@ final class WritePipeline {
     private final MessageLite request;
     private final Runnable validation;
     private final long storedBytes;
-    private final LongSupplier responseBytes;
+    private final LongUnaryOperator responseBytes;
     private @Nullable ResponsePermit permit;
+    private long authorizationNanos;
 
     Write(
         RequestKind kind,
         MessageLite request,
         Runnable validation,
         long storedBytes,
-        LongSupplier responseBytes) {
+        LongUnaryOperator responseBytes) {
       this.kind = kind;
       this.request = request;
       this.validation = validation;
       this.storedBytes = storedBytes;
       this.responseBytes = responseBytes;
+    }
+
+    void authorize(AccessRules rules, Caller known) {
+      if (request instanceof TxnRequest txn) {
+        authorizationNanos = rules.requireTxn(known, txn);
+      } else {
+        rules.require(known, request);
+      }
     }
   }
 }

@@ -90,10 +90,7 @@ public final class AccessRules {
         }
       }
       case DeleteRangeRequest delete -> delete(caller, delete);
-      case TxnRequest txn -> {
-        txn(caller, txn);
-        writeLeases(caller, txn);
-      }
+      case TxnRequest txn -> requireTxn(caller, txn);
       case LeaseGrantRequest _ -> requireSomebody(caller);
       case LeaseRevokeRequest revoke -> writeLease(caller, revoke.getID());
       case LeaseKeepAliveRequest renewal -> writeLease(caller, renewal.getID());
@@ -112,6 +109,17 @@ public final class AccessRules {
       case InternalAuthenticateRequest _ -> requireUpToDate(caller);
       default -> requireRoot(caller);
     }
+  }
+
+  /// The same for a transaction.
+  ///
+  /// @return the estimated time that checking its leases takes, in nanoseconds
+  public long requireTxn(Caller caller, TxnRequest txn) {
+    if (!auth.isEnabled() || caller.isMember()) {
+      return 0;
+    }
+    txn(caller, txn);
+    return writeLeases(caller, txn);
   }
 
   /// @throws RequestFailed if nobody was named
@@ -170,7 +178,7 @@ public final class AccessRules {
   }
 
   /// Checks each lease once, however many puts name it.
-  private void writeLeases(Caller caller, TxnRequest txn) {
+  private long writeLeases(Caller caller, TxnRequest txn) {
     Set<Long> leases = new LinkedHashSet<>();
     collectLeases(txn, leases);
     long nanos = 0;
@@ -183,6 +191,7 @@ public final class AccessRules {
                 + " one transaction, or grant prefixes instead of single keys");
       }
     }
+    return nanos;
   }
 
   private static void collectLeases(TxnRequest txn, Set<Long> into) {

@@ -90,6 +90,9 @@ class LeaseAuthorizationTest {
     Caller ann = users.caller("ann");
 
     assertThat(refusal(proposing, ann, puts(50, 1))).isEmpty();
+    assertThat(proposing.requireTxn(ann, puts(50, 2)))
+        .isPositive()
+        .isEqualTo(2 * proposing.requireTxn(ann, puts(50, 1)));
     assertThat(refusal(proposing, ann, puts(50, 50))).contains(WireError.REQUEST_TOO_LARGE);
     assertThat(refusal(applying, ann, puts(50, 50))).isEmpty();
   }

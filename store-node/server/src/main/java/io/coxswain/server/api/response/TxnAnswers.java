@@ -31,7 +31,7 @@ public final class TxnAnswers {
   ///
   /// @throws io.coxswain.server.contract.RequestFailed if the response can never fit
   public CompletableFuture<TxnResponse> read(TxnRequest request, ChunkedCall<?, ?> call) {
-    long bytes = responseBytes(request);
+    long bytes = responseBytes(request, 0);
     if (!needsPermit(bytes)) {
       return CompletableFuture.completedFuture(execute(request));
     }
@@ -50,9 +50,10 @@ public final class TxnAnswers {
 
   /// Estimates the size of what a valid transaction reads.
   ///
+  /// @param spentNanos the part of its time limit that authorization takes
   /// @throws io.coxswain.server.contract.RequestFailed if the response can never fit
-  public long responseBytes(TxnRequest request) {
-    return estimate(() -> cost.answerBytes(request));
+  public long responseBytes(TxnRequest request, long spentNanos) {
+    return estimate(() -> cost.answerBytes(request, spentNanos));
   }
 
   /// Estimates the size of the previous value that a put returns.

@@ -29,15 +29,17 @@ final class TxnCost {
 
   /// How many bytes the answer takes: that of the branches that would be chosen now, if all together have much to say.
   ///
+  /// @param spentNanos the part of the time limit that authorization takes
   /// @throws KvReads.AnswerTooLarge if it would take more memory, or its reads more time, than it may
-  long answerBytes(TxnRequest txn) {
-    new Comparing(max.nanos()).all(txn);
+  long answerBytes(TxnRequest txn, long spentNanos) {
+    ReadCost left = max.minus(new ReadCost(0, spentNanos));
+    new Comparing(left.nanos()).all(txn);
     try {
       ReadCost small =
           new ReadCost(Math.min(max.bytes(), AnswerBudget.SMALL_BYTES_MAX), ReadCost.STEP_NANOS);
       return new Reading(true, small).bytesOf(reading -> reading.add(txn));
     } catch (KvReads.AnswerTooLarge _) {
-      return new Reading(false, max).bytesOf(reading -> reading.add(txn));
+      return new Reading(false, left).bytesOf(reading -> reading.add(txn));
     }
   }
 
