@@ -27,6 +27,7 @@ import io.coxswain.raft.RoleKind;
 import io.coxswain.raft.Timing;
 import io.coxswain.raft.TimingHistory;
 import io.coxswain.raft.progress.ProgressState;
+import io.coxswain.server.api.Caught;
 import io.coxswain.server.api.FakeMember;
 import io.coxswain.server.apply.ReplayStarts;
 import io.coxswain.server.auth.AuthStore;
@@ -171,6 +172,19 @@ class AdminServiceTest {
     leaders.publish(new LeaderFeed.Lead(OTHER, 8));
     assertThat(heard.next().getLeaderId()).isZero();
     assertThat(heard.next().getLeaderId()).isEqualTo(OTHER);
+  }
+
+  @Test
+  void aClientThatDoesNotReadGetsOnlyTheLatestLeader() {
+    Caught<WatchLeaderRequest, WatchLeaderResponse> client = Caught.byHand();
+    AdminGrpc.newStub(channel).watchLeader(WatchLeaderRequest.getDefaultInstance(), client);
+    for (long term = 8; term <= 1000; term++) {
+      leaders.publish(new LeaderFeed.Lead(OTHER, term));
+    }
+
+    client.request(1000);
+
+    assertThat(client.only().getTerm()).isEqualTo(1000);
   }
 
   @Test

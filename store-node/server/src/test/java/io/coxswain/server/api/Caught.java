@@ -22,7 +22,7 @@ public final class Caught<Q, R> implements ClientResponseObserver<Q, R> {
     return new Caught<>(false);
   }
 
-  static <Q, R> Caught<Q, R> byHand() {
+  public static <Q, R> Caught<Q, R> byHand() {
     return new Caught<>(true);
   }
 
@@ -34,7 +34,7 @@ public final class Caught<Q, R> implements ClientResponseObserver<Q, R> {
     }
   }
 
-  void request(int count) {
+  public void request(int count) {
     call.orElseThrow().request(count);
   }
 

@@ -166,8 +166,9 @@ class StreamLimitTest {
     assertThat(statusOf("GET /version HTTP/1.1\r\n" + "a:b\r\n".repeat(102))).isEqualTo("431");
   }
 
-  @Test
-  void theFirstMessageOfAWebSocketCounts() throws IOException {
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 3})
+  void everyMessageOfAWebSocketCounts(int smallMessagesBefore) throws IOException {
     try (Socket socket = server.connect()) {
       assertThat(
               statusOf(
@@ -181,8 +182,17 @@ Sec-WebSocket-Version: 13\r
 \r
 """))
           .isEqualTo("101");
+      socket
+          .getOutputStream()
+          .write(HexFormat.of().parseHex("8182000000007b7d".repeat(smallMessagesBefore)));
       socket.getOutputStream().write(HexFormat.of().parseHex("81feffff00000000"));
-      socket.getOutputStream().write("{}".concat(" ".repeat(0xffff - 2)).getBytes(US_ASCII));
+      socket
+          .getOutputStream()
+          .write(
+              (smallMessagesBefore == 0
+                      ? "{}" + " ".repeat(0xffff - 2)
+                      : "{}".repeat(0xffff / 2) + " ")
+                  .getBytes(US_ASCII));
 
       assertThat(socket.getInputStream().readAllBytes())
           .asString(US_ASCII)
