@@ -93,7 +93,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
     this.auth = backend.auth();
     this.access = access;
     this.passwords = backend.authentication().passwords();
-    this.logins = new Logins(backend, new FailedLoginLog(measuring.clock()));
+    this.logins = new Logins(backend, new FailedLoginLog(measuring.clock()), replies.loops());
     this.reads = backend.reads();
     this.writes = writes;
     this.scheduled = scheduled;

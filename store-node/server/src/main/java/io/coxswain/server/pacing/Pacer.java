@@ -21,7 +21,7 @@ public final class Pacer implements Pacing {
   private static final long DISABLED_NANOS = 1_000_000_000;
 
   /// A heavy account takes at least this share of one CPU, and [#HEAVY_RATIO] times as much per weight as some tenant.
-  private static final double HEAVY_LOAD = 0.1;
+  private static final double HEAVY_LOAD = 2 * DutyCycle.MIN;
 
   private static final double HEAVY_RATIO = 3;
 

@@ -57,6 +57,7 @@ class LoginsTest {
     }
 
     server.member.readable.complete(null);
+    server.runLoop();
 
     assertThat(lastLine()).contains("was cancelled");
   }

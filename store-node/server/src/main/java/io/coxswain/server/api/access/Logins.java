@@ -3,6 +3,7 @@ package io.coxswain.server.api.access;
 import io.coxswain.api.error.WireError;
 import io.coxswain.api.etcd.AuthenticateRequest;
 import io.coxswain.server.api.backend.ApiBackend;
+import io.coxswain.server.api.backend.CallerLoop;
 import io.coxswain.server.auth.AuthReads;
 import io.coxswain.server.auth.AuthReads.Password;
 import io.coxswain.server.auth.Authentication;
@@ -16,6 +17,7 @@ import io.coxswain.server.contract.RequestFailed;
 import io.grpc.Status;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -29,9 +31,11 @@ public final class Logins {
   private final Supplier<AuthReads> auth;
   private final Authentication authentication;
   private final Reads reads;
+  private final CallerLoop loops;
   private final FailedLoginLog failures;
 
-  public Logins(ApiBackend backend, FailedLoginLog failures) {
+  public Logins(ApiBackend backend, FailedLoginLog failures, CallerLoop loops) {
+    this.loops = loops;
     this.failures = failures;
     this.auth = backend.auth();
     this.authentication = backend.authentication();
@@ -47,8 +51,12 @@ public final class Logins {
 
   private CompletableFuture<String> logIn(
       PasswordCall call, AuthenticateRequest request, Proposals proposals, int againMax) {
-    return RequestFailed.attempt(reads::linearizable)
-        .thenCompose(_ -> compare(call, request, proposals, auth.get()))
+    CompletableFuture<Void> readable = RequestFailed.attempt(reads::linearizable);
+    // One read round can release a thousand logins, on a lane that serves all clients.
+    Executor steps =
+        readable.isDone() ? Runnable::run : loops.background(call.origin().connection());
+    return readable
+        .thenComposeAsync(_ -> compare(call, request, proposals, auth.get()), steps)
         .exceptionallyCompose(failure ->
             againMax > 0
                     && Causes.of(failure) instanceof RequestFailed refused

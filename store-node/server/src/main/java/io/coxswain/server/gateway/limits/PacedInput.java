@@ -29,6 +29,9 @@ public final class PacedInput extends ChannelDuplexHandler {
   /// Requests pile up during a pause, and a full-sized read could hold a thousand.
   private static final int SMALL_READ_BYTES = 2048;
 
+  /// A read with this many new streams is followed by small ones, before its user is known to be heavy.
+  private static final int BURST_STREAMS = 8;
+
   private static final AsciiString KEEP_ALIVE =
       AsciiString.cached("/" + LeaseGrpc.getLeaseKeepAliveMethod().getFullMethodName());
 
@@ -39,7 +42,9 @@ public final class PacedInput extends ChannelDuplexHandler {
   private boolean renewsLeases;
   private boolean rejected;
   private boolean paused;
+  private boolean wasPaused;
   private boolean smallReads;
+  private int streamsInRead;
 
   /// @param channel has not been read from yet
   PacedInput(Channel channel, Pacing pacing, Supplier<Holder> holder) {
@@ -55,9 +60,11 @@ public final class PacedInput extends ChannelDuplexHandler {
   /// Notes a new stream. The handler joins the pipeline only once the member is shared.
   void opened(@Nullable CharSequence path) {
     pacing.charge(holder.get(), Work.INPUT, 0);
+    streamsInRead++;
     renewsLeases |= KEEP_ALIVE.contentEquals(path);
     if (!installed && pacing.isShared()) {
       installed = true;
+      smallReads = true;
       channel.pipeline().addFirst(this);
     }
   }
@@ -70,17 +77,20 @@ public final class PacedInput extends ChannelDuplexHandler {
   @Override
   public void channelRead(ChannelHandlerContext context, Object bytes) {
     rejected = false;
+    streamsInRead = 0;
     if (pacing.isShared()) {
       pacing.run(holder.get(), Work.INPUT, () -> context.fireChannelRead(bytes));
     } else {
       context.fireChannelRead(bytes);
     }
     Holder user = holder.get();
-    smallReads &= pacing.isPacing();
+    wasPaused &= pacing.isPacing();
+    smallReads = wasPaused || (pacing.isShared() && streamsInRead >= BURST_STREAMS);
     boolean exempt = renewsLeases && user.isUser() && !rejected;
     if (!paused && !exempt && pacing.mustWait(user, Work.INPUT)) {
       paused = true;
       smallReads = true;
+      wasPaused = true;
       channel.config().setAutoRead(false);
       retryLater(1);
     }
@@ -133,7 +143,12 @@ public final class PacedInput extends ChannelDuplexHandler {
 
     @Override
     public boolean continueReading(UncheckedBooleanSupplier mayHaveMore) {
-      return adaptive.continueReading(mayHaveMore);
+      return !smallReads && adaptive.continueReading(mayHaveMore);
+    }
+
+    @Override
+    public boolean continueReading() {
+      return !smallReads && super.continueReading();
     }
   }
 }

@@ -148,7 +148,7 @@ class RoundTripMatrixIT {
 
     // A login reads the user and then writes the token.
     ApiBackend backend = Backends.of(member, authentication);
-    Logins logins = new Logins(backend, new FailedLoginLog(new FakeClock()));
+    Logins logins = new Logins(backend, new FailedLoginLog(new FakeClock()), () -> Runnable::run);
     AuthenticateRequest login =
         AuthenticateRequest.newBuilder().setName(ROOT).setPassword("secret").build();
     assertThat(
