@@ -79,7 +79,11 @@ final class ScheduledWrites {
     CompletableFuture<Void> admitted = ticket.admitted();
     CompletableFuture<Applied> applied;
     if (admitted.state() == Future.State.SUCCESS) {
-      applied = admitted.thenCompose(_ -> propose.get());
+      try {
+        applied = propose.get();
+      } catch (RuntimeException rejected) {
+        applied = CompletableFuture.failedFuture(rejected);
+      }
     } else {
       timeWait(admitted);
       call.whenEnded(ticket::cancel);

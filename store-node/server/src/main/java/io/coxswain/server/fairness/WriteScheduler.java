@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
@@ -32,7 +33,11 @@ public final class WriteScheduler {
   /// The content of the queue, oldest first.
   private final SequencedMap<Ticket, Flow> waiting = new LinkedHashMap<>();
 
-  private long inFlight;
+  private final AtomicLong inFlight = new AtomicLong();
+
+  /// While it is false, writes enter and leave the fixed window without the lock. It is set before a write looks for room, and read after a write
+  /// has made room, so no write is left waiting at a free window.
+  private volatile boolean contended;
 
   /// Work in flight beyond the window. It spares a quiet flow the wait for another flow's writes to be applied.
   private long bypassing;
@@ -80,14 +85,32 @@ public final class WriteScheduler {
 
     /// @param applied whether the write has succeeded. A failure may be immediate or a timeout, so it says nothing about the latency.
     public void release(boolean applied) {
+      if (state == State.IN_FIXED_WINDOW && !contended) {
+        state = State.ENDED;
+        inFlight.addAndGet(-cost);
+        if (contended) {
+          admitWaiting().forEach(next -> next.admitted.complete(null));
+        }
+        return;
+      }
       leaveWindow(this, applied).forEach(next -> next.admitted.complete(null));
     }
   }
 
   /// @param flow called only if the window is full
-  public synchronized Ticket submit(Supplier<Flow> flow, long cost) {
+  public Ticket submit(Supplier<Flow> flow, long cost) {
     Ticket ticket = new Ticket(cost);
     boolean adapting = adaptive.getAsBoolean();
+    if (!adapting && !contended && hasRoom(false)) {
+      admit(ticket, false);
+      return ticket;
+    }
+    return admitOrQueue(ticket, flow, adapting);
+  }
+
+  private synchronized Ticket admitOrQueue(Ticket ticket, Supplier<Flow> flow, boolean adapting) {
+    long cost = ticket.cost;
+    contended = true;
     if (waiting.isEmpty() && hasRoom(adapting)) {
       admit(ticket, adapting);
       return ticket;
@@ -124,16 +147,16 @@ public final class WriteScheduler {
   }
 
   private boolean hasRoom(boolean adapting) {
-    return inFlight < (adapting ? window.size() : WINDOW_MAX);
+    return inFlight.get() < (adapting ? window.size() : WINDOW_MAX);
   }
 
   private void admit(Ticket ticket, boolean adapting) {
     ticket.state = adapting ? State.IN_ADAPTIVE_WINDOW : State.IN_FIXED_WINDOW;
     if (adapting) {
       ticket.sinceNanos = clock.nanoTime();
-      window.proposed(inFlight, ticket.cost);
+      window.proposed(inFlight.get(), ticket.cost);
     }
-    inFlight += ticket.cost;
+    inFlight.addAndGet(ticket.cost);
   }
 
   private synchronized boolean leaveQueue(Ticket ticket) {
@@ -150,7 +173,7 @@ public final class WriteScheduler {
   private synchronized List<Ticket> leaveWindow(Ticket ticket, boolean applied) {
     switch (ticket.state) {
       case BYPASSING -> bypassing -= ticket.cost;
-      case IN_FIXED_WINDOW, IN_ADAPTIVE_WINDOW -> inFlight -= ticket.cost;
+      case IN_FIXED_WINDOW, IN_ADAPTIVE_WINDOW -> inFlight.addAndGet(-ticket.cost);
       case WAITING, ENDED -> {
         return List.of();
       }
@@ -165,12 +188,13 @@ public final class WriteScheduler {
     return admitWaiting();
   }
 
-  private List<Ticket> admitWaiting() {
+  private synchronized List<Ticket> admitWaiting() {
     boolean adapting = adaptive.getAsBoolean();
     List<Ticket> admitted = new ArrayList<>();
     while (hasRoom(adapting)) {
       Ticket next = queue.poll();
       if (next == null) {
+        contended = false;
         break;
       }
       waiting.remove(next);

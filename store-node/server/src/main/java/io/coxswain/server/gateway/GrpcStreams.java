@@ -83,7 +83,7 @@ final class GrpcStreams extends Http2FrameListenerDecorator {
     try {
       super.onHeadersRead(context, streamId, headers, padding, endOfStream);
     } finally {
-      ChunkSink.OPENING.remove();
+      ChunkSink.OPENING.set(null); // Removing it would cost a weak reference for each call.
     }
   }
 
@@ -103,7 +103,7 @@ final class GrpcStreams extends Http2FrameListenerDecorator {
       super.onHeadersRead(
           context, streamId, headers, streamDependency, weight, exclusive, padding, endOfStream);
     } finally {
-      ChunkSink.OPENING.remove();
+      ChunkSink.OPENING.set(null);
     }
   }
 

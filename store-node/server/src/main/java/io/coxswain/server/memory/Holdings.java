@@ -7,12 +7,18 @@ import java.util.Map;
 import java.util.SequencedSet;
 import java.util.TreeSet;
 
-/// Sums the sizes of items by [Holder], and finds the largest holder in logarithmic time. Not thread-safe.
+/// Sums the sizes of items by [Holder], and finds the largest holder in amortized logarithmic time. Not thread-safe.
+///
+/// Only a full pool asks for the largest holder, so the holders are kept sorted only for a while after each such query.
 ///
 /// @param <T> an item, such as a stream or a response
 public final class Holdings<T> {
   private final Map<Holder, Account<T>> accounts = new HashMap<>();
   private final TreeSet<Account<T>> bySize = new TreeSet<>(Holdings::compare);
+
+  /// How many more changes keep `bySize` up to date. At 0 it is empty.
+  private int sortedChangesLeft;
+
   private long accountsOpened;
   private long total;
 
@@ -35,6 +41,9 @@ public final class Holdings<T> {
 
   /// Adds or resizes an item. A size of 0 removes it.
   public void set(Holder holder, T item, long size) {
+    if (sortedChangesLeft > 0 && --sortedChangesLeft == 0) {
+      bySize.clear();
+    }
     Account<T> account = accounts.get(holder);
     if (account != null) {
       bySize.remove(account);
@@ -50,7 +59,7 @@ public final class Holdings<T> {
     total += growth;
     if (account.items.isEmpty()) {
       accounts.remove(holder);
-    } else {
+    } else if (sortedChangesLeft > 0) {
       bySize.add(account);
     }
   }
@@ -72,6 +81,10 @@ public final class Holdings<T> {
 
   /// A view of the largest holder's items, oldest first. It is empty unless that holder has more than `size`.
   public SequencedSet<T> itemsOfLargestAbove(long size) {
+    if (sortedChangesLeft == 0) {
+      bySize.addAll(accounts.values());
+    }
+    sortedChangesLeft = accounts.size() + 1;
     return bySize.isEmpty() || bySize.last().sum <= size
         ? new LinkedHashSet<>()
         : bySize.last().items.sequencedKeySet();

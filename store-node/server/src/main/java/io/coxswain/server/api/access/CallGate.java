@@ -1,5 +1,7 @@
 package io.coxswain.server.api.access;
 
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
 import io.coxswain.api.error.WireError;
 import io.coxswain.api.etcd.KVGrpc;
 import io.coxswain.api.etcd.MaintenanceGrpc;
@@ -13,9 +15,6 @@ import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.Status;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -83,11 +82,7 @@ public final class CallGate implements ServerInterceptor {
     if (raw == null) {
       return Optional.of(UNKNOWN_VERSION);
     }
-    try {
-      return Optional.of(
-          StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(raw)).toString());
-    } catch (CharacterCodingException _) {
-      return Optional.empty();
-    }
+    ByteString text = UnsafeByteOperations.unsafeWrap(raw);
+    return text.isValidUtf8() ? Optional.of(text.toStringUtf8()) : Optional.empty();
   }
 }

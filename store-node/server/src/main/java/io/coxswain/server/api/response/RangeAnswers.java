@@ -38,21 +38,19 @@ public final class RangeAnswers {
   /// @param request already checked, and readable now
   public CompletableFuture<RangeResult> answer(RangeRequest request, ChunkedCall<?, ?> call) {
     RangeQuery query = RangeTranslation.query(request);
-    if (request.getRangeEnd().isEmpty() || isQuick(query)) {
+    if (request.getRangeEnd().isEmpty()) {
       return withinBudget(query, call);
+    }
+    if (!budget.small().isFull(call.origin().holder())) {
+      try {
+        return whole(query, QUICK, call);
+      } catch (KvReads.AnswerTooLarge _) {
+        // It takes turns with other long work.
+      }
     }
     return CompletableFuture.completedFuture(query)
         .thenComposeAsync(
             same -> withinBudget(same, call), loops.background(call.origin().holder()));
-  }
-
-  private boolean isQuick(RangeQuery query) {
-    try {
-      kv.cost(query, QUICK);
-      return true;
-    } catch (KvReads.AnswerTooLarge _) {
-      return false;
-    }
   }
 
   private CompletableFuture<RangeResult> withinBudget(RangeQuery query, ChunkedCall<?, ?> call) {
@@ -76,16 +74,22 @@ public final class RangeAnswers {
 
   private CompletableFuture<RangeResult> small(RangeQuery query, ChunkedCall<?, ?> call) {
     try {
-      RangeAnswer found = kv.range(query, SMALL);
-      RangeResponse response = RangeTranslation.response(found, headers.at(found.revision()));
-      int bytes = response.getSerializedSize();
-      if (bytes > AnswerBudget.TINY_BYTES_MAX) {
-        call.whenEnded(budget.small().takeNow(bytes, call)::release);
-      }
-      return CompletableFuture.completedFuture(new RangeResult.Whole(response));
+      return whole(query, SMALL, call);
     } catch (KvReads.AnswerTooLarge _) {
       return inPieces(query, call);
     }
+  }
+
+  /// @throws KvReads.AnswerTooLarge if the range costs more than `max`
+  private CompletableFuture<RangeResult> whole(
+      RangeQuery query, ReadCost max, ChunkedCall<?, ?> call) {
+    RangeAnswer found = kv.range(query, max);
+    RangeResponse response = RangeTranslation.response(found, headers.at(found.revision()));
+    int bytes = response.getSerializedSize();
+    if (bytes > AnswerBudget.TINY_BYTES_MAX) {
+      call.whenEnded(budget.small().takeNow(bytes, call)::release);
+    }
+    return CompletableFuture.completedFuture(new RangeResult.Whole(response));
   }
 
   private CompletableFuture<RangeResult> inPieces(RangeQuery query, ChunkedCall<?, ?> call) {

@@ -6,6 +6,7 @@ import static com.google.protobuf.CodedOutputStream.computeMessageSize;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedOutputStream;
+import com.google.protobuf.UnsafeByteOperations;
 import io.coxswain.api.etcd.RangeResponse;
 import io.coxswain.api.etcd.ResponseHeader;
 import io.coxswain.api.mvcc.KeyValue;
@@ -14,6 +15,8 @@ import io.coxswain.server.mvcc.RangeScan;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,6 +26,9 @@ import org.slf4j.LoggerFactory;
 final class RangePieces implements ChunkedCall.Pieces {
   /// A piece ends behind the key that reaches it.
   static final int PIECE_BYTES = 256 << 10;
+
+  /// Covers gRPC's prefix, the header's tag and length, `more` and `count`.
+  private static final int FRAMING_BYTES_MAX = 32;
 
   private static final Logger LOG = LoggerFactory.getLogger(RangePieces.class);
 
@@ -68,7 +74,13 @@ final class RangePieces implements ChunkedCall.Pieces {
   /// gRPC sends the headers a moment later, on the same loop: the first piece has to come behind them.
   @Override
   public void send(ChunkSink outlet, ChunkSink.Sent over) {
-    loop.execute(() -> sendNext(outlet, over));
+    loop.execute(() -> {
+      if (ended) {
+        over.done(false);
+      } else {
+        sendNext(outlet, over);
+      }
+    });
   }
 
   private void sendNext(ChunkSink outlet, ChunkSink.Sent over) {
@@ -139,7 +151,15 @@ final class RangePieces implements ChunkedCall.Pieces {
   }
 
   private ByteString nextPiece() {
-    ByteString.Output bytes = ByteString.newOutput(PIECE_BYTES);
+    List<KeyValue> keys = new ArrayList<>();
+    int length = 0;
+    while (keyValueBytesLeft > 0 && length < PIECE_BYTES) {
+      keys.add(next());
+      int size = computeMessageSize(RangeResponse.KVS_FIELD_NUMBER, keys.getLast());
+      length += size;
+      keyValueBytesLeft -= size;
+    }
+    byte[] bytes = new byte[length + header.getSerializedSize() + FRAMING_BYTES_MAX];
     CodedOutputStream out = CodedOutputStream.newInstance(bytes);
     try {
       if (!begun) {
@@ -148,21 +168,19 @@ final class RangePieces implements ChunkedCall.Pieces {
         out.writeRawBytes(ByteBuffer.allocate(Integer.BYTES).putInt(0, (int) messageBytes));
         out.writeMessage(RangeResponse.HEADER_FIELD_NUMBER, header);
       }
-      while (keyValueBytesLeft > 0 && out.getTotalBytesWritten() < PIECE_BYTES) {
-        int before = out.getTotalBytesWritten();
-        out.writeMessage(RangeResponse.KVS_FIELD_NUMBER, next());
-        keyValueBytesLeft -= out.getTotalBytesWritten() - before;
+      for (KeyValue each : keys) {
+        out.writeMessage(RangeResponse.KVS_FIELD_NUMBER, each);
       }
       if (keyValueBytesLeft == 0) {
         RangeScan.Summary known = scan.summary();
         out.writeBool(RangeResponse.MORE_FIELD_NUMBER, known.more());
         out.writeInt64(RangeResponse.COUNT_FIELD_NUMBER, known.count());
       }
-      out.flush();
+
     } catch (IOException impossible) {
       throw new UncheckedIOException("cannot write to an in-memory buffer", impossible);
     }
-    return bytes.toByteString();
+    return UnsafeByteOperations.unsafeWrap(bytes, 0, out.getTotalBytesWritten());
   }
 
   private KeyValue next() {

@@ -1,5 +1,6 @@
 package io.coxswain.server.api.watch;
 
+import com.google.common.collect.Iterables;
 import io.coxswain.api.etcd.WatchResponse;
 import io.coxswain.server.api.metrics.SampledCall;
 import io.coxswain.server.api.response.Headers;
@@ -59,7 +60,7 @@ public final class GrpcWatchOutlet implements WatchOutlet {
     if (call != null
         && call.canSendLarge()
         && notice instanceof Notice.Events events
-        && events.events().stream().anyMatch(SharedEvent::isLarge)) {
+        && Iterables.any(events.events(), SharedEvent::isLarge)) {
       sendLarge(events, call);
       return;
     }

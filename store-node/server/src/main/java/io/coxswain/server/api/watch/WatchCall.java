@@ -1,6 +1,7 @@
 package io.coxswain.server.api.watch;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.UnsafeByteOperations;
 import io.coxswain.api.etcd.WatchResponse;
@@ -16,6 +17,8 @@ import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.Status;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -212,12 +215,18 @@ public final class WatchCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
     for (SharedEvent event : events) {
       length += event.bytes().size();
     }
-    ByteBuffer head = ByteBuffer.allocate(PREFIX_BYTES + own.getSerializedSize());
-    head.put((byte) 0).putInt(length).put(own.toByteArray()); // 0: not compressed
-    List<ByteString> parts = new ArrayList<>();
-    parts.add(UnsafeByteOperations.unsafeWrap(head.array()));
-    events.forEach(event -> parts.add(event.bytes()));
-    return ByteString.copyFrom(parts);
+    byte[] head = new byte[PREFIX_BYTES + own.getSerializedSize()];
+    ByteBuffer.wrap(head).putInt(1, length); // The first byte says that it is not compressed.
+    try {
+      own.writeTo(CodedOutputStream.newInstance(head, PREFIX_BYTES, own.getSerializedSize()));
+    } catch (IOException impossible) {
+      throw new UncheckedIOException("cannot write to an in-memory buffer", impossible);
+    }
+    ByteString message = UnsafeByteOperations.unsafeWrap(head);
+    for (SharedEvent event : events) {
+      message = message.concat(event.bytes());
+    }
+    return message;
   }
 
   private void hasLeft() {
