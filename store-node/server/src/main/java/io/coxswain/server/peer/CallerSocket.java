@@ -6,6 +6,7 @@ import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
+import io.netty.channel.Channel;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
@@ -13,8 +14,8 @@ import java.util.Optional;
 
 /// Tells a stream that is being opened where it comes from.
 final class CallerSocket implements ServerInterceptor {
-  private static final Context.Key<Origin> ORIGIN =
-      Context.keyWithDefault("caller", new Origin(0, Optional.empty(), Optional.empty()));
+  private static final Origin NO_TCP = new Origin(0, Optional.empty(), Optional.empty());
+  private static final Context.Key<Origin> ORIGIN = Context.keyWithDefault("caller", NO_TCP);
 
   /// The other end of an accepted connection.
   ///
@@ -50,6 +51,13 @@ final class CallerSocket implements ServerInterceptor {
     private static boolean isOtherHost(InetAddress caller, InetAddress own) {
       return !caller.equals(own) && (!caller.isLoopbackAddress() || own.isLoopbackAddress());
     }
+  }
+
+  static Origin originOf(Channel accepted) {
+    return accepted.remoteAddress() instanceof InetSocketAddress remote
+            && accepted.localAddress() instanceof InetSocketAddress local
+        ? Origin.of(remote, local)
+        : NO_TCP;
   }
 
   /// Valid while a stream is being opened.

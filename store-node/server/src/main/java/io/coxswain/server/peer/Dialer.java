@@ -7,19 +7,26 @@ import io.coxswain.server.tls.TlsContexts;
 import io.coxswain.server.world.Endpoint;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
+import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFactory;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.ReflectiveChannelFactory;
 import io.netty.channel.unix.DomainSocketAddress;
+import io.netty.handler.ssl.SslHandler;
 import java.net.ConnectException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.Nullable;
 
 /// Makes channels to members. A channel is used for one connection and thrown away with it: so every dial
@@ -66,6 +73,43 @@ final class Dialer {
         .disableRetry()
         .disableServiceConfigLookUp()
         .build();
+  }
+
+  /// Whether [#connect] can secure a connection as this URL requires.
+  boolean canConnect(URI address) {
+    return !Endpoint.isTls(address) || tls.isPresent();
+  }
+
+  /// Opens a TCP connection without gRPC, with the same TLS as a channel to `address`.
+  ChannelFuture connect(
+      URI address, InetSocketAddress remote, EventLoopGroup group, ChannelHandler... handlers) {
+    return new Bootstrap()
+        .group(group)
+        .channel(Sockets.connecting(false))
+        .option(ChannelOption.SO_KEEPALIVE, true)
+        .option(
+            ChannelOption.CONNECT_TIMEOUT_MILLIS,
+            Math.toIntExact(settings.deadlines().connect().toMillis()))
+        .handler(
+            new ChannelInitializer<Channel>() {
+              @Override
+              protected void initChannel(Channel socket) {
+                if (Endpoint.isTls(address)) {
+                  socket.pipeline().addLast(tlsHandler(socket, endpoint(address)));
+                }
+                socket.pipeline().addLast(handlers);
+              }
+            })
+        .connect(remote);
+  }
+
+  private SslHandler tlsHandler(Channel socket, Endpoint member) {
+    SslHandler handler =
+        tls.orElseThrow().calling().newHandler(socket.alloc(), member.host(), member.port());
+    SSLParameters parameters = handler.engine().getSSLParameters();
+    parameters.setEndpointIdentificationAlgorithm("HTTPS");
+    handler.engine().setSSLParameters(parameters);
+    return handler;
   }
 
   /// The certificate behind a unix socket has to name the host of its URL, or `localhost` if that has only a path.

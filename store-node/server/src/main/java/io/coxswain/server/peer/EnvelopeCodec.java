@@ -29,7 +29,7 @@ final class EnvelopeCodec {
       Envelope.CRC32C_FIELD_NUMBER << 3 | WireFormat.WIRETYPE_FIXED32;
 
   /// Replaces an envelope with a wrong checksum. No intact envelope equals it, because the checksum of no bytes is 0.
-  private static final Envelope DAMAGED = Envelope.newBuilder().setCrc32C(1).build();
+  static final Envelope DAMAGED = Envelope.newBuilder().setCrc32C(1).build();
 
   static final MethodDescriptor<Envelope, Envelope> CONTROL =
       checksummed(PeerGrpc.getControlMethod());

@@ -9,7 +9,6 @@ import io.coxswain.server.wire.UnreadableEntry;
 import io.coxswain.server.world.Clock;
 import io.coxswain.server.world.Network.Purpose;
 import io.grpc.Status;
-import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.Map;
 import java.util.Optional;
@@ -23,9 +22,9 @@ final class IncomingStream implements StreamObserver<Envelope> {
   private final PeerHandler handler;
   private final Clock clock;
   private final LinkObserver witness;
-  private final ServerCallStreamObserver<Envelope> replies;
+  private final Replies replies;
   private final RateLimitedLog log;
-  private final CallerSocket.Origin origin = CallerSocket.current();
+  private final CallerSocket.Origin origin;
   private Route route = Route.getDefaultInstance();
   private long peer = MemberId.NONE;
   private boolean ended;
@@ -33,13 +32,23 @@ final class IncomingStream implements StreamObserver<Envelope> {
   /// Once a checksum has come, a missing one is damage too.
   private boolean sealed;
 
+  /// The way back to the caller.
+  interface Replies {
+    boolean isReady();
+
+    void send(Envelope envelope);
+
+    void end(Status why);
+  }
+
   IncomingStream(
       Purpose purpose,
+      CallerSocket.Origin origin,
       PeerService service,
       PeerIdentity self,
       PeerHandler handler,
       PeerTransport.World world,
-      ServerCallStreamObserver<Envelope> replies,
+      Replies replies,
       RateLimitedLog log) {
     this.purpose = purpose;
     this.service = service;
@@ -49,7 +58,7 @@ final class IncomingStream implements StreamObserver<Envelope> {
     this.witness = world.witness();
     this.replies = replies;
     this.log = log;
-    replies.setOnCancelHandler(this::end);
+    this.origin = origin;
   }
 
   @Override
@@ -100,7 +109,7 @@ final class IncomingStream implements StreamObserver<Envelope> {
     });
     // An echo that can't leave now would measure the queue: the next probe will do.
     if (replies.isReady()) {
-      replies.onNext(
+      replies.send(
           Envelope.newBuilder()
               .setProbe(
                   Probe.newBuilder()
@@ -119,7 +128,7 @@ final class IncomingStream implements StreamObserver<Envelope> {
     }
     route = first.getRoute();
     peer = route.getFromId();
-    replies.onNext(
+    replies.send(
         Envelope.newBuilder()
             .setRoute(
                 self.routeTo(peer).toBuilder()
@@ -133,14 +142,14 @@ final class IncomingStream implements StreamObserver<Envelope> {
     return true;
   }
 
-  private void end() {
+  void end() {
     ended = true;
     service.callers().ended(peer, this);
   }
 
   private void turnAway(Status why) {
     end();
-    replies.onError(why.asException());
+    replies.end(why);
   }
 
   private void take(Envelope envelope) {
@@ -153,10 +162,13 @@ final class IncomingStream implements StreamObserver<Envelope> {
       }
       handler.onMessage(purpose, message);
     } catch (UnreadableEntry nonsense) {
-      witness.unreadable(peer);
-      log.warn(
-          "dropped a peer message", peer, Map.of("reason", String.valueOf(nonsense.getMessage())));
+      dropped(nonsense);
     }
+  }
+
+  void dropped(Throwable why) {
+    witness.unreadable(peer);
+    log.warn("dropped a peer message", peer, Map.of("reason", String.valueOf(why.getMessage())));
   }
 
   @Override
@@ -168,7 +180,7 @@ final class IncomingStream implements StreamObserver<Envelope> {
   public void onCompleted() {
     if (!ended) {
       end();
-      replies.onCompleted();
+      replies.end(Status.OK);
     }
   }
 }

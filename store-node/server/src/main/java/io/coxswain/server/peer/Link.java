@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 /// After a break it dials at once: if the port then refuses, or another incarnation answers, the process is
 /// known to be gone after one round trip instead of a timeout. After that the pauses grow.
 /// While it is down, [DialBack] also tries the address from which the other member has connected.
+/// Every dial uses gRPC. While the link is up, [FrameUpgrade] may replace the connection.
 final class Link {
 
   private final long peer;
@@ -41,6 +42,7 @@ final class Link {
   private final LinkMeter meter;
   private final AtomicBoolean drainAsked = new AtomicBoolean();
   private final DialBack dialBack;
+  private final FrameUpgrade upgrade;
   private volatile boolean up;
   private volatile Optional<InetAddress> pinnedTo = Optional.empty();
 
@@ -83,6 +85,7 @@ final class Link {
         new RedialDelay(
             context.settings().redialMin(), context.settings().redialMax(), context.randomness());
     this.dialBack = new DialBack(loop, this::callerAddress, this::dialCaller);
+    this.upgrade = new FrameUpgrade(peer, context);
   }
 
   /// The IP address at which the link is up, if [DialBack] found it. It stands for the host of the member's first URL.
@@ -191,6 +194,7 @@ final class Link {
 
   /// Nothing that was handed over is lost on the way from one address to another.
   private void dialSuccessor() {
+    upgrade.abandon();
     LinkConnection before = successor;
     if (before != null) {
       before.close();
@@ -216,9 +220,22 @@ final class Link {
       return;
     }
     successor = null;
+    replace(before, next, route);
+  }
+
+  private void upgradeTo(LinkConnection next, Route route) {
+    if (connection != null && isPeer(route) && route.getBootId() == bootId) {
+      upgrade.succeeded();
+      replace(connection, next, route);
+    } else {
+      upgrade.failed(Status.UNAVAILABLE.withDescription("another process responds at its address"));
+    }
+  }
+
+  private void replace(LinkConnection before, LinkConnection next, Route route) {
     connection = next;
-    next.greeted(route, now);
-    pinnedTo = Optional.empty();
+    next.greeted(route, context.clock().nanoTime());
+    pinnedTo = next.pinnedTo();
     retire(before);
     drain();
   }
@@ -239,13 +256,14 @@ final class Link {
     while (current.isReady()) {
       Message message = waiting.poll();
       if (message == null) {
-        return;
+        break;
       }
       send(
           current,
           MessageEncoder.encode(message),
           current.carriesProbe(context.clock().nanoTime()));
     }
+    current.flush();
   }
 
   private void send(LinkConnection over, Envelope.Builder envelope, boolean probe) {
@@ -274,6 +292,10 @@ final class Link {
       broken(current, Status.UNAVAILABLE.withDescription("it does not respond"));
     } else if (up && current.wantsProbe(now) && current.isReady()) {
       send(current, Envelope.newBuilder(), true);
+      current.flush();
+    }
+    if (up && successor == null) {
+      upgrade.tick(current, now);
     }
   }
 
@@ -292,6 +314,8 @@ final class Link {
         takeOver(from, envelope.getRoute());
       } else if (dialBack.owns(from)) {
         adopt(from, envelope.getRoute());
+      } else if (upgrade.owns(from)) {
+        upgradeTo(from, envelope.getRoute());
       } else if (from == connection) {
         take(from, envelope);
       }
@@ -326,6 +350,8 @@ final class Link {
         var _ = loop.schedule(this::dialSuccessor, backoff.failed(), TimeUnit.NANOSECONDS);
       } else if (dialBack.owns(from)) {
         dialBack.abandon();
+      } else if (upgrade.owns(from)) {
+        upgrade.failed(status);
       } else {
         broken(from, status);
       }
@@ -401,6 +427,7 @@ final class Link {
   }
 
   private void goDown() {
+    upgrade.abandon();
     if (up) {
       up = false;
       pinnedTo = Optional.empty();

@@ -5,13 +5,9 @@ import io.coxswain.api.peer.Probe;
 import io.coxswain.api.peer.Route;
 import io.coxswain.server.platform.TcpInfo;
 import io.coxswain.server.timing.Deadlines;
+import io.coxswain.server.version.FeatureLevel;
 import io.coxswain.server.world.Network.Purpose;
-import io.grpc.CallOptions;
-import io.grpc.ManagedChannel;
 import io.grpc.Status;
-import io.grpc.stub.ClientCallStreamObserver;
-import io.grpc.stub.ClientCalls;
-import io.grpc.stub.ClientResponseObserver;
 import io.netty.channel.Channel;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -19,11 +15,10 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
-/// One TCP connection with one stream on it, from dial to end. Used on its link's event loop; what gRPC
-/// calls is handed on to the link, which sorts out what comes late.
-final class LinkConnection implements ClientResponseObserver<Envelope, Envelope> {
+/// One TCP connection with one stream on it, from dial to end. Used on its link's event loop; what the stream
+/// reports is handed on to the link, which sorts out what comes late.
+final class LinkConnection implements OutgoingStream.Listener {
 
   /// Each round of linearizable reads is a heartbeat, and an echo for each would double their messages. Tuned heartbeats are at least twice as far apart.
   private static final long PROBE_SPACING_NANOS = 10_000_000;
@@ -33,18 +28,16 @@ final class LinkConnection implements ClientResponseObserver<Envelope, Envelope>
   private final Purpose purpose;
   private final URI address;
   private final Optional<InetAddress> pinnedTo;
-  private final ManagedChannel channel;
+  private final OutgoingStream stream;
   private final long dialledAtNanos;
 
   /// When the probes were sent that aren't answered yet, oldest first.
   private final ArrayDeque<Long> unanswered = new ArrayDeque<>();
 
-  private @Nullable ClientCallStreamObserver<Envelope> stream;
   private long lastSentNanos;
   private long lastProbeNanos;
   private long lastHeardNanos;
   private boolean heard;
-  private volatile @Nullable Channel socket;
 
   /// How long the last answer took.
   private long roundTripNanos;
@@ -63,15 +56,28 @@ final class LinkConnection implements ClientResponseObserver<Envelope, Envelope>
       Purpose purpose,
       URI address,
       Optional<InetAddress> pinnedTo) {
+    this(
+        link,
+        context,
+        purpose,
+        address,
+        pinnedTo,
+        new GrpcStream(context, purpose, address, pinnedTo));
+  }
+
+  private LinkConnection(
+      Link link,
+      LinkContext context,
+      Purpose purpose,
+      URI address,
+      Optional<InetAddress> pinnedTo,
+      OutgoingStream stream) {
     this.link = link;
     this.context = context;
     this.purpose = purpose;
     this.address = address;
     this.pinnedTo = pinnedTo;
-    this.channel =
-        context
-            .dialer()
-            .channel(address, () -> pinnedTo, context.group(purpose), made -> socket = made);
+    this.stream = stream;
     this.dialledAtNanos = context.clock().nanoTime();
     this.losses = new LossCounter(dialledAtNanos);
     this.lastHeardNanos = dialledAtNanos;
@@ -88,20 +94,38 @@ final class LinkConnection implements ClientResponseObserver<Envelope, Envelope>
   }
 
   void open(Route route) {
-    var method =
-        switch (purpose) {
-          case CONTROL -> EnvelopeCodec.CONTROL;
-          case APPEND -> EnvelopeCodec.APPEND;
-        };
-    ClientCalls.asyncBidiStreamingCall(channel.newCall(method, CallOptions.DEFAULT), this)
-        .onNext(Envelope.newBuilder().setRoute(route).build());
+    stream.open(Envelope.newBuilder().setRoute(route).build(), this);
+  }
+
+  /// A connection with plain frames to the same socket address, if one may replace this one. A proxy may understand only HTTP/2.
+  Optional<LinkConnection> withFrames() {
+    Channel dialled = stream.socket();
+    boolean allowed =
+        stream instanceof GrpcStream
+            && direct
+            && !context.handler().featureLevel().isBelow(FeatureLevel.TWO)
+            && context.dialer().canConnect(address);
+    return allowed && dialled != null && dialled.remoteAddress() instanceof InetSocketAddress remote
+        ? Optional.of(
+            new LinkConnection(
+                link,
+                context,
+                purpose,
+                address,
+                pinnedTo,
+                new FrameStream(context, purpose, address, remote)))
+        : Optional.empty();
+  }
+
+  void flush() {
+    stream.flush();
   }
 
   boolean isReady() {
-    return stream != null && stream.isReady();
+    return stream.isReady();
   }
 
-  /// Sends an envelope, with a probe in it if wanted; answers its length.
+  /// Writes an envelope, with a probe in it if wanted; answers its length.
   ///
   /// @param settling whether this member is starting or catching up
   int send(Envelope.Builder envelope, boolean probe, boolean settling, long nowNanos) {
@@ -116,9 +140,7 @@ final class LinkConnection implements ClientResponseObserver<Envelope, Envelope>
     }
     lastSentNanos = nowNanos;
     Envelope complete = envelope.build();
-    if (stream != null) {
-      stream.onNext(complete);
-    }
+    stream.write(complete);
     return complete.getSerializedSize() + EnvelopeCodec.CHECKSUM_BYTES;
   }
 
@@ -137,7 +159,7 @@ final class LinkConnection implements ClientResponseObserver<Envelope, Envelope>
   /// Tells the meter what the kernel knows of this connection (TCP_INFO). Retransmissions into a path that is cut are no loss that a timing could cover.
   void inspect(LinkMeter meter, long nowNanos) {
     TcpInfo before = inspected;
-    inspected = TcpInfo.of(socket).orElse(before);
+    inspected = TcpInfo.of(stream.socket()).orElse(before);
     if (before.backsOff() || inspected.backsOff()) {
       losses.skip(inspected);
       return;
@@ -148,7 +170,7 @@ final class LinkConnection implements ClientResponseObserver<Envelope, Envelope>
 
   /// Reports the kernel's round trip at once, before further acknowledgements smooth away the delay of a late echo.
   void inspectLateEcho(LinkMeter meter, long nowNanos) {
-    TcpInfo.of(socket).ifPresent(info -> meter.inspected(nowNanos, info, direct));
+    TcpInfo.of(stream.socket()).ifPresent(info -> meter.inspected(nowNanos, info, direct));
   }
 
   /// Whether a message that leaves now is to measure the link.
@@ -166,7 +188,7 @@ final class LinkConnection implements ClientResponseObserver<Envelope, Envelope>
 
   /// The other side has said who it is.
   void greeted(Route route, long nowNanos) {
-    Channel dialled = socket;
+    Channel dialled = stream.socket();
     direct =
         dialled != null
             && dialled.localAddress() instanceof InetSocketAddress own
@@ -178,7 +200,7 @@ final class LinkConnection implements ClientResponseObserver<Envelope, Envelope>
 
   /// This end's IP address, if a proxy hides it from the other side.
   Optional<InetAddress> hiddenAddress() {
-    Channel dialled = socket;
+    Channel dialled = stream.socket();
     return !direct && dialled != null && dialled.localAddress() instanceof InetSocketAddress own
         ? Optional.of(own.getAddress())
         : Optional.empty();
@@ -187,7 +209,7 @@ final class LinkConnection implements ClientResponseObserver<Envelope, Envelope>
   /// For how long the other side owes something: its first word, an answer, or room for what waits. The time that its distance takes does not count.
   long silentNanos(long nowNanos, boolean nothingWaits) {
     if (!heard) {
-      Channel dialled = socket;
+      Channel dialled = stream.socket();
       Duration allowed =
           dialled != null && dialled.isActive()
               ? Deadlines.FIRST_RESPONSE
@@ -202,28 +224,21 @@ final class LinkConnection implements ClientResponseObserver<Envelope, Envelope>
 
   /// Ends the connection when the other side has taken what was sent.
   void finish() {
-    if (stream != null) {
-      stream.onCompleted();
-    }
-    channel.shutdown();
+    stream.finish();
   }
 
-  /// Ends the connection at once; what gRPC has not written yet is lost.
+  /// Ends the connection at once; what was not written yet is lost.
   void close() {
-    if (stream != null) {
-      stream.cancel("the peer connection was closed", null);
-    }
-    channel.shutdownNow();
+    stream.close();
   }
 
   @Override
-  public void beforeStart(ClientCallStreamObserver<Envelope> requests) {
-    stream = requests;
-    requests.setOnReadyHandler(() -> link.onReady(this));
+  public void onReady() {
+    link.onReady(this);
   }
 
   @Override
-  public void onNext(Envelope envelope) {
+  public void onEnvelope(Envelope envelope) {
     if (!EnvelopeCodec.isDamaged(envelope)) {
       link.onEnvelope(this, envelope);
     } else {
@@ -232,12 +247,7 @@ final class LinkConnection implements ClientResponseObserver<Envelope, Envelope>
   }
 
   @Override
-  public void onError(Throwable failure) {
-    link.onEnd(this, Status.fromThrowable(failure));
-  }
-
-  @Override
-  public void onCompleted() {
-    link.onEnd(this, Status.UNAVAILABLE.withDescription("the peer closed the stream"));
+  public void onEnd(Status status) {
+    link.onEnd(this, status);
   }
 }

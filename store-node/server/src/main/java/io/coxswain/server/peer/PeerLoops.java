@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 /// The event loops of the transport. What is dialled for heartbeats and votes has a loop of its own, appends
 /// another, questions and snapshots a third. What purpose an accepted connection has is known only when it
 /// speaks, so accepted ones are spread over as many loops as five members make connections; a loop without
-/// connections costs no thread.
+/// connections costs no thread. A connection with plain frames then moves to the loop of its purpose.
 final class PeerLoops implements AutoCloseable {
   /// Four peers with control, appends, questions, and now and then a snapshot.
   private static final int ACCEPTED_LOOPS = 16;

@@ -179,8 +179,37 @@ final class PeerService extends PeerGrpc.PeerImplBase {
   }
 
   private IncomingStream incoming(Purpose purpose, StreamObserver<Envelope> replies) {
-    return new IncomingStream(
-        purpose, this, self, handler, world, (ServerCallStreamObserver<Envelope>) replies, log);
+    var call = (ServerCallStreamObserver<Envelope>) replies;
+    IncomingStream stream = incoming(purpose, CallerSocket.current(), new GrpcReplies(call));
+    call.setOnCancelHandler(stream::end);
+    return stream;
+  }
+
+  IncomingStream incoming(
+      Purpose purpose, CallerSocket.Origin origin, IncomingStream.Replies replies) {
+    return new IncomingStream(purpose, origin, this, self, handler, world, replies, log);
+  }
+
+  private record GrpcReplies(ServerCallStreamObserver<Envelope> call)
+      implements IncomingStream.Replies {
+    @Override
+    public boolean isReady() {
+      return call.isReady();
+    }
+
+    @Override
+    public void send(Envelope envelope) {
+      call.onNext(envelope);
+    }
+
+    @Override
+    public void end(Status why) {
+      if (why.isOk()) {
+        call.onCompleted();
+      } else {
+        call.onError(why.asException());
+      }
+    }
   }
 
   private static <T> void answer(CompletableFuture<T> future, StreamObserver<T> reply) {

@@ -135,7 +135,9 @@ public final class PeerTransport implements MemberNetwork {
   public SocketAddress listen(SocketAddress address, PortSecurity security) throws IOException {
     Server server =
         NettyServerBuilder.forAddress(
-                address, GrpcConnection.negotiatedBy(grpc -> security.before(grpc.grpcHandler())))
+                address,
+                GrpcConnection.negotiatedBy(grpc ->
+                    security.before(new FrameDetector(grpc, context, service, readBarrier))))
             .channelType(Sockets.listening(address))
             .withChildOption(ChannelOption.SO_KEEPALIVE, Sockets.keepAlive(address))
             .bossEventLoopGroup(loops.bulk())

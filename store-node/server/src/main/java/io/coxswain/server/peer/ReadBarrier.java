@@ -25,6 +25,11 @@ final class ReadBarrier extends ServerTransportFilter {
     return attributes;
   }
 
+  /// Adds a loop to which an accepted connection moves.
+  void include(EventExecutor loop) {
+    loops.add(loop);
+  }
+
   /// Runs `done` once, on the last loop that has read, or here if nobody has ever called.
   void afterReads(Runnable done) {
     List<EventExecutor> all = List.copyOf(loops);

@@ -1,7 +1,7 @@
 /// **The peer transport.**
 ///
 /// Carries Raft messages, unary calls and snapshots between members over `coxswain.peer.v1`, keeps a separate connection for each purpose, and
-/// measures round-trip times.
+/// measures round-trip times. A direct connection for Raft messages switches from gRPC to plain frames (`FrameUpgrade`).
 ///
 /// - Sending never blocks. A message that cannot be sent is dropped and reported.
 /// - A heartbeat or a vote never waits behind an append, a unary call or a snapshot: it has its own connection, and its own event loop at both ends.

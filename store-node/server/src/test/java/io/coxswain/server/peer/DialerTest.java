@@ -1,5 +1,6 @@
 package io.coxswain.server.peer;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coxswain.api.peer.ForwardRequest;
@@ -17,6 +18,9 @@ import io.grpc.ManagedChannel;
 import io.grpc.Server;
 import io.grpc.Status;
 import io.grpc.netty.NettyServerBuilder;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -25,6 +29,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -44,6 +49,20 @@ class DialerTest {
   /// A server without services, whose certificate is for 127.0.0.1.
   @BeforeEach
   void listen() throws IOException {
+    TlsContexts contexts = contexts(directory);
+    dialer =
+        new Dialer(
+            PeerSettings.of(MESSAGE_BYTES_MAX, 0, new Deadlines(Duration.ofSeconds(1))),
+            Optional.of(contexts));
+    server =
+        NettyServerBuilder.forAddress(new InetSocketAddress("0.0.0.0", 0))
+            .sslContext(contexts.accepting("127.0.0.1"))
+            .build()
+            .start();
+  }
+
+  /// Mutual TLS with a certificate for 127.0.0.1.
+  static TlsContexts contexts(Path directory) throws IOException {
     TestAuthority authority = new TestAuthority(directory, "ca");
     authority.issue("own", "EC", "m1");
     TlsSettings settings =
@@ -57,22 +76,12 @@ class DialerTest {
             List.of(),
             "",
             new TlsSettings.Protocols(List.of("TLSv1.3"), List.of(), List.of()));
-    TlsContexts contexts =
-        new TlsContexts(
-            TlsSide.PEERS,
-            settings,
-            new SystemFiles(),
-            new SystemClock(),
-            new PlaintextCallers(new SystemClock()));
-    dialer =
-        new Dialer(
-            PeerSettings.of(MESSAGE_BYTES_MAX, 0, new Deadlines(Duration.ofSeconds(1))),
-            Optional.of(contexts));
-    server =
-        NettyServerBuilder.forAddress(new InetSocketAddress("0.0.0.0", 0))
-            .sslContext(contexts.accepting("127.0.0.1"))
-            .build()
-            .start();
+    return new TlsContexts(
+        TlsSide.PEERS,
+        settings,
+        new SystemFiles(),
+        new SystemClock(),
+        new PlaintextCallers(new SystemClock()));
   }
 
   @AfterEach
@@ -93,6 +102,27 @@ class DialerTest {
   void aPinnedAddressDoesNotChangeWhichHostIsVerified(
       String host, String pinned, Status.Code answer) {
     requireAnswer(host, Optional.of(InetAddress.ofLiteral(pinned)), answer);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"127.0.0.1, true", "127.0.0.2, false", "other.invalid, false"})
+  void aConnectionWithoutGrpcVerifiesTheHostOfTheUrlToo(String host, boolean accepted)
+      throws Exception {
+    CompletableFuture<Boolean> handshake = new CompletableFuture<>();
+    var _ =
+        dialer.connect(
+            URI.create("https://%s:%d".formatted(host, server.getPort())),
+            new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), server.getPort()),
+            loops.bulk(),
+            new ChannelInboundHandlerAdapter() {
+              @Override
+              public void userEventTriggered(ChannelHandlerContext context, Object event) {
+                if (event instanceof SslHandshakeCompletionEvent end) {
+                  handshake.complete(end.isSuccess());
+                }
+              }
+            });
+    assertThat(handshake.get(30, TimeUnit.SECONDS)).isEqualTo(accepted);
   }
 
   private void requireAnswer(String host, Optional<InetAddress> pinned, Status.Code answer) {

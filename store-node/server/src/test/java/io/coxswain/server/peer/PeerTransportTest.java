@@ -356,7 +356,7 @@ class PeerTransportTest {
     from.awaitFigures(to.id, LinkFigures::connected);
   }
 
-  private static Message append(long index, int bytes) {
+  static Message append(long index, int bytes) {
     Payload payload = new Payload.Command(Bytes.wrap(new byte[bytes]));
     return new Message.Append(
         1, 2, 1, index - 1, 1, List.of(new Entry(1, index, payload)), index - 1);

@@ -14,6 +14,7 @@ import io.coxswain.server.platform.SystemClock;
 import io.coxswain.server.platform.SystemRandomness;
 import io.coxswain.server.timing.Deadlines;
 import io.coxswain.server.tls.PortSecurity;
+import io.coxswain.server.tls.TlsContexts;
 import io.coxswain.server.version.FeatureLevel;
 import io.coxswain.server.world.Network.Purpose;
 import java.io.IOException;
@@ -74,7 +75,12 @@ final class PeerUnderTest implements PeerHandler, AutoCloseable {
   final RecordingObserver witness = new RecordingObserver();
   private final ThreadLanes lanes;
   private final BlockingQueue<Happening> happened = new LinkedBlockingQueue<>();
+  private final Optional<TlsContexts> tls;
   private int port;
+
+  /// The thread that delivered the last message.
+  volatile String deliveredOn = "";
+
   volatile FeatureLevel level = FeatureLevel.LOWEST;
   volatile long applied;
   volatile AppliedProgress remembered = AppliedProgress.getDefaultInstance();
@@ -89,6 +95,18 @@ final class PeerUnderTest implements PeerHandler, AutoCloseable {
   /// @param snapshotBytesPerSecond 0 = no limit
   PeerUnderTest(Path directory, long cluster, long id, long boot, long snapshotBytesPerSecond)
       throws IOException {
+    this(directory, cluster, id, boot, snapshotBytesPerSecond, Optional.empty());
+  }
+
+  PeerUnderTest(
+      Path directory,
+      long cluster,
+      long id,
+      long boot,
+      long snapshotBytesPerSecond,
+      Optional<TlsContexts> tls)
+      throws IOException {
+    this.tls = tls;
     this.id = id;
     SystemClock clock = new SystemClock();
     Path root = directory.resolve(id + "-" + boot);
@@ -100,7 +118,7 @@ final class PeerUnderTest implements PeerHandler, AutoCloseable {
             new PeerIdentity(cluster, id, boot),
             impatient(snapshotBytesPerSecond),
             new PeerTransport.World(
-                clock, new SystemRandomness(), disk, "incoming", lanes, witness, Optional.empty()),
+                clock, new SystemRandomness(), disk, "incoming", lanes, witness, tls),
             this);
   }
 
@@ -113,7 +131,8 @@ final class PeerUnderTest implements PeerHandler, AutoCloseable {
   }
 
   PeerUnderTest listen(InetAddress host, int wanted) throws IOException {
-    SocketAddress bound = transport.listen(new InetSocketAddress(host, wanted), PortSecurity.NONE);
+    SocketAddress bound =
+        transport.listen(new InetSocketAddress(host, wanted), new PortSecurity(tls, tls.isEmpty()));
     port = ((InetSocketAddress) bound).getPort();
     return this;
   }
@@ -123,7 +142,7 @@ final class PeerUnderTest implements PeerHandler, AutoCloseable {
   }
 
   URI address() {
-    return URI.create("http://127.0.0.1:" + port);
+    return URI.create((tls.isEmpty() ? "http" : "https") + "://127.0.0.1:" + port);
   }
 
   void connectTo(PeerUnderTest other) {
@@ -175,6 +194,7 @@ final class PeerUnderTest implements PeerHandler, AutoCloseable {
 
   @Override
   public void onMessage(Purpose purpose, Message message) {
+    deliveredOn = Thread.currentThread().getName();
     happened.add(new Happening.Came(purpose, message));
   }
 
