@@ -5,15 +5,15 @@ package io.coxswain.raft;
 /// It waits only while most commits are soon followed by a proposal. With sparse writes, waiting would delay watchers and save no message.
 final class CommitDelay {
   /// Followers are promised 2 ms, and a timer fires a little late.
-  static final long NANOS = 1_800_000;
+  private static final long WAIT_NANOS = 1_800_000;
 
   private static final int SCORE_TO_WAIT = 4;
   private static final int SCORE_MAX = 8;
 
-  /// Rises when a proposal follows a commit within [#NANOS], and falls when it comes later.
+  /// Rises when a proposal follows a commit within [#WAIT_NANOS], and falls when it comes later.
   private int score;
 
-  /// [#NANOS] after the first commit since the last proposal.
+  /// [#WAIT_NANOS] after the first commit since the last proposal.
   private long proposalExpectedNanos = Deadline.NEVER;
 
   private long deadlineNanos = Deadline.NEVER;
@@ -27,9 +27,9 @@ final class CommitDelay {
   }
 
   void committed(long nowNanos) {
-    proposalExpectedNanos = Deadline.earlier(proposalExpectedNanos, nowNanos + NANOS);
+    proposalExpectedNanos = Deadline.earlier(proposalExpectedNanos, nowNanos + WAIT_NANOS);
     if (score >= SCORE_TO_WAIT) {
-      deadlineNanos = Deadline.earlier(deadlineNanos, nowNanos + NANOS);
+      deadlineNanos = Deadline.earlier(deadlineNanos, nowNanos + WAIT_NANOS);
     }
   }
 
