@@ -13,6 +13,7 @@ import io.coxswain.raft.Message;
 import io.coxswain.server.lane.Lane;
 import io.coxswain.server.lane.Mailbox;
 import io.coxswain.server.timing.Deadlines;
+import io.coxswain.server.version.FeatureLevel;
 import io.coxswain.server.world.Clock;
 import io.coxswain.server.world.Disk;
 import io.grpc.ManagedChannel;
@@ -185,7 +186,11 @@ final class SnapshotSender implements Lane<SnapshotSender.Event> {
 
     void begin() throws IOException {
       files = new DepartingSnapshot(disk, job.directory);
-      requestRetained("");
+      if (self.level().get().isBelow(FeatureLevel.TWO)) {
+        sendHead();
+      } else {
+        requestRetained("");
+      }
     }
 
     private void requestRetained(String after) {
@@ -203,8 +208,6 @@ final class SnapshotSender implements Lane<SnapshotSender.Event> {
               .whenComplete((page, failure) -> {
                 if (failure == null) {
                   own.offerUrgent(new Event.Retained(this, page.getFilesList()));
-                } else if (Status.fromThrowable(failure).getCode() == Status.Code.UNIMPLEMENTED) {
-                  own.offerUrgent(new Event.Retained(this, List.of()));
                 } else {
                   onError(failure);
                 }

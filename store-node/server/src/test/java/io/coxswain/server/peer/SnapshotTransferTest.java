@@ -59,6 +59,7 @@ class SnapshotTransferTest {
   @BeforeEach
   void open() throws Exception {
     sender = new PeerUnderTest(directory, CLUSTER, 1, 11);
+    sender.level = FeatureLevel.TWO;
     receiver = new PeerUnderTest(directory, CLUSTER, 2, 22).listen();
     sender.connectTo(receiver);
   }
@@ -217,6 +218,7 @@ class SnapshotTransferTest {
   /// A released member has no `RetainedFiles`. The relay hides it, so the receiver also sees what a released sender sends.
   @Test
   void withAReleasedMemberATransferStartsFromTheBeginning() throws Exception {
+    sender.level = FeatureLevel.ONE;
     interruptATransfer();
     ManagedChannel onward =
         NettyChannelBuilder.forAddress("127.0.0.1", receiver.port()).usePlaintext().build();
