@@ -4,7 +4,9 @@
 #  1. RocksDB's jar carries 15 native libraries (92 MB), and like Netty and BoringSSL it unpacks one into the temporary
 #     directory at every start: keep the ones for this processor beside the jars, where the JVM loads them in
 #     place. Those of the other (amd64 or arm64) are left in target/native, for its image.
-#  2. Record an AOT cache (train-aot.sh), unless $2 is false.
+#  2. Remove the signatures of Bouncy Castle's jars. An AOT cache cannot hold signed classes, and every start with TLS would
+#     verify them. Only a JCE provider needs a signature, and the member installs none.
+#  3. Record an AOT cache (train-aot.sh), unless $2 is false.
 set -eu
 dist=$1
 lib=$dist/lib
@@ -42,6 +44,7 @@ case $(uname -s) in
   Linux)
     rm -rf "$native" && mkdir -p "$native/amd64" "$native/arm64" "$lib/native"
     shrink_rocksdb
+    "$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 -Duser.timezone=UTC "$(dirname "$0")/Unsign.java" "$lib"/bc*-jdk18on-*.jar
     unpack_netty linux-x86_64 amd64
     unpack_netty linux-aarch_64 arm64
     mv "$native/$architecture"/*.so "$lib/native/"
