@@ -3,7 +3,9 @@
 ///
 /// | package | job | uses |
 /// |---|---|---|
-/// | `node` | `main`, wiring, ports, life cycle | discovery tuning monitor forward consensus bootstrap backup state gateway api api.backend admin apply validation lease auth membership peer contract watch pacing timing wal mvcc tenant bbolt rocks version disk tls lane platform config memory metrics fault world |
+/// | `node` | `main`, wiring, ports, life cycle | warmup discovery tuning monitor forward consensus bootstrap backup state gateway api api.backend admin apply validation lease auth membership peer contract watch pacing timing wal mvcc tenant bbolt rocks version disk tls lane platform config memory metrics fault world |
+/// | `training` | the heavy load under which the AOT cache is recorded | warmup |
+/// | `warmup` | the JIT warm-up on a scratch cluster | timing platform config memory world |
 /// | `launch` | the launcher for images without a shell | memory |
 /// | `discovery` | etcd's v3 discovery | membership config world |
 /// | `tuning` | timeout tuning, diagnosis and leader placement | forward consensus peer contract timing lane metrics world |
@@ -48,7 +50,7 @@
 /// | `rocks` | `StateStore` on RocksDB | platform fault world |
 /// | `version` | feature levels and data formats | disk fault world |
 /// | `disk` | the data directory | world |
-/// | `tls` | TLS contexts and checks of client and peer certificates | grpc config world |
+/// | `tls` | TLS contexts and checks of client and peer certificates | grpc platform config world |
 /// | `grpc` | access to gRPC's internal classes |  |
 /// | `lane` | sequential actors with bounded mailboxes | world |
 /// | `platform` | the production implementation of `world` | fault world |
@@ -58,7 +60,6 @@
 /// | `fault` | fatal errors and their codes |  |
 /// | `wire` | Raft records in etcd's encoding |  |
 /// | `world` | interfaces to the clock, randomness, network, disk and state store |  |
-/// | `training` | the load under which the AOT cache is recorded |  |
 ///
 /// Start reading at: `node`.
 @NullMarked

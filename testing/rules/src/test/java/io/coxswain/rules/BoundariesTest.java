@@ -211,13 +211,16 @@ class BoundariesTest {
 
   /// Who may: the world's own rooms, and what runs before there is a member or is not simulated.
   private static DescribedPredicate<JavaClass> areNoDoors() {
-    Set<String> rooms = Set.of("io.coxswain.server.platform", "io.coxswain.server.rocks");
+    Set<String> rooms =
+        Set.of(
+            "io.coxswain.server.platform", "io.coxswain.server.rocks", "io.coxswain.server.warmup");
     Set<String> classes =
         Set.of(
             "io.coxswain.server.lane.LaneThread", // the thread of a lane
             "io.coxswain.server.tls.CertificateVerifier", // a signature of the JDK names sockets
             "io.coxswain.server.metrics.ProcessFigures", // what the kernel says of this process
             "io.coxswain.server.node.CoxswainStore", // main()
+            "io.coxswain.server.node.StoreNode", // waits for the first election
             "io.coxswain.server.discovery.Discovery", // waits before the member bootstraps
             "io.coxswain.server.bootstrap.RemotePeers"); // waits before the member takes part
     return DescribedPredicate.describe(

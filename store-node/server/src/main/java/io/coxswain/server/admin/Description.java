@@ -55,6 +55,7 @@ final class Description {
         .setVersion(own.version())
         .setApiVersion(ApiVersion.SERVER)
         .setUptimeNanos(backend.clock().nanoTime() - own.startNanos())
+        .setWarmingUp(backend.measured().warmingUp().get())
         .setFeatureLevel(FeatureLevel.HIGHEST.number())
         .setClusterFeatureLevel(backend.featureLevel().get().number())
         .build();

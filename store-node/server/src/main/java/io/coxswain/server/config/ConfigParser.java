@@ -195,7 +195,9 @@ final class ConfigParser {
             duration(COMPACT_HASH_CHECK_TIME)),
         compaction(),
         new BrowserAccess(settings.list(Flag.CORS), settings.list(Flag.HOST_WHITELIST)),
-        gates.isOn(FeatureGate.LEASE_CHECKPOINT));
+        gates.isOn(FeatureGate.LEASE_CHECKPOINT),
+        WarmUpMode.valueOf(
+            oneOf(Flag.WARM_UP, List.of("idle", "off", "training")).toUpperCase(Locale.ROOT)));
   }
 
   private CompactionMode compaction() {

@@ -316,6 +316,12 @@ enum Flag {
       "standard",
       "Timeout tuning profile: 'standard' or 'fast'. 'fast' allows election timeouts"
           + " of five round trips instead of ten and changes the leader for a smaller gain."),
+  WARM_UP(
+      Group.COXSWAIN,
+      Kind.TEXT,
+      "idle",
+      "JIT warm-up after the start. 'idle': use idle CPU for up to a minute. 'off': none."
+          + " 'training': do not yield to other work; for recording an AOT cache."),
   SNAPSHOT_BYTES_PER_SECOND(
       Group.COXSWAIN,
       Kind.NUMBER,

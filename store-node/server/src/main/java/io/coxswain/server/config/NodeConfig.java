@@ -209,7 +209,8 @@ public record NodeConfig(
       Checks checks,
       CompactionMode compaction,
       BrowserAccess browsers,
-      boolean leaseCheckpoints) {
+      boolean leaseCheckpoints,
+      WarmUpMode warmUp) {
 
     /// Whether a feature gate of etcd has an effect now.
     public boolean isOn(FeatureGate gate) {

@@ -129,7 +129,7 @@ final class UnsupportedFlags {
     ignore(table, "peers communicate over gRPC streams", "raft-read-timeout", "raft-write-timeout");
     ignore(
         table,
-        "a starting member waits for a full election timeout",
+        "a new cluster elects at once; a restarted member waits for a full election timeout",
         "initial-election-tick-advance");
     ignore(table, "memory is not locked; run without swap", "memory-mlock");
     ignore(

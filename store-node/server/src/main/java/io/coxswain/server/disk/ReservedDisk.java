@@ -2,6 +2,7 @@ package io.coxswain.server.disk;
 
 import io.coxswain.server.world.Disk;
 import io.coxswain.server.world.Randomness;
+import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import org.slf4j.Logger;
@@ -19,19 +20,30 @@ public final class ReservedDisk extends ForwardingDisk {
   private static final int STEP_BYTES_MAX = 1 << 20;
 
   private final Randomness randomness;
+  private final boolean enabled;
   private volatile long wantedBytes;
 
   /// @param disk the disk itself
   /// @param wantedBytes how much is to be held back; 0 = nothing
   public ReservedDisk(Disk disk, long wantedBytes, Randomness randomness) {
+    this(disk, wantedBytes, randomness, true);
+  }
+
+  /// A disk that never holds anything back.
+  public static ReservedDisk withoutReserve(Disk disk, Randomness randomness) {
+    return new ReservedDisk(disk, 0, randomness, false);
+  }
+
+  private ReservedDisk(Disk disk, long wantedBytes, Randomness randomness, boolean enabled) {
     super(disk);
+    this.enabled = enabled;
     this.wantedBytes = wantedBytes;
     this.randomness = randomness;
   }
 
   /// From now on so much is to be held back: the disk has grown. What is held already stays.
   public void want(long bytes) {
-    wantedBytes = bytes;
+    wantedBytes = enabled ? bytes : 0;
   }
 
   /// How much is held back now.

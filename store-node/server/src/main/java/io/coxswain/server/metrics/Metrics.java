@@ -68,6 +68,16 @@ public final class Metrics implements AutoCloseable {
     };
   }
 
+  /// The sum over all label values of a counter that [#count] has made.
+  public synchronized long total(MetricFamily metric) {
+    Counter counter = counters.get(metric);
+    return counter == null
+        ? 0
+        : counter.collect().getDataPoints().stream()
+            .mapToLong(point -> (long) point.getValue())
+            .sum();
+  }
+
   /// A gauge, or a counter kept elsewhere, that is asked for at every scrape. Called again for another set of label values, it
   /// adds a sample to the family.
   public synchronized void compute(MetricFamily metric, DoubleSupplier now, String... labelValues) {

@@ -4,6 +4,7 @@ import io.coxswain.server.api.ClientApi;
 import io.coxswain.server.api.backend.ApiBackend;
 import io.coxswain.server.config.NodeConfig;
 import io.coxswain.server.gateway.ClientGateway;
+import io.coxswain.server.gateway.ClientPort;
 import io.coxswain.server.gateway.HttpPort;
 import io.coxswain.server.gateway.NettyLoops;
 import io.coxswain.server.gateway.PortLimits;
@@ -67,14 +68,16 @@ final class ClientServer {
   /// Opens every port.
   ///
   /// @param tls for https URLs; empty: there are none
+  /// @param ownProcessOnly whether the client URLs reject other processes
   /// @throws io.coxswain.server.fault.StoreFault if an address is not to be had
-  void open(NodeConfig.Urls urls, Optional<TlsContexts> tls) {
+  void open(NodeConfig.Urls urls, Optional<TlsContexts> tls, boolean ownProcessOnly) {
     boolean httpApart = !urls.listenClientHttp().isEmpty();
+    Listening.Opening<ClientPort> opening = httpApart ? gateway::openGrpc : gateway::open;
     Listening.onAll(
         urls.listenClient(),
         "--listen-client-urls",
         tls,
-        httpApart ? gateway::openGrpc : gateway::open,
+        (address, security) -> opening.at(address, security.withOwnProcessOnly(ownProcessOnly)),
         (port, security) ->
             LOG.atInfo()
                 .addKeyValue("address", port.address())

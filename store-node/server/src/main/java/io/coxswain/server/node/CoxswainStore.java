@@ -10,9 +10,11 @@ import io.coxswain.server.config.Version;
 import io.coxswain.server.consensus.ElectionWarmUp;
 import io.coxswain.server.fault.FaultCode;
 import io.coxswain.server.fault.StoreFault;
+import io.coxswain.server.membership.ConfigChangeContext;
 import io.coxswain.server.platform.HostAddresses;
 import io.coxswain.server.platform.ServiceManager;
 import io.coxswain.server.platform.SystemFiles;
+import io.coxswain.server.warmup.WarmUp;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -108,15 +110,19 @@ public final class CoxswainStore {
     }
     // Linking the toString of its records would be a quarter of the work of a start.
     log.atDebug().addKeyValue("config", config).log("all settings");
+    Thread.ofPlatform().name("preload").daemon().start(CoxswainStore::preload);
     AtomicBoolean stoppable = new AtomicBoolean();
     StoreNode member =
         StoreNode.start(config, CoxswainStore::fatal, () -> removed(stoppable.get()));
+    WarmUp warmUp = member.warmUp(config);
     // A hook that halts is the one way to answer SIGTERM with exit code 0.
     Runtime.getRuntime()
         .addShutdownHook(
             new Thread(
                 () -> {
+                  warmUp.cancel();
                   member.stop(REMOVED.get());
+                  warmUp.deleteFiles();
                   Runtime.getRuntime().halt(0);
                 },
                 "stop"));
@@ -125,6 +131,16 @@ public final class CoxswainStore {
     log.info("ready to serve client requests");
     ServiceManager.notifyReady();
     member.bindProcess();
+
+    // A StoreCluster can set neither the flag nor its variable.
+    if (!"off".equals(System.getenv("COXSWAIN_STORE_WARM_UP"))) {
+      warmUp.run();
+    }
+  }
+
+  /// Initializes the JSON library and links the Raft core on another CPU, while the main thread opens ports and waits for peers.
+  private static void preload() {
+    var _ = ConfigChangeContext.decode(1, ConfigChangeContext.ofGenesis(1, List.of()).encode());
     var _ = ElectionWarmUp.run();
   }
 

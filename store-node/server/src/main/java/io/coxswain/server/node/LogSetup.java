@@ -12,14 +12,17 @@ import ch.qos.logback.core.Layout;
 import ch.qos.logback.core.OutputStreamAppender;
 import ch.qos.logback.core.encoder.Encoder;
 import ch.qos.logback.core.encoder.LayoutWrappingEncoder;
+import ch.qos.logback.core.filter.Filter;
 import ch.qos.logback.core.rolling.RollingFileAppender;
 import ch.qos.logback.core.rolling.SizeAndTimeBasedRollingPolicy;
 import ch.qos.logback.core.spi.ContextAwareBase;
+import ch.qos.logback.core.spi.FilterReply;
 import ch.qos.logback.core.util.FileSize;
 import io.coxswain.server.config.ConfigRefused;
 import io.coxswain.server.config.LogRotation;
 import io.coxswain.server.config.NodeConfig;
 import io.coxswain.server.fault.FileFailures;
+import io.coxswain.server.platform.MutedThreads;
 import io.coxswain.server.platform.PassingThreads;
 import java.util.concurrent.ExecutorService;
 import org.slf4j.LoggerFactory;
@@ -46,6 +49,9 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
   /// Switches to what the configuration asks for.
   static void apply(NodeConfig.Logging logging) {
     GRPC.setLevel(java.util.logging.Level.SEVERE);
+    for (var handler : java.util.logging.Logger.getLogger("").getHandlers()) {
+      handler.setFilter(_ -> !MutedThreads.includeCurrent());
+    }
     if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
       install(context, logging);
     }
@@ -62,6 +68,7 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
               .map(rotation -> rolling(output, rotation))
               .orElseGet(() -> appender(output));
       appender.setContext(context);
+      appender.addFilter(new MuteFilter());
       appender.setEncoder(encoder(context, logging.format()));
       appender.start();
       if (!appender.isStarted()) {
@@ -116,6 +123,14 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
     policy.start();
     appender.setRollingPolicy(policy);
     return appender;
+  }
+
+  /// Drops the records of the warm-up's scratch members.
+  static final class MuteFilter extends Filter<ILoggingEvent> {
+    @Override
+    public FilterReply decide(ILoggingEvent event) {
+      return MutedThreads.includeCurrent() ? FilterReply.DENY : FilterReply.NEUTRAL;
+    }
   }
 
   /// Compresses and deletes old files one task after the other. Logback's own threads overlap when files fill fast, and then delete them all.

@@ -32,19 +32,28 @@ public record Mailboxes(
 
   private static final Lanes.Bounds FEW = new Lanes.Bounds(32, 4, 32);
 
+  /// For a member of the warm-up. A mailbox allocates all its places at once, and the usual ones take 5 MiB.
+  static Mailboxes small(Lanes lanes) {
+    return of(lanes, new Lanes.Bounds(1024, 1024, BOUNDS.turnMax()));
+  }
+
   public static Mailboxes of(Lanes lanes) {
+    return of(lanes, BOUNDS);
+  }
+
+  private static Mailboxes of(Lanes lanes, Lanes.Bounds bounds) {
     return new Mailboxes(
-        lanes.mailbox("lessor", BOUNDS),
-        lanes.mailbox("watch", BOUNDS),
-        lanes.mailbox("wal", BOUNDS),
-        lanes.mailbox("flusher", BOUNDS),
-        lanes.mailbox("compactor", BOUNDS),
-        lanes.mailbox("disk-space", BOUNDS),
-        lanes.mailbox("corruption", BOUNDS),
-        lanes.mailbox("monitor", BOUNDS),
-        lanes.mailbox("applier", BOUNDS),
+        lanes.mailbox("lessor", bounds),
+        lanes.mailbox("watch", bounds),
+        lanes.mailbox("wal", bounds),
+        lanes.mailbox("flusher", bounds),
+        lanes.mailbox("compactor", bounds),
+        lanes.mailbox("disk-space", bounds),
+        lanes.mailbox("corruption", bounds),
+        lanes.mailbox("monitor", bounds),
+        lanes.mailbox("applier", bounds),
         lanes.mailbox("pauses", FEW),
         lanes.mailbox("tuner", FEW),
-        lanes.mailbox("consensus", BOUNDS));
+        lanes.mailbox("consensus", bounds));
   }
 }

@@ -126,11 +126,13 @@ final class PeerNetwork {
   /// Opens the peer ports.
   PeerTransport listen(Bootstrap.Plan plan, PeerRequests inbox) {
     PeerTransport transport = new PeerTransport(identity(plan), settings(), world, inbox);
+    process.resources().onClose(transport::terminate);
     Listening.onAll(
         config.urls().listenPeer(),
         "--listen-peer-urls",
         world.tls(),
-        transport::listen,
+        (address, security) ->
+            transport.listen(address, security.withOwnProcessOnly(process.scratch())),
         (address, security) ->
             LOG.atInfo()
                 .addKeyValue("address", address)

@@ -11,6 +11,7 @@ import io.coxswain.server.metrics.Metric;
 import io.coxswain.server.metrics.Metrics;
 import io.coxswain.server.monitor.DiskSpaceMonitor;
 import io.coxswain.server.platform.FileDisk;
+import io.coxswain.server.platform.Resources;
 import io.coxswain.server.platform.SystemClock;
 import io.coxswain.server.platform.SystemFiles;
 import io.coxswain.server.platform.SystemRandomness;
@@ -36,6 +37,8 @@ import java.util.Optional;
 /// @param stores not timed
 /// @param plaintextClients those that come without TLS where it is to be had
 /// @param bootId drawn at this start
+/// @param scratch whether this is a member of the warm-up, which has little memory, no disk reserve and private ports
+/// @param resources its threads, ports and files. Only a scratch member closes them, because the others end with the process
 record ProcessWorld(
     Environment environment,
     Directories directories,
@@ -46,23 +49,45 @@ record ProcessWorld(
     MemberMetrics memberMetrics,
     Meters meters,
     PlaintextCallers plaintextClients,
-    long bootId) {
+    long bootId,
+    boolean scratch,
+    Resources resources) {
+  private static final MemoryPlan SCRATCH_MEMORY = MemoryPlan.of(32L << 20, 8L << 20, 8L << 20);
+  private static final long SCRATCH_ROCKS_BYTES = 12L << 20;
 
   /// @param fatal told what ends the process
   static ProcessWorld open(Path dataDir, String walDir, ThreadLanes.UncaughtFailure fatal)
       throws IOException {
-    Directories directories = Directories.open(dataDir, walDir);
+    return open(dataDir, walDir, fatal, false, new Resources());
+  }
+
+  static ProcessWorld openScratch(
+      Path dataDir, ThreadLanes.UncaughtFailure fatal, Resources resources) throws IOException {
+    return open(dataDir, "", fatal, true, resources);
+  }
+
+  private static ProcessWorld open(
+      Path dataDir,
+      String walDir,
+      ThreadLanes.UncaughtFailure fatal,
+      boolean scratch,
+      Resources resources)
+      throws IOException {
+    Directories directories = resources.add(Directories.open(dataDir, walDir));
     Clock clock = new SystemClock();
     SystemRandomness randomness = new SystemRandomness();
     Metrics metrics = new Metrics();
     MemberMetrics memberMetrics = new MemberMetrics(metrics);
-    Ledger memory = new Ledger(planOfThisProcess());
+    Ledger memory = new Ledger(scratch ? SCRATCH_MEMORY : planOfThisProcess());
     RocksStateStores stores =
-        new RocksStateStores(dataDir, MemoryBudget.of(memory.plan().rocksBytes()));
+        new RocksStateStores(
+            dataDir, MemoryBudget.of(scratch ? SCRATCH_ROCKS_BYTES : memory.plan().rocksBytes()));
+    resources.onClose(stores);
+    Disk disk = new TimedLogDisk(directories.disk(), clock, memberMetrics.logWrites());
     memberMetrics.bindMemory(memory, stores::memoryBytes);
     return new ProcessWorld(
         new Environment(
-            reserved(directories.disk(), clock, memberMetrics, randomness),
+            scratch ? ReservedDisk.withoutReserve(disk, randomness) : reserved(disk, randomness),
             new TimedStateStores(stores, clock, memberMetrics.stores()),
             clock,
             randomness,
@@ -75,7 +100,9 @@ record ProcessWorld(
         memberMetrics,
         Meters.of(clock, new SystemFiles()),
         new PlaintextCallers(clock),
-        randomness.nextLong());
+        randomness.nextLong(),
+        scratch,
+        resources);
   }
 
   /// What the launcher has divided. A member that was started without it may take twice its heap and its direct memory.
@@ -91,13 +118,10 @@ record ProcessWorld(
     return Long.getLong("coxswain.memory.mib", 0) << 20;
   }
 
-  /// The disk with its writes of the log timed, and a part of it held back for the log.
-  private static ReservedDisk reserved(
-      Disk whole, Clock clock, MemberMetrics metrics, Randomness randomness) throws IOException {
+  /// The disk with a part of it held back for the log.
+  private static ReservedDisk reserved(Disk whole, Randomness randomness) throws IOException {
     return new ReservedDisk(
-        new TimedLogDisk(whole, clock, metrics.logWrites()),
-        DiskSpaceMonitor.Margin.of(whole.capacityBytes()).reserveBytes(),
-        randomness);
+        whole, DiskSpaceMonitor.Margin.of(whole.capacityBytes()).reserveBytes(), randomness);
   }
 
   /// For the ports of clients; empty if there is no certificate for them.

@@ -1,5 +1,7 @@
 package io.coxswain.server.node;
 
+import com.google.common.collect.Maps;
+import io.coxswain.raft.Input;
 import io.coxswain.raft.MemberId;
 import io.coxswain.server.api.backend.ApiBackend;
 import io.coxswain.server.auth.Authentication;
@@ -7,12 +9,15 @@ import io.coxswain.server.auth.PasswordHasher;
 import io.coxswain.server.auth.TokenProvider;
 import io.coxswain.server.backup.ExportLane;
 import io.coxswain.server.bootstrap.Bootstrap;
+import io.coxswain.server.bootstrap.NewCluster;
 import io.coxswain.server.bootstrap.QuorumRecovery;
 import io.coxswain.server.bootstrap.RemotePeers;
 import io.coxswain.server.bootstrap.StartupChecks;
 import io.coxswain.server.bootstrap.UrlComparison;
+import io.coxswain.server.bootstrap.WalBootstrap;
 import io.coxswain.server.config.DiscoverySettings;
 import io.coxswain.server.config.NodeConfig;
+import io.coxswain.server.consensus.ConsensusEvent;
 import io.coxswain.server.consensus.LeadershipRequests;
 import io.coxswain.server.contract.Exports;
 import io.coxswain.server.discovery.Discovery;
@@ -22,25 +27,38 @@ import io.coxswain.server.lane.Mailbox;
 import io.coxswain.server.lane.ThreadLanes;
 import io.coxswain.server.memory.Ledger;
 import io.coxswain.server.memory.Share;
+import io.coxswain.server.metrics.Metric;
 import io.coxswain.server.monitor.InitialCorruptionCheck;
 import io.coxswain.server.pacing.Pacer;
+import io.coxswain.server.peer.LinkFigures;
 import io.coxswain.server.peer.PeerTransport;
 import io.coxswain.server.platform.HostAddresses;
+import io.coxswain.server.platform.Jvm;
+import io.coxswain.server.platform.Resources;
 import io.coxswain.server.platform.SecretRandomness;
 import io.coxswain.server.platform.SystemFiles;
 import io.coxswain.server.state.DamagedSnapshots;
 import io.coxswain.server.state.StateDirectory;
 import io.coxswain.server.timing.Deadlines;
 import io.coxswain.server.version.FormatFile;
+import io.coxswain.server.wal.WriteAheadLog;
+import io.coxswain.server.warmup.SystemLoad;
+import io.coxswain.server.warmup.WarmUp;
 import io.coxswain.server.world.Clock;
 import io.coxswain.server.world.Disk;
 import io.coxswain.server.world.Randomness;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -52,6 +70,8 @@ public final class StoreNode {
   private static final Lanes.Bounds HASHING = new Lanes.Bounds(2, 1, 1);
 
   private static final Lanes.Bounds EXPORTS = new Lanes.Bounds(64, 1, 64);
+
+  private static final long LINK_POLL_MILLIS = 10;
 
   private static final UrlComparison URLS = new UrlComparison(HostAddresses::of);
 
@@ -84,17 +104,46 @@ public final class StoreNode {
       throws InterruptedException {
     Path dataDir = Path.of(config.dataDir()).toAbsolutePath();
     try {
-      return start(dataDir, config, fatal, removed);
+      EtcdStart.convertIfNeeded(dataDir, config);
+      return start(
+          ProcessWorld.open(dataDir, config.walDir(), fatal), dataDir, config, fatal, removed);
     } catch (IOException failure) {
       throw StartupChecks.unusable(dataDir, failure);
     }
   }
 
-  private static StoreNode start(
-      Path dataDir, NodeConfig given, ThreadLanes.UncaughtFailure fatal, Runnable removed)
+  /// Starts a member of the warm-up; see [ScratchCluster.Starter].
+  static Future<?> startScratch(
+      List<String> flags, boolean preregistered, Resources resources, Consumer<Throwable> failed)
       throws IOException, InterruptedException {
-    EtcdStart.convertIfNeeded(dataDir, given);
-    ProcessWorld world = ProcessWorld.open(dataDir, given.walDir(), fatal);
+    NodeConfig config = NodeConfig.read(flags, Map.of(), new CoxswainStore.ThisMachine());
+    Path dataDir = Path.of(config.dataDir());
+    ThreadLanes.UncaughtFailure fatal = (_, failure) -> failed.accept(failure);
+    ProcessWorld world = ProcessWorld.openScratch(dataDir, fatal, resources);
+    try {
+      if (preregistered) {
+        NewCluster cluster =
+            NewCluster.of(config.bootstrap().cluster(), config.bootstrap().token());
+        new WalBootstrap(world.environment().disk())
+            .bear(cluster, cluster.idOf(config.name()))
+            .log()
+            .close();
+      }
+      return start(world, dataDir, config, fatal, () -> {}).core.monitor().published();
+    } finally {
+      resources.onClose(world.lanes());
+    }
+  }
+
+  private static StoreNode start(
+      ProcessWorld world,
+      Path dataDir,
+      NodeConfig given,
+      ThreadLanes.UncaughtFailure fatal,
+      Runnable removed)
+      throws IOException, InterruptedException {
+    // Added before the ports, so that it is closed after them.
+    Resources storage = world.resources().add(new Resources());
     PeerNetwork network = new PeerNetwork(given, world, world.peerTls(given.tls().peers()), fatal);
     Environment around = world.environment();
     RestoreCommand.takeStaged(around.disk(), dataDir, given.bootstrap().stagedRestore());
@@ -113,7 +162,8 @@ public final class StoreNode {
     PeerTransport transport = network.listen(plan, inbox);
     new RemotePeers(transport).admit(plan);
 
-    Mailboxes mailboxes = Mailboxes.of(world.lanes());
+    Mailboxes mailboxes =
+        world.scratch() ? Mailboxes.small(world.lanes()) : Mailboxes.of(world.lanes());
     DamagedSnapshots damage =
         new DamagedSnapshots(
             world.stores()::verify, new LeadershipRequests(mailboxes.consensus())::stepDown);
@@ -128,20 +178,21 @@ public final class StoreNode {
             around.clock(),
             damage,
             mailboxes);
+    WriteAheadLog.Opened log = plan.open();
+    storage.onClose(log.log());
     Late<ClientServer> clients = new Late<>("the client side");
     MemberCore.Running core =
         MemberCore.start(
-            around,
-            mailboxes,
-            config,
-            plan.open(),
-            outside(world, config, peers, clients, removed));
+            around, mailboxes, config, log, outside(world, config, peers, clients, removed));
+    storage.onClose(core.state());
     takePart(core, config, inbox, peers.deadlines());
     world.memberMetrics().bind(core, config, world.meters(), peers::figures);
     NettyLoops loops =
         new NettyLoops(Runtime.getRuntime().availableProcessors(), "client", core.pacer());
+    world.resources().onClose(loops);
     clients.set(clientServer(world, config, core, peers, loops));
-    clients.get().open(config.urls(), world.clientTls(config.tls().clients()));
+    world.resources().onClose(() -> clients.get().close(Duration.ZERO));
+    clients.get().open(config.urls(), world.clientTls(config.tls().clients()), world.scratch());
     return new StoreNode(world, loops, core, clients.get(), peers);
   }
 
@@ -277,8 +328,31 @@ public final class StoreNode {
     return world.environment().memory();
   }
 
+  /// The JIT warm-up that suits this member and yields to it.
+  WarmUp warmUp(NodeConfig config) {
+    LongSupplier requests =
+        () -> core.state().standing().index() + world.metrics().total(Metric.GRPC_RECEIVED);
+    return WarmUp.of(
+        config,
+        new SystemLoad(new SystemFiles(), requests, Jvm::cpuNanos, memory()),
+        StoreNode::startScratch,
+        world.meters().warmingUp());
+  }
+
   /// Blocks until this member has announced itself through the log, which needs a leader.
   public void awaitReady() throws InterruptedException, ExecutionException {
+    Clock clock = world.environment().clock();
+    FirstElection election =
+        new FirstElection(
+            core.memberId(),
+            () -> core.consensusBox().offer(new ConsensusEvent.Feed(new Input.Campaign())),
+            clock.nanoTime());
+    while (election.check(
+        core.consensus().view(),
+        Maps.transformValues(peers.figures(), LinkFigures::connected),
+        clock.nanoTime())) {
+      Thread.sleep(LINK_POLL_MILLIS);
+    }
     core.monitor().published().get();
   }
 

@@ -38,6 +38,7 @@ final class Dialer {
   /// addresses have their turn.
   private static final Endpoint NOWHERE = new Endpoint("no-host.invalid", DEFAULT_PORT);
 
+  private final OpenChannels channels = new OpenChannels();
   private final PeerSettings settings;
   private final Optional<TlsContexts> tls;
 
@@ -46,6 +47,10 @@ final class Dialer {
 
     this.settings = settings;
     this.tls = tls;
+  }
+
+  OpenChannels channels() {
+    return channels;
   }
 
   /// @param pinned asked before each lookup; an IP address that it gives replaces the lookup
@@ -61,18 +66,19 @@ final class Dialer {
       Supplier<Optional<InetAddress>> pinned,
       EventLoopGroup group,
       Consumer<Channel> sockets) {
-    return secured(builder(address, sockets), address)
-        .setNameResolverArg(PeerNames.PINNED, pinned)
-        .eventLoopGroup(group)
-        .directExecutor()
-        .withOption(
-            ChannelOption.CONNECT_TIMEOUT_MILLIS,
-            Math.toIntExact(settings.deadlines().connect().toMillis()))
-        .maxInboundMessageSize(settings.messageBytesMax())
-        .proxyDetector(_ -> null)
-        .disableRetry()
-        .disableServiceConfigLookUp()
-        .build();
+    return channels.add(
+        secured(builder(address, sockets), address)
+            .setNameResolverArg(PeerNames.PINNED, pinned)
+            .eventLoopGroup(group)
+            .directExecutor()
+            .withOption(
+                ChannelOption.CONNECT_TIMEOUT_MILLIS,
+                Math.toIntExact(settings.deadlines().connect().toMillis()))
+            .maxInboundMessageSize(settings.messageBytesMax())
+            .proxyDetector(_ -> null)
+            .disableRetry()
+            .disableServiceConfigLookUp()
+            .build());
   }
 
   /// Whether [#connect] can secure a connection as this URL requires.

@@ -330,6 +330,23 @@ public final class PeerTransport implements MemberNetwork {
     peers.values().forEach(peer -> peer.meter.settling(settling));
   }
 
+  /// As [#close()], for a process that keeps running. gRPC holds a channel or server in a static table until it has terminated, which it cannot
+  /// do once its event loop has stopped.
+  public void terminate() throws InterruptedException {
+    try {
+      Duration patience = settings.deadlines().connect();
+      servers.forEach(Server::shutdownNow);
+      addresses.close();
+      dialAll();
+      context.dialer().channels().terminate(patience);
+      for (Server server : servers) {
+        var _ = server.awaitTermination(patience.toNanos(), TimeUnit.NANOSECONDS);
+      }
+    } finally {
+      close();
+    }
+  }
+
   /// Ends all connections and gives the ports free. The lanes are closed by who opened them.
   @Override
   public void close() {

@@ -16,12 +16,15 @@ import io.netty.channel.unix.DomainSocketAddress;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.ConnectException;
+import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Netty's transports on this machine: Linux's epoll where its native part is there, else plain NIO. Unix sockets need epoll.
@@ -78,6 +81,22 @@ public final class Sockets {
       }
     }
     return new DomainSocketAddress(file);
+  }
+
+  /// Distinct TCP ports that are free at this address at the moment.
+  public static List<Integer> freePorts(String host, int count) throws IOException {
+    try (Resources bound = new Resources()) {
+      List<Integer> ports = new ArrayList<>();
+      while (ports.size() < count) {
+        ports.add(
+            bound
+                .add(SocketChannel.open())
+                .bind(new InetSocketAddress(host, 0))
+                .socket()
+                .getLocalPort());
+      }
+      return ports;
+    }
   }
 
   private static boolean answers(Path socket) throws IOException {

@@ -30,7 +30,7 @@ public final class HostMeter {
   private record Sample(
       long atNanos, double periods, double throttled, double ticks, double stolen) {}
 
-  HostMeter(HostFiles files) {
+  public HostMeter(HostFiles files) {
     this.files = files;
     this.group = findGroup();
   }
@@ -88,7 +88,29 @@ public final class HostMeter {
         number(machine, STEAL_COLUMN));
   }
 
-  private double limitCores() {
+  /// In how many periods the CPU limit has throttled this control group.
+  public long throttledPeriods() {
+    return (long) after(words(group + "/cpu.stat"), "nr_throttled");
+  }
+
+  /// The CPU pressure of the control group or of the host, whichever is higher.
+  public double cpuPressure() {
+    return Math.max(pressure("cpu"), hostPressure("cpu"));
+  }
+
+  /// How many more threads the control group may have.
+  public long freeThreads() {
+    for (String directory : List.of(group, GROUPS + "/pids")) {
+      double limit = number(words(directory + "/pids.max"), 0);
+      if (limit > 0) {
+        return (long) (limit - number(words(directory + "/pids.current"), 0));
+      }
+    }
+    return Long.MAX_VALUE;
+  }
+
+  /// The CPU limit, or 0 if there is none.
+  public double limitCores() {
     List<String> max = words(group + "/cpu.max");
     return max.size() > 1
         ? ratio(number(max, 0), number(max, 1))

@@ -2,15 +2,19 @@ package io.coxswain.server.timing;
 
 import io.coxswain.server.world.Clock;
 import io.coxswain.server.world.HostFiles;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /// The meters of one member.
+///
+/// @param warmingUp whether the JIT warm-up is running
 public record Meters(
     DiskMeter disk,
     PauseMonitor pauses,
     ContactMeter contact,
     HostMeter host,
     CampaignLog campaigns,
-    StallLog stalls) {
+    StallLog stalls,
+    AtomicBoolean warmingUp) {
   /// Sets whether the member is starting or catching up. The pauses and fsync stalls of that time are forgotten when it ends.
   public void settling(boolean settling) {
     pauses.settling(settling);
@@ -28,6 +32,7 @@ public record Meters(
         new ContactMeter(clock, stalls),
         new HostMeter(files),
         new CampaignLog(pauses::pausedNanos),
-        stalls);
+        stalls,
+        new AtomicBoolean());
   }
 }

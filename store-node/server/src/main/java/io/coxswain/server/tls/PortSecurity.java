@@ -1,5 +1,6 @@
 package io.coxswain.server.tls;
 
+import io.coxswain.server.platform.OwnProcessFilter;
 import io.netty.channel.ChannelHandler;
 import io.netty.handler.ssl.SslContext;
 import java.util.Optional;
@@ -10,9 +11,18 @@ import java.util.function.Function;
 ///
 /// @param tls empty: none
 /// @param plain whether what comes in the clear is served
-public record PortSecurity(Optional<TlsContexts> tls, boolean plain) {
+/// @param ownProcessOnly whether connections from other processes are closed unread
+public record PortSecurity(Optional<TlsContexts> tls, boolean plain, boolean ownProcessOnly) {
   /// Everything in the clear.
   public static final PortSecurity NONE = new PortSecurity(Optional.empty(), true);
+
+  public PortSecurity(Optional<TlsContexts> tls, boolean plain) {
+    this(tls, plain, false);
+  }
+
+  public PortSecurity withOwnProcessOnly(boolean only) {
+    return new PortSecurity(tls, plain, only);
+  }
 
   /// The first handler of a connection.
   ///
@@ -28,8 +38,10 @@ public record PortSecurity(Optional<TlsContexts> tls, boolean plain) {
 
   private ChannelHandler before(
       ChannelHandler next, Function<NettyContexts, SslContext> protocols) {
-    return tls.<ChannelHandler>map(contexts -> new TlsDetector(contexts, plain, protocols, next))
-        .orElse(next);
+    ChannelHandler first =
+        tls.<ChannelHandler>map(contexts -> new TlsDetector(contexts, plain, protocols, next))
+            .orElse(next);
+    return ownProcessOnly ? new OwnProcessFilter(first) : first;
   }
 
   /// For log lines.

@@ -77,16 +77,4 @@ final class Burst<A> {
       next();
     }
   }
-
-  /// Takes a stream of answers and does nothing with them.
-  static final class Unheard<T> implements StreamObserver<T> {
-    @Override
-    public void onNext(T answer) {}
-
-    @Override
-    public void onError(Throwable failure) {}
-
-    @Override
-    public void onCompleted() {}
-  }
 }

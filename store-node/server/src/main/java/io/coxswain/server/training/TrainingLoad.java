@@ -20,6 +20,7 @@ import io.coxswain.api.etcd.TxnResponse;
 import io.coxswain.api.etcd.WatchCreateRequest;
 import io.coxswain.api.etcd.WatchGrpc;
 import io.coxswain.api.etcd.WatchRequest;
+import io.coxswain.server.warmup.Discard;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.StreamObserver;
@@ -67,19 +68,18 @@ public final class TrainingLoad {
     LeaseGrpc.LeaseStub leases = LeaseGrpc.newStub(channels.getFirst());
     watchAll(channels.getLast());
     long failed = 0;
-    failed += new Burst<PutResponse>(30_000, 64, (n, end) -> one(stubs, n).put(put(n), end)).run();
-    failed += new Burst<PutResponse>(1_000, 1, (n, end) -> one(stubs, n).put(put(n), end)).run();
+    failed += new Burst<PutResponse>(16_000, 64, (n, end) -> one(stubs, n).put(put(n), end)).run();
+    failed += new Burst<PutResponse>(300, 1, (n, end) -> one(stubs, n).put(put(n), end)).run();
     failed +=
         new Burst<TxnResponse>(10_000, 64, (n, end) -> one(stubs, n).txn(createOrRead(n), end))
             .run();
     failed +=
-        new Burst<RangeResponse>(30_000, 64, (n, end) -> one(stubs, n).range(get(n, false), end))
+        new Burst<RangeResponse>(16_000, 64, (n, end) -> one(stubs, n).range(get(n, false), end))
             .run();
     failed +=
-        new Burst<RangeResponse>(1_000, 1, (n, end) -> one(stubs, n).range(get(n, false), end))
-            .run();
+        new Burst<RangeResponse>(300, 1, (n, end) -> one(stubs, n).range(get(n, false), end)).run();
     failed +=
-        new Burst<RangeResponse>(20_000, 64, (n, end) -> one(stubs, n).range(get(n, true), end))
+        new Burst<RangeResponse>(8_000, 64, (n, end) -> one(stubs, n).range(get(n, true), end))
             .run();
     failed +=
         new Burst<RangeResponse>(2_000, 16, (n, end) -> one(stubs, n).range(list(n), end)).run();
@@ -102,7 +102,7 @@ public final class TrainingLoad {
   }
 
   private static void watchAll(ManagedChannel channel) {
-    StreamObserver<WatchRequest> requests = WatchGrpc.newStub(channel).watch(new Burst.Unheard<>());
+    StreamObserver<WatchRequest> requests = WatchGrpc.newStub(channel).watch(new Discard<>());
     requests.onNext(
         WatchRequest.newBuilder()
             .setCreateRequest(

@@ -63,10 +63,11 @@ public final class OwnTelemetry {
     long applyNanos = applyNanos(status, nowNanos);
     boolean isSettling =
         settling.update(
-            nowNanos,
-            status.leader() != MemberId.NONE,
-            status.installingSnapshot(),
-            applyNanos > 0);
+                nowNanos,
+                status.leader() != MemberId.NONE,
+                status.installingSnapshot(),
+                applyNanos > 0)
+            || meters.warmingUp().get();
     onSettling.accept(isSettling);
     meters.settling(isSettling);
     RunQueueMeter runQueue = meters.pauses().runQueue();

@@ -75,7 +75,8 @@ class NodeConfigTest {
                     new NodeConfig.Checks(false, Duration.ZERO, false, Duration.ofMinutes(1)),
                     CompactionMode.OFF,
                     BrowserAccess.ANY,
-                    false),
+                    false,
+                    WarmUpMode.IDLE),
                 new NodeConfig.Tls(NO_TLS, NO_TLS),
                 new NodeConfig.Auth(new TokenSettings.Simple(Duration.ofMinutes(5)), 10, false),
                 new NodeConfig.Logging(
@@ -157,6 +158,7 @@ class NodeConfigTest {
       case HOST_WHITELIST -> "a, b";
       case TEMPO -> "auto";
       case TEMPO_PROFILE -> "fast";
+      case WARM_UP -> "off";
       case SNAPSHOT_BYTES_PER_SECOND -> "2000000";
       case RECOVER_QUORUM -> "false"; // excludes the other way
       case QUORUM_SURVIVORS -> "f2cb1557076fcb4d=n2,7=n1";
@@ -215,7 +217,8 @@ class NodeConfigTest {
               new NodeConfig.Checks(true, Duration.ofHours(1), true, Duration.ofMinutes(5)),
               new CompactionMode.Revisions(1000),
               new BrowserAccess(List.of("https://a.example"), List.of("a", "b")),
-              true),
+              true,
+              WarmUpMode.OFF),
           new NodeConfig.Tls(
               otherTls(List.of("a.example", "b.example"), List.of()),
               otherTls(List.of(), List.of("n1", "n2"))),

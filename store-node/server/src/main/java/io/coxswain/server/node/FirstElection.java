@@ -1,0 +1,42 @@
+package io.coxswain.server.node;
+
+import io.coxswain.server.consensus.ConsensusView;
+import java.util.Map;
+
+/// Spares a new cluster the wait for an election timeout: the member with the lowest ID starts a pre-vote once it is connected to all others.
+/// If that fails, the election timers still run.
+
+final class FirstElection {
+  /// A bootstrap and a restore write this term, in which nobody leads.
+  private static final long INITIAL_TERM = 1;
+
+  /// A peer drops a pre-vote while it is still opening its data.
+  private static final long REPEAT_NANOS = 100_000_000L;
+
+  private final long memberId;
+  private final Runnable campaign;
+  private long dueNanos;
+
+  FirstElection(long memberId, Runnable campaign, long nowNanos) {
+    this.memberId = memberId;
+    this.campaign = campaign;
+    this.dueNanos = nowNanos;
+  }
+
+  /// Starts a pre-vote if one is due, and returns whether to call again.
+  ///
+  /// @param connected for each other member
+  boolean check(ConsensusView view, Map<Long, Boolean> connected, long nowNanos) {
+    if (view.term() != INITIAL_TERM
+        || nowNanos - view.leaderSinceNanos() > view.electionNanos()
+        || connected.keySet().stream()
+            .anyMatch(other -> Long.compareUnsigned(other, memberId) < 0)) {
+      return false;
+    }
+    if (!connected.isEmpty() && !connected.containsValue(false) && nowNanos - dueNanos >= 0) {
+      dueNanos = nowNanos + REPEAT_NANOS;
+      campaign.run();
+    }
+    return true;
+  }
+}

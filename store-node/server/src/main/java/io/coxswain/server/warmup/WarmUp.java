@@ -1,0 +1,195 @@
+package io.coxswain.server.warmup;
+
+import io.coxswain.server.config.NodeConfig;
+import io.coxswain.server.config.WarmUpMode;
+import io.coxswain.server.platform.FileDisk;
+import io.coxswain.server.platform.Jvm;
+import io.coxswain.server.platform.MutedThreads;
+import io.coxswain.server.platform.ScratchDirectory;
+import io.coxswain.server.platform.SystemClock;
+import io.coxswain.server.world.Clock;
+import io.netty.channel.epoll.Epoll;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Runs the [Workload] on a [ScratchCluster] while the [IdleGate] allows it. No failure of the warm-up reaches the caller.
+public final class WarmUp {
+  private static final Logger LOG = LoggerFactory.getLogger(WarmUp.class);
+
+  /// A member's clients reconnect first, and a short-lived member never pays for a warm-up.
+  private static final Duration DELAY = Duration.ofSeconds(4);
+
+  private static final Duration START_CHECK = Duration.ofSeconds(1);
+  private static final Duration PAUSE = Duration.ofMillis(20);
+  private static final int STARTS_MAX = 3;
+  private static final long FILE_BYTES_NEEDED = 48L << 20;
+
+  private final WarmUpPlan plan;
+  private final Load load;
+  private final ScratchCluster.Starter starter;
+  private final AtomicBoolean running;
+  private final Clock clock = new SystemClock();
+  private volatile boolean cancelled;
+  private volatile @Nullable ScratchDirectory directory;
+  private int starts;
+  private int requests;
+
+  /// @param running true while a scratch cluster runs
+  public WarmUp(WarmUpPlan plan, Load load, ScratchCluster.Starter starter, AtomicBoolean running) {
+    this.plan = plan;
+    this.load = load;
+    this.starter = starter;
+    this.running = running;
+  }
+
+  public static WarmUp of(
+      NodeConfig config, Load load, ScratchCluster.Starter starter, AtomicBoolean running) {
+    return new WarmUp(WarmUpPlan.of(config), load, starter, running);
+  }
+
+  /// Blocks until the warm-up has ended, and logs its result.
+  public void run() {
+    if (plan.mode() == WarmUpMode.OFF) {
+      return;
+    }
+    try {
+      if (plan.mode() == WarmUpMode.IDLE) {
+        Thread.sleep(DELAY);
+        if (cancelled || !Jvm.usesC2()) {
+          return;
+        }
+        Optional<String> obstacle = obstacle();
+        if (obstacle.isPresent()) {
+          LOG.atInfo().addKeyValue("reason", obstacle.get()).log("JIT warm-up skipped");
+          return;
+        }
+      }
+      try (MutedThreads _ = new MutedThreads()) {
+        for (ScratchCluster.Transport transport : plan.transports()) {
+          warm(transport);
+        }
+      } finally {
+        if (starts > 0 && plan.mode() == WarmUpMode.IDLE && !cancelled) {
+          Jvm.releaseMemory();
+        }
+      }
+      if (!cancelled) {
+        LOG.atInfo().addKeyValue("requests", requests).log("JIT warm-up finished");
+      }
+    } catch (InterruptedException stopNow) {
+      Thread.currentThread().interrupt();
+    } catch (IOException | RuntimeException | Error failure) {
+      if (!cancelled) {
+        LOG.atWarn()
+            .addKeyValue("reason", failure.toString())
+            .log("JIT warm-up failed; the member works, but its first requests are slower");
+      }
+    }
+  }
+
+  /// Ends the requests, without waiting. Thread-safe.
+  public void cancel() {
+    cancelled = true;
+  }
+
+  /// For a process that is about to exit, and does not wait for the scratch cluster to stop. Thread-safe.
+  public void deleteFiles() {
+    try (ScratchDirectory _ = directory) {
+      cancel();
+    } catch (IOException _) {
+      // The next warm-up on this machine deletes them.
+    }
+  }
+
+  private Optional<String> obstacle() {
+
+    if (!Epoll.isAvailable()) {
+      return Optional.of("epoll is not available");
+    }
+    if (load.limitCores() > 0 && load.limitCores() < 1) {
+      return Optional.of("the CPU limit is below one core, so the compiler would be throttled");
+    }
+    if (!load.hasSpareHeap()) {
+      return Optional.of("too little heap is free");
+    }
+    if (!load.hasSpareHandles()) {
+      return Optional.of("the limit on threads or open files is too low");
+    }
+    return plan.parent().toFile().canWrite()
+        ? Optional.empty()
+        : Optional.of(plan.parent() + " is not writable");
+  }
+
+  private void warm(ScratchCluster.Transport transport) throws IOException, InterruptedException {
+    long startNanos = clock.nanoTime();
+    int goal = requests + plan.requests();
+    BooleanSupplier unfinished =
+        () ->
+            !cancelled
+                && requests < goal
+                && clock.nanoTime() - startNanos < plan.duration().toNanos();
+    IdleGate gate = new IdleGate(load, startNanos);
+    do {
+      if (mayStart(gate)) {
+        runCluster(transport, () -> await(gate, startNanos + plan.timeout().toNanos()), unfinished);
+      }
+    } while (unfinished.getAsBoolean() && starts < STARTS_MAX);
+    if (plan.mode() == WarmUpMode.TRAINING && requests == goal - plan.requests()) {
+      throw new IOException("the scratch cluster served no request in time");
+    }
+  }
+
+  private boolean mayStart(IdleGate gate) throws InterruptedException {
+    if (plan.mode() == WarmUpMode.TRAINING) {
+      return !cancelled;
+    }
+    Thread.sleep(START_CHECK);
+    return !cancelled && gate.mayStart(clock.nanoTime());
+  }
+
+  private void runCluster(ScratchCluster.Transport transport, Pace pace, BooleanSupplier unfinished)
+      throws IOException, InterruptedException {
+    starts++;
+    running.set(true);
+    try (ScratchDirectory files = new ScratchDirectory(plan.parent());
+        ScratchCluster cluster = new ScratchCluster(starter, files.path(), transport, pace)) {
+      directory = files;
+      if (new FileDisk(files.path()).freeBytes() < FILE_BYTES_NEEDED) {
+        throw new IOException(
+            "%s has less than %d MiB free".formatted(plan.parent(), FILE_BYTES_NEEDED >> 20));
+      }
+      cluster.start();
+      Workload workload = new Workload(cluster, () -> requests++);
+      workload.round();
+      workload.failOver();
+      while (unfinished.getAsBoolean()) {
+        workload.round();
+      }
+    } catch (Pace.Stopped _) {
+      // The compiled code stays, and the caller may start another cluster.
+    } finally {
+      running.set(false);
+    }
+  }
+
+  private void await(IdleGate gate, long deadlineNanos) throws InterruptedException {
+    while (true) {
+      long now = clock.nanoTime();
+      IdleGate.Verdict verdict = gate.check(now);
+      boolean yields = plan.mode() == WarmUpMode.IDLE;
+      if (cancelled || now - deadlineNanos > 0 || (yields && verdict == IdleGate.Verdict.STOP)) {
+        throw new Pace.Stopped();
+      }
+      if (!yields || verdict == IdleGate.Verdict.RUN) {
+        return;
+      }
+      Thread.sleep(PAUSE);
+    }
+  }
+}
