@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -65,14 +64,13 @@ public record Health(Set<MemberId> voters, Set<MemberId> healthy) {
     return new Health(voters, staying);
   }
 
-  /// Who could take over the lead best: of the healthy voters that fit and against whom least speaks the one with the longest log.
+  /// The best successor among the healthy voters that fit: the first by `preference`, and of equals the one with the longest log.
   public Optional<MemberId> furthest(
-      LeaderView leader, Predicate<MemberId> fits, ToIntFunction<MemberId> objections) {
+      LeaderView leader, Predicate<MemberId> fits, Comparator<MemberId> preference) {
     return leader.report().raft().progress().stream()
         .filter(peer -> healthy.contains(peer.memberId()) && fits.test(peer.memberId()))
         .min(
-            Comparator.comparingInt(
-                    (MemberReport.Progress peer) -> objections.applyAsInt(peer.memberId()))
+            Comparator.comparing(MemberReport.Progress::memberId, preference)
                 .thenComparing(
                     Comparator.comparingLong(MemberReport.Progress::matchIndex).reversed()))
         .map(MemberReport.Progress::memberId);

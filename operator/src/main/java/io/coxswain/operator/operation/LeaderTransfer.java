@@ -5,7 +5,10 @@ import io.coxswain.operator.decision.Situation;
 import io.coxswain.operator.decision.Step;
 import io.coxswain.operator.event.Reason;
 import io.coxswain.operator.storeclient.MemberId;
+import io.coxswain.operator.storeclient.MemberReport;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -31,8 +34,8 @@ public final class LeaderTransfer {
                 Reason.WAITING_FOR_HEALTH, "no healthy voter can take over leadership", RECHECK));
   }
 
-  /// The follower against which least speaks ([LeaderChoice]), and of several the one with the longest log. One that runs elsewhere can't be
-  /// asked.
+  /// The follower with the least objections ([LeaderChoice]). Of several, it is the warmest, and then the one with the longest log. Members
+  /// that run elsewhere are left out.
   public static Optional<MemberId> heir(Situation situation) {
     return heir(situation, _ -> true);
   }
@@ -45,6 +48,19 @@ public final class LeaderTransfer {
             health.furthest(
                 situation.view().confirmedLeader().orElseThrow(),
                 other -> situation.isOurs(other) && fits.test(other),
-                id -> LeaderChoice.weight(LeaderChoice.against(situation, situation.podOf(id)))));
+                preference(situation)));
+  }
+
+  private static Comparator<MemberId> preference(Situation situation) {
+    return Comparator.<MemberId>comparingInt(
+            id -> LeaderChoice.weight(LeaderChoice.against(situation, situation.podOf(id))))
+        .thenComparing(
+            id -> warmingUp(situation, id).orElse(ChronoUnit.FOREVER.getDuration()),
+            Comparator.reverseOrder());
+  }
+
+  /// The member's uptime, if its JIT warm-up is running.
+  static Optional<Duration> warmingUp(Situation situation, MemberId member) {
+    return situation.view().report(situation.podOf(member)).flatMap(MemberReport::warmingUp);
   }
 }

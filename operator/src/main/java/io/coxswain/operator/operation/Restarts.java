@@ -18,6 +18,9 @@ import java.util.Optional;
 public final class Restarts {
   private static final Duration RECHECK = Duration.ofSeconds(2);
 
+  /// How much longer than `minStableSeconds` the leader waits for a warm successor.
+  private static final Duration WARM_UP_WAIT = Duration.ofSeconds(10);
+
   private Restarts() {}
 
   /// Why no healthy member may restart now.
@@ -62,7 +65,21 @@ public final class Restarts {
               .formatted(last.name(), why));
     }
     MemberId id = situation.view().confirmedLeader().orElseThrow().report().memberId();
-    return LeaderTransfer.from(situation, id, Reason.ROLLING_OUT, "it restarts");
+    return awaitWarmUp(situation)
+        .orElseGet(() -> LeaderTransfer.from(situation, id, Reason.ROLLING_OUT, "it restarts"));
+  }
+
+  private static Optional<Decision> awaitWarmUp(Situation situation) {
+    Duration stable = situation.view().spec().wantedUpdate().stable();
+    if (situation.view().votersHealthyFor(stable.plus(WARM_UP_WAIT))) {
+      return Optional.empty();
+    }
+    return LeaderTransfer.heir(situation)
+        .filter(heir -> LeaderTransfer.warmingUp(situation, heir).isPresent())
+        .map(heir ->
+            hold(
+                "waiting up to %d s for the JIT warm-up of %s before the leader transfer"
+                    .formatted(WARM_UP_WAIT.toSeconds(), situation.podOf(heir))));
   }
 
   public static Decision hold(String why) {

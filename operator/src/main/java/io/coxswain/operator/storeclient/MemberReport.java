@@ -1,6 +1,7 @@
 package io.coxswain.operator.storeclient;
 
 import io.coxswain.tempo.Timing;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -22,6 +23,7 @@ import java.util.Optional;
 /// @param auth by which one hears of changed users and roles; empty: its version does not say
 /// @param hasTenants whether the cluster has any limits
 /// @param plaintextClients addresses of those that came without TLS of late, although it takes TLS as well
+/// @param warmingUp its uptime, if its JIT warm-up is running
 public record MemberReport(
     MemberId clusterId,
     MemberId memberId,
@@ -38,7 +40,8 @@ public record MemberReport(
     Optional<Space> space,
     Optional<AuthState.Summary> auth,
     boolean hasTenants,
-    List<String> plaintextClients) {
+    List<String> plaintextClients,
+    Optional<Duration> warmingUp) {
   public MemberReport {
     links = List.copyOf(links);
     plaintextClients = List.copyOf(plaintextClients);

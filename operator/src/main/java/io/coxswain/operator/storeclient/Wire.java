@@ -66,7 +66,10 @@ final class Wire {
         response.hasSpace() ? Optional.of(space(response.getSpace())) : Optional.empty(),
         response.hasAuth() ? Optional.of(AuthWire.summary(response.getAuth())) : Optional.empty(),
         response.getTenants() > 0,
-        response.getPlaintextClientsList());
+        response.getPlaintextClientsList(),
+        response.getIdentity().getWarmingUp()
+            ? Optional.of(Duration.ofNanos(response.getIdentity().getUptimeNanos()))
+            : Optional.empty());
   }
 
   private static MemberReport.Space space(SpaceStatus space) {

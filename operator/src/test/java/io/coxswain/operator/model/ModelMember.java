@@ -21,6 +21,7 @@ public final class ModelMember {
   public boolean tls;
 
   public List<String> plaintextClients = List.of();
+  public Optional<Duration> warmingUp = Optional.empty();
 
   public boolean started;
 

@@ -182,7 +182,8 @@ public final class ModelViews {
                 cluster.corruptAlarms)),
         Optional.of(cluster.users.state().summary()),
         !cluster.tenants.stored.isEmpty(),
-        self.plaintextClients);
+        self.plaintextClients,
+        self.warmingUp);
   }
 
   private static List<MemberReport.Progress> progress(ModelCluster cluster, ModelMember self) {

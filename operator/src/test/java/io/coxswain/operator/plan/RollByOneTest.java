@@ -25,6 +25,8 @@ import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// How a changed spec comes to the pods.
 class RollByOneTest {
@@ -80,6 +82,37 @@ class RollByOneTest {
             "MoveLeader",
             "EvictPod config-2");
     assertThat(world.decide()).isInstanceOf(Decision.Rest.class);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"config-0, config-1", "config-1, config-0"})
+  void aWarmFollowerTakesOverWithoutAWait(String warming, String warm) {
+    cluster.require(warming).warmingUp = Optional.of(Duration.ofSeconds(40));
+    assertThat(messagesOfARoll())
+        .anyMatch(text -> text.contains("from config-2 to " + warm))
+        .noneMatch(text -> text.contains("warm-up"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"config-0, config-1", "config-1, config-0"})
+  void theOlderOfTwoWarmingFollowersTakesOverAfterABoundedWait(String newer, String older) {
+    cluster.require(newer).warmingUp = Optional.of(Duration.ofSeconds(12));
+    cluster.require(older).warmingUp = Optional.of(Duration.ofSeconds(30));
+    assertThat(messagesOfARoll())
+        .anyMatch(text -> text.contains("JIT warm-up of " + older))
+        .anyMatch(text -> text.contains("from config-2 to " + older));
+    assertThat(world.decide()).isInstanceOf(Decision.Rest.class);
+  }
+
+  private List<String> messagesOfARoll() {
+    cluster.leader = Optional.of(cluster.require("config-2").id);
+    cluster.pod = memory("1Gi");
+    List<String> messages = new ArrayList<>();
+    for (int i = 0; i < 80; i++) {
+      messages.add(world.pass().text());
+      world.breathe();
+    }
+    return messages;
   }
 
   @Test
