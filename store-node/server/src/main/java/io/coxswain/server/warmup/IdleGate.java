@@ -89,10 +89,8 @@ final class IdleGate {
       resumeAtNanos = now.atNanos + THROTTLED_PAUSE_NANOS;
     }
     boolean quiet = !now.servedClientsSince(before);
-    boolean idle =
-        now.idleCoresSince(before) >= IDLE_CORES_MIN
-            && load.cpuPressure() < PRESSURE_MAX
-            && now.atNanos - resumeAtNanos >= 0;
+    boolean idle = now.idleCoresSince(before) >= IDLE_CORES_MIN && now.atNanos - resumeAtNanos >= 0;
+
     quietAtNanos = quiet ? now.atNanos : quietAtNanos;
     idleAtNanos = idle ? now.atNanos : idleAtNanos;
     if (!load.hasSpareHeap()
@@ -100,7 +98,8 @@ final class IdleGate {
         || now.atNanos - idleAtNanos > CPU_PATIENCE_NANOS) {
       return Verdict.STOP;
     }
-    return quiet && idle ? Verdict.RUN : Verdict.PAUSE;
+    // Pressure decays over many seconds, and a new cluster would cost more than the wait.
+    return quiet && idle && load.cpuPressure() < PRESSURE_MAX ? Verdict.RUN : Verdict.PAUSE;
   }
 
   /// Unused budget is not saved, because the kernel does not save unused quota either.

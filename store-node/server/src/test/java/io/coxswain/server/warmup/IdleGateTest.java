@@ -73,6 +73,7 @@ class IdleGateTest {
   void pausesBeforeTheDiagnosisWouldReportPressure() {
     files.put("/proc/pressure/cpu", "some avg10=45.00 avg60=0.00");
     assertThat(after(100, 1, 0)).isEqualTo(Verdict.PAUSE);
+    assertThat(after(9000, 1, 0)).isEqualTo(Verdict.PAUSE);
   }
 
   @Test
