@@ -9,16 +9,6 @@ import (
 	"google.golang.org/grpc"
 )
 
-// puts writes one key after the other. The first call includes making the connection.
-func puts(client *clientv3.Client, count int) figures {
-	var took latencies
-	for n := range count {
-		took.time(func() { must(client.Put(ctx, key("/puts/", n), value)) })
-	}
-	first := took.millis[0]
-	return figures{"first": first, "p90": took.quantile(0.9)}
-}
-
 // keepAlive renews one lease again and again over a stream to each member in turn; the first half is not counted.
 func keepAlive(client *clientv3.Client, count int) figures {
 	request := &pb.LeaseKeepAliveRequest{ID: int64(must(client.Grant(ctx, 60)).ID)}

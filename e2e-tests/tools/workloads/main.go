@@ -27,7 +27,6 @@ var (
 	endpoints []string
 	value     = strings.Repeat("v", 256)
 	workloads = map[string]func(client *clientv3.Client, size int) figures{
-		"puts":         puts,
 		"keep-alive":   keepAlive,
 		"range":        ranges,
 		"txn-mixed":    txnMixed,
