@@ -16,6 +16,7 @@ final class PacerTimer {
   private final Clock clock;
   private final Runnable releaseWrites;
   private int turn;
+  private long turnNanos;
   private long releasedNanos;
   private volatile boolean stopped;
 
@@ -25,6 +26,7 @@ final class PacerTimer {
     this.clock = clock;
     this.releaseWrites = releaseWrites;
     this.releasedNanos = clock.nanoTime();
+    this.turnNanos = releasedNanos;
   }
 
   void start() {
@@ -46,9 +48,12 @@ final class PacerTimer {
     }
     long now = clock.nanoTime();
     long next = pacer.tick(Math.max(0, now - dueNanos));
-    if (now + next - releasedNanos > Pacing.RETRY_NANOS) {
+    if (now + next - releasedNanos > Pacing.WRITE_BATCH_NANOS) {
       releasedNanos = now;
       loops.get(turn).execute(releaseWrites);
+    }
+    if (now + next - turnNanos > Pacing.RETRY_NANOS) {
+      turnNanos = now;
       turn = (turn + 1) % loops.size();
     }
     schedule(next);

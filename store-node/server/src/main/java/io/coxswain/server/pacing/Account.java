@@ -11,8 +11,6 @@ final class Account {
   /// An account is active for this long after its last work, and heavy for this long after it last had to wait.
   private static final long MEMORY_NANOS = 2_000_000_000L;
 
-  private static final long BURST_NANOS = 2 * Pacing.RETRY_NANOS;
-
   /// Bounds the wait after one long task.
   private static final long DEBT_NANOS_MAX = 100_000_000;
 
@@ -80,7 +78,7 @@ final class Account {
     boolean begins = !isPaced();
     allowance = share;
     if (begins) {
-      buckets.values().forEach(bucket -> bucket.balanceNanos = burstNanos());
+      buckets.forEach((work, bucket) -> bucket.balanceNanos = burstNanos(work));
     }
   }
 
@@ -109,10 +107,9 @@ final class Account {
 
   void refill(long elapsedNanos) {
 
-    for (Bucket bucket : buckets.values()) {
-      bucket.balanceNanos =
-          Math.min(burstNanos(), bucket.balanceNanos + (long) (allowance * elapsedNanos));
-    }
+    buckets.forEach((work, bucket) ->
+        bucket.balanceNanos =
+            Math.min(burstNanos(work), bucket.balanceNanos + (long) (allowance * elapsedNanos)));
   }
 
   void endRound(long elapsedNanos) {
@@ -127,8 +124,10 @@ final class Account {
     }
   }
 
-  private long burstNanos() {
-    return (long) (allowance * BURST_NANOS);
+  /// Covers the time until deferred work runs again, even if its timer is late.
+  private long burstNanos(Work work) {
+    long interval = work == Work.WRITE ? Pacing.WRITE_BATCH_NANOS : Pacing.RETRY_NANOS;
+    return (long) (allowance * (interval + Pacing.RETRY_NANOS));
   }
 
   private Bucket bucket(Work work) {

@@ -7,6 +7,9 @@ public interface Pacing {
   /// How often deferred work checks [#mustWait] again. Work that gathers for this long runs in efficient batches.
   long RETRY_NANOS = 20_000_000;
 
+  /// How often deferred writes are released. Each batch costs all members a round of messages and an fsync, however few writes it has.
+  long WRITE_BATCH_NANOS = 100_000_000;
+
   /// Whether a tenant and another user are both active.
   boolean isShared();
 
