@@ -1,7 +1,5 @@
 package io.coxswain.tools.keys;
 
-import static io.coxswain.server.keys.KeyRange.ofPrefix;
-
 import com.google.protobuf.ByteString;
 
 /// One key or all keys with a prefix, in the form of etcd's `RangeRequest`.
@@ -13,7 +11,14 @@ public record KeyRange(ByteString key, ByteString end) {
   }
 
   public static KeyRange prefix(ByteString prefix) {
-    return new KeyRange(prefix, ofPrefix(prefix).to().orElse(ZERO));
+    for (int last = prefix.size() - 1; last >= 0; last--) {
+      if (prefix.byteAt(last) != (byte) 0xff) {
+        byte[] end = prefix.substring(0, last + 1).toByteArray();
+        end[last]++;
+        return new KeyRange(prefix, ByteString.copyFrom(end));
+      }
+    }
+    return new KeyRange(prefix, ZERO);
   }
 
   /// The first key after `key`.
