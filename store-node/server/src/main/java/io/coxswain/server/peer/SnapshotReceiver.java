@@ -53,7 +53,7 @@ final class SnapshotReceiver implements Lane<SnapshotReceiver.Event> {
     this.clock = world.clock();
     this.witness = world.witness();
     this.handler = handler;
-    if (!disk.list(world.staging()).isEmpty()) {
+    if (disk.exists(world.staging())) {
       retain();
     }
   }
