@@ -122,7 +122,8 @@ class RoundTripMatrixIT {
         roundTrips,
         "a transaction" + at,
         () -> propose(member, RequestKind.TXN, createIfAbsent(KEY, 0).build()));
-    far.takesEach(roundTrips, "a read" + at, OVERLAPPING, member.requests()::linearizable);
+    // Of three voters, the leader and the follower that asks are a quorum.
+    far.takesEach(1, "a read" + at, OVERLAPPING, member.requests()::linearizable);
     far.takes(
         roundTrips,
         "a lease grant" + at,
@@ -153,7 +154,7 @@ class RoundTripMatrixIT {
         AuthenticateRequest.newBuilder().setName(ROOT).setPassword("secret").build();
     assertThat(
             far.takes(
-                2.0 * roundTrips,
+                1.0 + roundTrips,
                 "a login" + at,
                 () -> logins.logIn(CALL, login, backend.proposals())))
         .isNotEmpty();
@@ -208,7 +209,7 @@ class RoundTripMatrixIT {
       FarCluster far, MemberCore.Running member, Authentication authentication) {
     var backend = Backends.of(member, authentication);
     MemberHealth health = new MemberHealth(backend.facts(), backend.reads(), backend.kv());
-    assertThat(far.takes(2, "a readiness check", health::linearizableRead)).isEmpty();
+    assertThat(far.takes(1, "a readiness check", health::linearizableRead)).isEmpty();
     int failures = 0;
     for (int i = 0; i < 6; i++) {
       CompletableFuture<Optional<String>> check = health.linearizableRead();
