@@ -35,7 +35,9 @@
 /// | `lease` | leases and their expiry | contract pacing lane memory world |
 /// | `auth` | users, roles and permissions | contract pacing keys tls config memory world |
 /// | `membership` | the member list | contract |
-/// | `peer` | the connections to the other members | timing version tls grpc lane platform metrics fault wire world |
+/// | `peer` | the connections to the other members | peer.transfer peer.codec timing version tls grpc lane platform metrics fault wire world |
+/// | `peer.transfer` | the files of a snapshot transfer | peer.codec fault wire world |
+/// | `peer.codec` | peer messages and their checksums | wire |
 /// | `contract` | interfaces between the client API and the member | watch pacing mvcc tenant version |
 /// | `usage` | traffic by user and size by prefix |  |
 /// | `watch` | watchers and their events | pacing mvcc mvcc.index keys lane memory world |

@@ -1,6 +1,7 @@
 package io.coxswain.server.peer;
 
 import io.coxswain.api.peer.Envelope;
+import io.coxswain.server.peer.codec.EnvelopeCodec;
 import io.coxswain.server.world.Network.Purpose;
 import io.grpc.CallOptions;
 import io.grpc.ManagedChannel;

@@ -5,6 +5,8 @@ import io.coxswain.api.peer.Envelope;
 import io.coxswain.api.peer.Route;
 import io.coxswain.raft.MemberId;
 import io.coxswain.raft.Message;
+import io.coxswain.server.peer.codec.Checksums;
+import io.coxswain.server.peer.codec.MessageEncoder;
 import io.coxswain.server.world.Network.Purpose;
 import io.grpc.Status;
 import io.netty.channel.EventLoop;

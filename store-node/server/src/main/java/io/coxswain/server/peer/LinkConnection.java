@@ -3,6 +3,7 @@ package io.coxswain.server.peer;
 import io.coxswain.api.peer.Envelope;
 import io.coxswain.api.peer.Probe;
 import io.coxswain.api.peer.Route;
+import io.coxswain.server.peer.codec.EnvelopeCodec;
 import io.coxswain.server.platform.TcpInfo;
 import io.coxswain.server.timing.Deadlines;
 import io.coxswain.server.version.FeatureLevel;

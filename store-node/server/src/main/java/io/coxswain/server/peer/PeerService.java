@@ -12,6 +12,8 @@ import io.coxswain.api.peer.Route;
 import io.coxswain.api.peer.SnapshotChunk;
 import io.coxswain.api.peer.SnapshotReply;
 import io.coxswain.raft.MemberId;
+import io.coxswain.server.peer.codec.Checksums;
+import io.coxswain.server.peer.codec.EnvelopeCodec;
 import io.coxswain.server.world.Network.Purpose;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;

@@ -7,6 +7,8 @@ import io.coxswain.api.peer.SnapshotReply;
 import io.coxswain.raft.MemberId;
 import io.coxswain.server.lane.Lane;
 import io.coxswain.server.lane.Mailbox;
+import io.coxswain.server.peer.transfer.ArrivingSnapshot;
+import io.coxswain.server.peer.transfer.SnapshotStaging;
 import io.coxswain.server.timing.Deadlines;
 import io.coxswain.server.world.Clock;
 import io.coxswain.server.world.Disk;

@@ -5,6 +5,7 @@ import io.coxswain.api.peer.ForwardRequest;
 import io.coxswain.api.peer.PeerGrpc;
 import io.coxswain.api.peer.RecallReply;
 import io.coxswain.api.peer.RecallRequest;
+import io.coxswain.server.peer.codec.Checksums;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;

@@ -11,6 +11,7 @@ import io.coxswain.api.peer.ForwardRequest;
 import io.coxswain.api.peer.PeerGrpc;
 import io.coxswain.raft.Message;
 import io.coxswain.server.peer.PeerUnderTest.Happening;
+import io.coxswain.server.peer.codec.Checksums;
 import io.grpc.Attributes;
 import io.grpc.EquivalentAddressGroup;
 import io.grpc.ManagedChannel;

@@ -6,6 +6,8 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import io.coxswain.api.peer.Envelope;
 import io.coxswain.api.peer.SnapshotHead;
 import io.coxswain.raft.Message;
+import io.coxswain.server.peer.codec.MessageDecoder;
+import io.coxswain.server.peer.codec.MessageEncoder;
 import io.coxswain.server.sim.FuzzTarget;
 import io.coxswain.server.wire.UnreadableEntry;
 import java.util.List;

@@ -16,6 +16,7 @@ import io.coxswain.api.peer.SnapshotTail;
 import io.coxswain.raft.Message;
 import io.coxswain.server.gateway.H2Client;
 import io.coxswain.server.peer.PeerUnderTest.Happening;
+import io.coxswain.server.peer.codec.MessageEncoder;
 import io.coxswain.server.sim.FuzzTarget;
 import java.io.ByteArrayOutputStream;
 import java.net.InetAddress;

@@ -19,6 +19,8 @@ import io.coxswain.raft.Timing;
 import io.coxswain.raft.TimingHistory;
 import io.coxswain.server.fault.StoreFault;
 import io.coxswain.server.peer.PeerUnderTest.Happening;
+import io.coxswain.server.peer.codec.MessageEncoder;
+import io.coxswain.server.peer.transfer.SnapshotFiles;
 import io.coxswain.server.sim.SeededRandomness;
 import io.coxswain.server.sim.SimulatedDisk;
 import io.coxswain.server.version.FeatureLevel;

@@ -1,4 +1,4 @@
-package io.coxswain.server.peer;
+package io.coxswain.server.peer.transfer;
 
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;

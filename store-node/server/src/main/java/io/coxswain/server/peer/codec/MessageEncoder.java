@@ -1,4 +1,4 @@
-package io.coxswain.server.peer;
+package io.coxswain.server.peer.codec;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
@@ -21,14 +21,14 @@ import java.nio.ByteBuffer;
 ///
 /// Rounds and read requests are eight bytes, big-endian, where etcd puts its own context. A vote that the
 /// leader asked for carries etcd's context of a transfer.
-final class MessageEncoder {
+public final class MessageEncoder {
   /// etcd's `campaignTransfer`.
   static final ByteString CAMPAIGN_TRANSFER = ByteString.copyFromUtf8("CampaignTransfer");
 
   private MessageEncoder() {}
 
   /// Fills in message and timing.
-  static Envelope.Builder encode(Message message) {
+  public static Envelope.Builder encode(Message message) {
     Envelope.Builder envelope = Envelope.newBuilder();
     timing(message, envelope);
     envelope.setCommitOnly(message instanceof Message.Append append && append.commitOnly());
@@ -36,7 +36,7 @@ final class MessageEncoder {
   }
 
   /// Fills in what the snapshot is and what was in force at it.
-  static SnapshotHead.Builder encode(Message.InstallSnapshot message) {
+  public static SnapshotHead.Builder encode(Message.InstallSnapshot message) {
     SnapshotMeta meta = message.meta();
     return SnapshotHead.newBuilder()
         .setMessage(raftMessage(message))

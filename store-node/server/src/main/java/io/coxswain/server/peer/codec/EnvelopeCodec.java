@@ -1,4 +1,4 @@
-package io.coxswain.server.peer;
+package io.coxswain.server.peer.codec;
 
 import com.google.common.io.ByteStreams;
 import com.google.protobuf.CodedInputStream;
@@ -21,25 +21,25 @@ import java.util.zip.CRC32C;
 /// Serializes an envelope once, and appends the checksum of those bytes as the last field.
 ///
 /// Older members check it by serializing the parsed envelope again, which gives the same bytes (see [Checksums]).
-final class EnvelopeCodec {
+public final class EnvelopeCodec {
   /// The tag and the value of the checksum field.
-  static final int CHECKSUM_BYTES = 1 + Integer.BYTES;
+  public static final int CHECKSUM_BYTES = 1 + Integer.BYTES;
 
   private static final byte CHECKSUM_TAG =
       Envelope.CRC32C_FIELD_NUMBER << 3 | WireFormat.WIRETYPE_FIXED32;
 
   /// Replaces an envelope with a wrong checksum. No intact envelope equals it, because the checksum of no bytes is 0.
-  static final Envelope DAMAGED = Envelope.newBuilder().setCrc32C(1).build();
+  public static final Envelope DAMAGED = Envelope.newBuilder().setCrc32C(1).build();
 
-  static final MethodDescriptor<Envelope, Envelope> CONTROL =
+  public static final MethodDescriptor<Envelope, Envelope> CONTROL =
       checksummed(PeerGrpc.getControlMethod());
-  static final MethodDescriptor<Envelope, Envelope> APPEND =
+  public static final MethodDescriptor<Envelope, Envelope> APPEND =
       checksummed(PeerGrpc.getAppendMethod());
 
   private EnvelopeCodec() {}
 
   /// @param envelope without a checksum
-  static byte[] encode(Envelope envelope) {
+  public static byte[] encode(Envelope envelope) {
     int length = envelope.getSerializedSize();
     byte[] bytes = new byte[length + CHECKSUM_BYTES];
     CodedOutputStream out = CodedOutputStream.newInstance(bytes);
@@ -53,7 +53,7 @@ final class EnvelopeCodec {
   }
 
   /// Parses and checks an envelope. The result refers to `bytes`, and [#isDamaged] tells the outcome of the check.
-  static Envelope decode(byte[] bytes) throws IOException {
+  public static Envelope decode(byte[] bytes) throws IOException {
     CodedInputStream in = UnsafeByteOperations.unsafeWrap(bytes).newCodedInput();
     in.enableAliasing(true);
     Envelope envelope = Envelope.parseFrom(in);
@@ -65,7 +65,7 @@ final class EnvelopeCodec {
     return endsWithChecksum || Checksums.isIntact(envelope) ? envelope : DAMAGED;
   }
 
-  static boolean isDamaged(Envelope decoded) {
+  public static boolean isDamaged(Envelope decoded) {
     return decoded.equals(DAMAGED);
   }
 

@@ -1,4 +1,4 @@
-package io.coxswain.server.peer;
+package io.coxswain.server.peer.transfer;
 
 import com.google.common.math.LongMath;
 import io.coxswain.api.peer.SnapshotData;
@@ -9,6 +9,7 @@ import io.coxswain.raft.MemberId;
 import io.coxswain.raft.Message;
 import io.coxswain.server.fault.FaultCode;
 import io.coxswain.server.fault.StoreFault;
+import io.coxswain.server.peer.codec.MessageDecoder;
 import io.coxswain.server.wire.UnreadableEntry;
 import io.coxswain.server.world.Disk;
 import io.coxswain.server.world.Milestones;
@@ -22,7 +23,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// The files of a snapshot on their way into a directory. Nothing that the sender says is trusted.
-final class ArrivingSnapshot {
+public final class ArrivingSnapshot {
   private static final Logger LOG = LoggerFactory.getLogger(ArrivingSnapshot.class);
 
   private final Disk disk;
@@ -39,7 +40,7 @@ final class ArrivingSnapshot {
   private Disk.@Nullable File open;
 
   /// Makes a file durable.
-  interface Syncing {
+  public interface Syncing {
     void sync(Disk.File file) throws IOException;
   }
 
@@ -47,7 +48,7 @@ final class ArrivingSnapshot {
   ///
   /// @param syncing how its files become durable
   /// @throws IOException if the head makes no sense or there is no room
-  ArrivingSnapshot(Disk disk, Syncing syncing, SnapshotStaging staging, SnapshotHead head)
+  public ArrivingSnapshot(Disk disk, Syncing syncing, SnapshotStaging staging, SnapshotHead head)
       throws IOException {
     this.disk = disk;
     this.syncing = syncing;
@@ -79,11 +80,11 @@ final class ArrivingSnapshot {
         .log(what);
   }
 
-  Message.InstallSnapshot message() {
+  public Message.InstallSnapshot message() {
     return message;
   }
 
-  String directory() {
+  public String directory() {
     return directory;
   }
 
@@ -114,7 +115,7 @@ final class ArrivingSnapshot {
   /// Writes the next piece.
   ///
   /// @throws IOException if it isn't the next one, is damaged, or can't be written
-  void take(SnapshotData piece) throws IOException {
+  public void take(SnapshotData piece) throws IOException {
     ByteBuffer bytes = piece.getData().asReadOnlyByteBuffer();
     boolean next = file < files.size() && piece.getFile() == file && piece.getOffset() == offset;
     if (!next || bytes.remaining() > files.get(file).getBytes() - offset) {
@@ -159,7 +160,7 @@ final class ArrivingSnapshot {
   }
 
   /// Everything has come: checks the files and makes their names durable.
-  ArrivingSnapshot complete(SnapshotTail tail) throws IOException {
+  public ArrivingSnapshot complete(SnapshotTail tail) throws IOException {
     if (file != files.size() || tail.getCrc32CCount() != files.size()) {
       throw new IOException(
           "the snapshot ended after %d of %d files".formatted(file, files.size()));
@@ -197,13 +198,13 @@ final class ArrivingSnapshot {
   }
 
   /// Stops writing, and leaves the files for the next transfer.
-  void suspend() {
+  public void suspend() {
     SnapshotFiles.closeQuietly(open);
     open = null;
   }
 
   /// Deletes what has come so far.
-  void discard() {
+  public void discard() {
     suspend();
     try {
       disk.delete(directory);

@@ -1,4 +1,4 @@
-package io.coxswain.server.peer;
+package io.coxswain.server.peer.codec;
 
 import com.google.protobuf.MessageLite;
 import io.coxswain.api.peer.Envelope;
@@ -14,42 +14,42 @@ import java.util.zip.CheckedOutputStream;
 
 /// CRC-32C from one member's memory to the other's, whatever cards, switches and proxies do between them. A message without one passes: earlier
 /// versions send none.
-final class Checksums {
+public final class Checksums {
   /// Ends the stream or call: what follows on it can't be trusted either.
-  static final Status DAMAGED =
+  public static final Status DAMAGED =
       Status.DATA_LOSS.withDescription("received a message with a wrong checksum");
 
   private Checksums() {}
 
   /// For an envelope whose checksum is not its last field. [EnvelopeCodec] checks the others.
-  static boolean isIntact(Envelope message) {
+  public static boolean isIntact(Envelope message) {
     return !message.hasCrc32C()
         || message.getCrc32C() == of(message.toBuilder().clearCrc32C().build());
   }
 
-  static ForwardRequest sealed(ForwardRequest.Builder message) {
+  public static ForwardRequest sealed(ForwardRequest.Builder message) {
     return message.setCrc32C(of(message.build())).build();
   }
 
-  static boolean isIntact(ForwardRequest message) {
+  public static boolean isIntact(ForwardRequest message) {
     return !message.hasCrc32C()
         || message.getCrc32C() == of(message.toBuilder().clearCrc32C().build());
   }
 
-  static ForwardReply sealed(ForwardReply.Builder message) {
+  public static ForwardReply sealed(ForwardReply.Builder message) {
     return message.setCrc32C(of(message.build())).build();
   }
 
-  static boolean isIntact(ForwardReply message) {
+  public static boolean isIntact(ForwardReply message) {
     return !message.hasCrc32C()
         || message.getCrc32C() == of(message.toBuilder().clearCrc32C().build());
   }
 
-  static SnapshotHead sealed(SnapshotHead.Builder message) {
+  public static SnapshotHead sealed(SnapshotHead.Builder message) {
     return message.setCrc32C(of(message.build())).build();
   }
 
-  static boolean isIntact(SnapshotHead message) {
+  public static boolean isIntact(SnapshotHead message) {
     return !message.hasCrc32C()
         || message.getCrc32C() == of(message.toBuilder().clearCrc32C().build());
   }

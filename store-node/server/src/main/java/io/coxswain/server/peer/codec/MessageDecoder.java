@@ -1,4 +1,4 @@
-package io.coxswain.server.peer;
+package io.coxswain.server.peer.codec;
 
 import com.google.protobuf.ByteString;
 import io.coxswain.api.peer.Envelope;
@@ -17,11 +17,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// Makes the core's messages of what a peer sent, or refuses it: nothing here is trusted.
-final class MessageDecoder {
+public final class MessageDecoder {
   private MessageDecoder() {}
 
   /// @throws UnreadableEntry if the envelope holds no message that makes sense
-  static Message decode(Envelope envelope) throws UnreadableEntry {
+  public static Message decode(Envelope envelope) throws UnreadableEntry {
     try {
       return decode(envelope.getMessage(), envelope.getTiming(), envelope.getCommitOnly());
     } catch (IllegalArgumentException nonsense) {
@@ -32,7 +32,7 @@ final class MessageDecoder {
   }
 
   /// @throws UnreadableEntry if the head announces no snapshot that makes sense
-  static Message.InstallSnapshot decode(SnapshotHead head) throws UnreadableEntry {
+  public static Message.InstallSnapshot decode(SnapshotHead head) throws UnreadableEntry {
     if (!Checksums.isIntact(head)) {
       throw new UnreadableEntry("the snapshot header has a wrong checksum");
     }

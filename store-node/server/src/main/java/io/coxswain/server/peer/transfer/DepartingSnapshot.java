@@ -1,4 +1,4 @@
-package io.coxswain.server.peer;
+package io.coxswain.server.peer.transfer;
 
 import com.google.protobuf.UnsafeByteOperations;
 import io.coxswain.api.peer.RetainedFile;
@@ -15,7 +15,7 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /// Reads a checkpoint as the chunks of a transfer, without the bytes that the receiver has retained.
-final class DepartingSnapshot {
+public final class DepartingSnapshot {
   private final Disk disk;
   private final String directory;
   private final List<SnapshotFile> files;
@@ -27,7 +27,7 @@ final class DepartingSnapshot {
   private long offset;
   private Disk.@Nullable File open;
 
-  DepartingSnapshot(Disk disk, String directory) throws IOException {
+  public DepartingSnapshot(Disk disk, String directory) throws IOException {
     this.disk = disk;
     this.directory = directory;
     this.files = SnapshotFiles.in(disk, directory);
@@ -35,7 +35,7 @@ final class DepartingSnapshot {
   }
 
   /// Compares the receiver's files with the checkpoint's. Equal names prove nothing, because each member numbers its own files.
-  void skipMatching(List<RetainedFile> retained) throws IOException {
+  public void skipMatching(List<RetainedFile> retained) throws IOException {
     for (RetainedFile theirs : retained) {
       if (theirs.getBytes() > 0 && theirs.getBytes() <= sizes.getOrDefault(theirs.getName(), 0L)) {
         try (Disk.File own = disk.open(directory + "/" + theirs.getName())) {
@@ -49,7 +49,7 @@ final class DepartingSnapshot {
   }
 
   /// The files as the head of the transfer lists them.
-  List<SnapshotFile> files() {
+  public List<SnapshotFile> files() {
     return files.stream()
         .map(each -> each.toBuilder().setRetainedSha256(prefixOf(each).sha256()).build())
         .toList();
@@ -59,16 +59,16 @@ final class DepartingSnapshot {
     return skipped.getOrDefault(whole.getName(), FilePrefix.none());
   }
 
-  long bytes() {
+  public long bytes() {
     return files.stream().mapToLong(SnapshotFile::getBytes).sum();
   }
 
-  boolean hasNext() {
+  public boolean hasNext() {
     return file < files.size();
   }
 
   /// A file that is empty or wholly retained has one empty chunk.
-  SnapshotData next(int bytesMax) throws IOException {
+  public SnapshotData next(int bytesMax) throws IOException {
     SnapshotFile current = files.get(file);
     if (open == null) {
       open = disk.open(directory + "/" + current.getName());
@@ -94,11 +94,11 @@ final class DepartingSnapshot {
     return chunk;
   }
 
-  SnapshotTail tail() {
+  public SnapshotTail tail() {
     return tail.build();
   }
 
-  void close() {
+  public void close() {
     SnapshotFiles.closeQuietly(open);
     open = null;
   }

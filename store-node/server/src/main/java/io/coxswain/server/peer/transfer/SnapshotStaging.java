@@ -1,4 +1,4 @@
-package io.coxswain.server.peer;
+package io.coxswain.server.peer.transfer;
 
 import io.coxswain.api.peer.RetainedFile;
 import io.coxswain.api.peer.SnapshotFile;
@@ -13,7 +13,7 @@ import java.util.Map;
 ///
 /// A retained file may be torn, damaged or another leader's. It is reused only if the sender confirms the digest of its content.
 /// Not thread-safe, and no transfer may be writing during a call.
-final class SnapshotStaging {
+public final class SnapshotStaging {
   /// Bounds the time that each side needs to read one page.
   private static final long PAGE_BYTES = 64L << 20;
 
@@ -30,13 +30,13 @@ final class SnapshotStaging {
   /// @param reused the only files in the directory, by name
   record Prepared(String directory, Map<String, FilePrefix> reused) {}
 
-  SnapshotStaging(Disk disk, String root) {
+  public SnapshotStaging(Disk disk, String root) {
     this.disk = disk;
     this.root = root;
   }
 
   /// Reads the next page of retained files. If one is unreadable, all are deleted.
-  List<RetainedFile> listAfter(String after) throws IOException {
+  public List<RetainedFile> listAfter(String after) throws IOException {
     List<String> directories = disk.list(root);
     try {
       return directories.isEmpty() ? List.of() : page(root + "/" + directories.getLast(), after);
@@ -113,7 +113,7 @@ final class SnapshotStaging {
   }
 
   /// Deletes all retained files.
-  void clear() {
+  public void clear() {
     listed.clear();
     try {
       disk.delete(root);

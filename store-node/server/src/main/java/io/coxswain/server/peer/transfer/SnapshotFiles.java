@@ -1,4 +1,4 @@
-package io.coxswain.server.peer;
+package io.coxswain.server.peer.transfer;
 
 import io.coxswain.api.peer.SnapshotFile;
 import io.coxswain.server.world.Disk;
@@ -11,9 +11,9 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /// Conventions between sender and receiver of a snapshot.
-final class SnapshotFiles {
+public final class SnapshotFiles {
   /// Small enough that a lost connection is noticed soon, large enough to keep a fast link busy.
-  static final int CHUNK_BYTES = 256 << 10;
+  public static final int CHUNK_BYTES = 256 << 10;
 
   static final int FILES_MAX = 100_000;
 
@@ -56,7 +56,7 @@ final class SnapshotFiles {
     }
   }
 
-  static int crc32c(ByteBuffer bytes) {
+  public static int crc32c(ByteBuffer bytes) {
     CRC32C crc = new CRC32C();
     crc.update(bytes);
     return (int) crc.getValue();
