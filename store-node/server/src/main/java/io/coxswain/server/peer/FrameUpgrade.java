@@ -1,24 +1,30 @@
 package io.coxswain.server.peer;
 
+import io.coxswain.api.retry.Backoff;
 import io.grpc.Status;
+import java.time.Duration;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// Tries to replace a link's gRPC stream with plain frames. The stream serves until the new connection is accepted, and stays if it is not.
 /// Confined to the link's event loop.
 final class FrameUpgrade {
-  /// The pause between attempts doubles up to this many ticks.
-  private static final int PAUSE_TICKS_MAX = 1024;
+  /// The longest pause between attempts, in probe intervals.
+  private static final int PAUSE_INTERVALS_MAX = 1024;
 
   private final long peer;
   private final LinkContext context;
+  private final Backoff backoff;
   private @Nullable LinkConnection attempt;
-  private int pauseTicks = 1;
-  private int ticksToWait;
+  private int failures;
+  private Duration pause = Duration.ZERO;
 
   FrameUpgrade(long peer, LinkContext context) {
     this.peer = peer;
     this.context = context;
+    Duration interval = context.settings().probeInterval();
+    this.backoff =
+        new Backoff(interval.multipliedBy(2), interval.multipliedBy(PAUSE_INTERVALS_MAX));
   }
 
   /// Called once in every probe interval while the link is up.
@@ -28,8 +34,8 @@ final class FrameUpgrade {
           > context.settings().deadlines().silence().toNanos()) {
         failed(Status.UNAVAILABLE.withDescription("it does not respond"));
       }
-    } else if (ticksToWait > 0) {
-      ticksToWait--;
+    } else if (pause.isPositive()) {
+      pause = pause.minus(context.settings().probeInterval());
     } else {
       current
           .withFrames()
@@ -47,13 +53,12 @@ final class FrameUpgrade {
   /// The link has taken over the connection.
   void succeeded() {
     attempt = null;
-    pauseTicks = 1;
+    failures = 0;
   }
 
   void failed(Status why) {
     abandon();
-    pauseTicks = Math.min(2 * pauseTicks, PAUSE_TICKS_MAX);
-    ticksToWait = pauseTicks;
+    pause = backoff.after(++failures);
     context
         .log()
         .info(
