@@ -15,13 +15,28 @@ final class PageCounts {
 
   private record Rest(long revision, ByteString from, ByteString rangeEnd) {}
 
-  /// The number of keys from `from` to the end of the range, if it is known.
-  synchronized OptionalLong find(long revision, byte[] from, ByteString rangeEnd) {
+  /// @param current the revision that the query reads if it names none
+  KnownCounts of(RangeQuery query, long current) {
+    long revision = query.revision() > 0 ? query.revision() : current;
+    return new KnownCounts() {
+      @Override
+      public OptionalLong find(byte[] from) {
+        return get(revision, from, query.rangeEnd());
+      }
+
+      @Override
+      public void remember(byte[] from, long count) {
+        put(revision, from, query.rangeEnd(), count);
+      }
+    };
+  }
+
+  private synchronized OptionalLong get(long revision, byte[] from, ByteString rangeEnd) {
     Long count = counts.get(new Rest(revision, ByteString.copyFrom(from), rangeEnd));
     return count == null ? OptionalLong.empty() : OptionalLong.of(count);
   }
 
-  synchronized void remember(long revision, byte[] from, ByteString rangeEnd, long count) {
+  private synchronized void put(long revision, byte[] from, ByteString rangeEnd, long count) {
     if (from.length + rangeEnd.size() <= KEY_BYTES_MAX) {
       // The copy keeps no request buffer alive.
       ByteString end = ByteString.copyFrom(rangeEnd.asReadOnlyByteBuffer());

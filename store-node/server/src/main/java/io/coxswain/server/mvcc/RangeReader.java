@@ -29,7 +29,7 @@ final class RangeReader {
   /// @throws KvReads.AnswerTooLarge if it would take more; told before values are read, unless they are sorted by
   RangeAnswer read(RangeQuery query, KeysAt keys, long revision, ReadCost max) {
     Selection selection = new Selection(query, max.bytes(), values);
-    Search search = search(query, keys, selection, pages, revision);
+    Search search = search(query, keys, selection, counts(query, revision));
     if (!search.step(max.nanos())) {
       throw new KvReads.AnswerTooLarge();
     }
@@ -43,7 +43,7 @@ final class RangeReader {
   RangeScan scan(
       RangeQuery query, KeysAt keys, long revision, long heldBytesMax, StateStore.View view) {
     Selection selection = Selection.inPieces(query, heldBytesMax, values);
-    Search search = search(query, keys, selection, pages, revision);
+    Search search = search(query, keys, selection, counts(query, revision));
     return new RangeScan(
         () ->
             search.step(ReadCost.STEP_NANOS)
@@ -58,21 +58,20 @@ final class RangeReader {
   /// What that answer would take.
   ReadCost cost(RangeQuery query, KeysAt keys, ReadCost max) {
     Selection selection = new Selection(query, max.bytes(), values);
-    Search search = search(query, keys, selection, null, 0);
+    Search search = search(query, keys, selection, KnownCounts.NONE);
     if (!search.step(max.nanos())) {
       throw new KvReads.AnswerTooLarge();
     }
     return new ReadCost(selection.peakBytes(), search.spent());
   }
 
+  private KnownCounts counts(RangeQuery query, long revision) {
+    return pages == null ? KnownCounts.NONE : pages.of(query, revision);
+  }
+
   private static Search search(
-      RangeQuery query,
-      KeysAt keys,
-      Selection selection,
-      @Nullable PageCounts pages,
-      long current) {
-    long revision = query.revision() > 0 ? query.revision() : current;
-    return new Search(query, keys, query.countOnly() ? null : selection, pages, revision);
+      RangeQuery query, KeysAt keys, Selection selection, KnownCounts counts) {
+    return new Search(query, keys, query.countOnly() ? null : selection, counts);
   }
 
   /// Shows every key of the range, with its value unless only keys were asked for.

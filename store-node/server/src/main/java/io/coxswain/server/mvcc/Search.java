@@ -27,8 +27,7 @@ final class Search {
   private long count;
   private int passed;
 
-  private final @Nullable PageCounts pages;
-  private final long revision;
+  private final KnownCounts pages;
   private OptionalLong knownCount = OptionalLong.empty();
 
   /// The first key beyond the limit, with which the next page starts.
@@ -36,16 +35,8 @@ final class Search {
 
   private long countBeforeNextPage;
 
-  /// @param pages null if the cost must not depend on earlier reads
-  /// @param revision of `keys`
-  Search(
-      RangeQuery query,
-      KeysAt keys,
-      @Nullable Selection selection,
-      @Nullable PageCounts pages,
-      long revision) {
+  Search(RangeQuery query, KeysAt keys, @Nullable Selection selection, KnownCounts pages) {
     this.pages = pages;
-    this.revision = revision;
     this.query = query;
     this.keys = keys;
     this.selection = selection;
@@ -77,8 +68,8 @@ final class Search {
       count = knownCount.orElseGet(() -> keys.count(KeyRange.of(query.key(), query.rangeEnd())));
       over = true;
     }
-    if (pages != null && nextPage != null) {
-      pages.remember(revision, nextPage, query.rangeEnd(), count - countBeforeNextPage);
+    if (nextPage != null) {
+      pages.remember(nextPage, count - countBeforeNextPage);
     }
     return true;
   }
@@ -93,8 +84,8 @@ final class Search {
     if (meta == null) {
       return;
     }
-    if (count == 0 && pages != null && !keys.countsAtOnce()) {
-      knownCount = pages.find(revision, key, query.rangeEnd());
+    if (count == 0 && !keys.countsAtOnce()) {
+      knownCount = pages.find(key);
     }
     count++;
     if (choosing && selection != null) {
