@@ -32,7 +32,7 @@ public final class StateFlusher implements Lane<StateFlusher.Task> {
   private final Retention retention;
   private final Mailbox<LogCommand> log;
 
-  /// What there is to do.
+  /// The events of this lane.
   public sealed interface Task {
     /// Make the state durable at least up to `standing`, then let go of the log before it.
     record Flush(AppliedMetadata standing) implements Task {}
@@ -44,7 +44,7 @@ public final class StateFlusher implements Lane<StateFlusher.Task> {
     record Hash(long revision, CompletableFuture<HashAnswer> answer) implements Task {}
   }
 
-  /// What stays in the log although the state covers it.
+  /// Limits the entries that stay in the Raft log although the flushed state covers them.
   ///
   /// @param catchUpEntries entries before a flush that stay in the log for slow followers
   /// @param neededAfter see [LogHolds#neededAfter()]

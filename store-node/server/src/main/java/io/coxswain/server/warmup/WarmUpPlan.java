@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/// What a warm-up runs, and for how long.
+/// The clusters, requests and duration of a warm-up.
 ///
 /// @param transports a scratch cluster runs for each
 /// @param parent holds the scratch directory
