@@ -3,12 +3,12 @@
 ///
 /// | package | job | uses |
 /// |---|---|---|
-/// | `node` | `main`, wiring, ports, life cycle | warmup discovery tuning monitor forward consensus bootstrap backup state gateway api api.backend admin apply validation lease auth membership peer contract watch pacing timing wal mvcc tenant bbolt rocks version disk tls lane platform config memory metrics fault world |
+/// | `node` | `main`, wiring, ports, life cycle | warmup discovery tuning monitor forward consensus bootstrap backup state gateway api api.backend admin apply fairness validation lease auth membership peer contract watch pacing timing wal mvcc tenant bbolt rocks version disk tls lane platform config memory metrics fault world |
 /// | `training` | the heavy load under which the AOT cache is recorded | warmup |
 /// | `warmup` | the JIT warm-up on a scratch cluster | timing platform config memory world |
 /// | `launch` | the launcher for images without a shell | memory |
 /// | `discovery` | etcd's v3 discovery | membership config world |
-/// | `tuning` | timeout tuning, diagnosis and leader placement | forward consensus peer contract timing lane metrics world |
+/// | `tuning` | timeout tuning, diagnosis and leader placement | forward consensus fairness peer contract timing lane metrics world |
 /// | `monitor` | periodic checks: disk space, corruption, cluster version, feature level, compaction | forward consensus state apply lease membership contract mvcc version disk lane config fault world |
 /// | `forward` | requests that are forwarded to another member | consensus lease membership peer contract timing mvcc |
 /// | `consensus` | the only caller of `RaftNode`; proposals, reads and leader transfers in flight | state apply lease membership contract timing wal version disk lane world |
@@ -26,7 +26,7 @@
 /// | `api.access` | authentication, authorization and other checks before a call | api.metrics api.backend lease auth contract tls grpc memory metrics |
 /// | `api.metrics` | counts and durations of calls | api.response api.backend txn usage watch mvcc metrics world |
 /// | `api.response` | responses within a memory budget | api.backend txn lease contract mvcc memory world |
-/// | `api.backend` | what a member supplies to its services | lease auth contract watch mvcc memory |
+/// | `api.backend` | what a member supplies to its services | fairness lease auth contract watch mvcc memory |
 /// | `admin` | Coxswain's own gRPC services | apply auth contract timing tenant version config world |
 /// | `apply` | the state machine | txn validation lease auth membership contract watch mvcc tenant version metrics fault wire world |
 /// | `fairness` | scheduling of writes by weight | contract pacing memory world |

@@ -87,7 +87,7 @@ public final class ClientApi {
     Quota quota = new Quota(backend.facts(), backend.reads(), writes, backend.memory(), loops);
     TxnAnswers txns =
         new TxnAnswers(backend.kv(), new Headers(backend.facts(), backend.kv()), answers, loops);
-    scheduled = new ScheduledWrites(backend.facts(), loops, metrics, measuring.clock());
+    scheduled = new ScheduledWrites(backend, loops, metrics, measuring.clock());
     WritePipeline pipeline =
         new WritePipeline(
             access, quota, new TenantQuota(backend, access, loops), txns, writes, scheduled);

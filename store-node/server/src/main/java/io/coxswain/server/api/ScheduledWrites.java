@@ -8,6 +8,7 @@ import io.coxswain.api.etcd.DeleteRangeRequest;
 import io.coxswain.api.etcd.PutRequest;
 import io.coxswain.api.etcd.RequestOp;
 import io.coxswain.api.etcd.TxnRequest;
+import io.coxswain.server.api.backend.ApiBackend;
 import io.coxswain.server.api.backend.CallerLoop;
 import io.coxswain.server.api.response.ChunkedCall;
 import io.coxswain.server.contract.MemberFacts;
@@ -36,12 +37,12 @@ final class ScheduledWrites {
   private final Clock clock;
   private final DoubleConsumer waitSeconds;
 
-  ScheduledWrites(MemberFacts facts, CallerLoop loops, Metrics metrics, Clock clock) {
-    this.facts = facts;
+  ScheduledWrites(ApiBackend backend, CallerLoop loops, Metrics metrics, Clock clock) {
+    this.facts = backend.facts();
     this.loops = loops;
     this.clock = clock;
     this.paced = new PacedWrites(facts.pacer(), clock);
-    this.scheduler = new WriteScheduler(clock, () -> facts.tenants().anyEnforced());
+    this.scheduler = backend.scheduler();
     this.waitSeconds = metrics.observe(LimitMetric.WRITE_QUEUE_WAIT);
     metrics.compute(
         LimitMetric.WRITE_QUEUE_LENGTH, () -> scheduler.queueLength() + paced.queueLength());

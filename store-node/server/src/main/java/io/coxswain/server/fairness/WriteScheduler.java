@@ -132,6 +132,11 @@ public final class WriteScheduler {
     return waiting.size();
   }
 
+  /// How long the oldest write has been in the queue, or 0 if it is empty.
+  public synchronized long oldestNanos() {
+    return waiting.isEmpty() ? 0 : clock.nanoTime() - waiting.firstEntry().getKey().sinceNanos;
+  }
+
   /// Rejects the writes that have waited too long. Call it several times a second.
   public void tick() {
     List<Ticket> late;

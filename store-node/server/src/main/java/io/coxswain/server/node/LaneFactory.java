@@ -11,6 +11,7 @@ import io.coxswain.server.consensus.RequestProposer;
 import io.coxswain.server.consensus.StateReports;
 import io.coxswain.server.contract.Hashes;
 import io.coxswain.server.contract.Membership;
+import io.coxswain.server.fairness.WriteScheduler;
 import io.coxswain.server.forward.LeaseForwarding;
 import io.coxswain.server.lease.Lessor;
 import io.coxswain.server.memory.Share;
@@ -29,6 +30,7 @@ import io.coxswain.server.state.SnapshotInstaller;
 import io.coxswain.server.state.StateDirectory;
 import io.coxswain.server.state.StateFlusher;
 import io.coxswain.server.tuning.OwnTelemetry;
+import io.coxswain.server.tuning.QueueMeter;
 import io.coxswain.server.tuning.Tuner;
 import io.coxswain.server.version.FormatFile;
 import io.coxswain.server.wal.LogWriter;
@@ -82,6 +84,10 @@ final class LaneFactory {
 
   Pacer pacer() {
     return new Pacer(world.clock(), () -> state.tenantSpace().tenants(), state.tenantMeters());
+  }
+
+  WriteScheduler writeScheduler() {
+    return new WriteScheduler(world.clock(), () -> state.tenantSpace().tenants().anyEnforced());
   }
 
   Lessor lessor(Pacer pacer) {
@@ -163,14 +169,14 @@ final class LaneFactory {
         follower);
   }
 
-  Tuner tuner(DiskSpaceMonitor space) {
+  Tuner tuner(DiskSpaceMonitor space, WriteScheduler scheduler) {
     SpaceReport report = new SpaceReport(space, state, world.memory());
     OwnTelemetry measured =
         new OwnTelemetry(
             outside.measured(),
             outside.peers()::figures,
             outside.peers()::settling,
-            found.pending().requests(),
+            new QueueMeter(scheduler, found.pending().requests()),
             () -> report.alarmOf(found.memberId()),
             world.clock().nanoTime());
     return new Tuner(

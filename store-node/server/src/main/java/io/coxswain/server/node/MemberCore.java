@@ -14,6 +14,7 @@ import io.coxswain.server.consensus.PendingCalls;
 import io.coxswain.server.consensus.RequestProposer;
 import io.coxswain.server.contract.Hashes;
 import io.coxswain.server.contract.LeaderFeed;
+import io.coxswain.server.fairness.WriteScheduler;
 import io.coxswain.server.forward.LeaseForwarding;
 import io.coxswain.server.lane.Mailbox;
 import io.coxswain.server.lease.Lessor;
@@ -90,7 +91,8 @@ public final class MemberCore {
       LeaderFeed leaders,
       AppliedLog log,
       Tuner tuner,
-      Pacer pacer) {}
+      Pacer pacer,
+      WriteScheduler scheduler) {}
 
   /// Recovers the member and starts every lane. From here on it takes part.
   ///
@@ -114,6 +116,7 @@ public final class MemberCore {
         new LeadershipNotifier(
             lanes.lessor(), lanes.monitor(), found.state()::isImporting, world.clock());
     Pacer pacer = parts.pacer();
+    WriteScheduler scheduler = parts.writeScheduler();
     Lessor lessor = parts.lessor(pacer);
     DiskSpaceMonitor space = parts.spaceWatch();
     FeatureLevels levels = parts.featureLevels();
@@ -139,8 +142,9 @@ public final class MemberCore {
             lessor,
             leaders,
             new AppliedLog(found.state(), lanes.log(), parts.requests()),
-            parts.tuner(space),
-            pacer);
+            parts.tuner(space, scheduler),
+            pacer,
+            scheduler);
     watchers.begin(running.watches());
     outside.peers().update(found.state().standing().members());
     lanes.lessor().start(lessor);

@@ -306,6 +306,7 @@ public final class StoreNode {
             core.monitor().caughtUp(),
             core.space(),
             core.pacer()),
+        core.scheduler(),
         core.requests(),
         core.requests(),
         core.state(),

@@ -38,7 +38,7 @@ public final class ApiUnderTest implements AutoCloseable {
     member.caughtUp = caughtUp;
     api =
         new ClientApi(
-            member.backend(),
+            member.backend(clock),
             limits,
             () -> loop::add,
             () -> nextRandom++,

@@ -39,6 +39,7 @@ import io.coxswain.server.contract.Proposals.Applied;
 import io.coxswain.server.contract.Reads;
 import io.coxswain.server.contract.RequestFailed;
 import io.coxswain.server.contract.RequestKind;
+import io.coxswain.server.fairness.WriteScheduler;
 import io.coxswain.server.lease.LeaseReads;
 import io.coxswain.server.lease.LeaseReads.TimeToLive;
 import io.coxswain.server.memory.Ledger;
@@ -61,6 +62,7 @@ import io.coxswain.server.version.FeatureLevel;
 import io.coxswain.server.watch.WatchHub;
 import io.coxswain.server.watch.WatchOutlet;
 import io.coxswain.server.watch.WatchStream;
+import io.coxswain.server.world.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -150,9 +152,10 @@ public final class FakeMember
   private final NavigableMap<ByteString, KeyValue> keys =
       new TreeMap<>(ByteString.unsignedLexicographicalComparator());
 
-  public ApiBackend backend() {
+  public ApiBackend backend(Clock clock) {
     return new ApiBackend(
         this,
+        new WriteScheduler(clock, () -> tenants().anyEnforced()),
         this,
         this,
         this,

@@ -74,7 +74,7 @@ public final class GatewayUnderTest implements AutoCloseable {
     Random random = new Random(1);
     ClientApi api =
         new ClientApi(
-            member.backend(),
+            member.backend(new ToldClock()),
             limits,
             loops,
             random::nextLong,
@@ -84,7 +84,7 @@ public final class GatewayUnderTest implements AutoCloseable {
             loops,
             api,
             List.of(ADMIN.bindService()),
-            member.backend(),
+            member.backend(new ToldClock()),
             metrics,
             new ToldClock(),
             PortLimits.DEFAULT);

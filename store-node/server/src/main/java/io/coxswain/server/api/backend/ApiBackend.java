@@ -9,6 +9,7 @@ import io.coxswain.server.contract.MemberFacts;
 import io.coxswain.server.contract.Membership;
 import io.coxswain.server.contract.Proposals;
 import io.coxswain.server.contract.Reads;
+import io.coxswain.server.fairness.WriteScheduler;
 import io.coxswain.server.lease.LeaseReads;
 import io.coxswain.server.memory.Ledger;
 import io.coxswain.server.mvcc.KvReads;
@@ -21,6 +22,7 @@ import java.util.function.Supplier;
 /// @param authentication how callers are known
 public record ApiBackend(
     MemberFacts facts,
+    WriteScheduler scheduler,
     Proposals proposals,
     Reads reads,
     KvReads kv,

@@ -34,6 +34,7 @@ public final class TimedBackend {
     TimedBackend timed = new TimedBackend(clock);
     return new ApiBackend(
         backend.facts(),
+        backend.scheduler(),
         backend.proposals(),
         backend.reads(),
         timed.new Ranges(backend.kv(), metrics),
