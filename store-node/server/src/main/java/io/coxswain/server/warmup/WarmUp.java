@@ -1,7 +1,6 @@
 package io.coxswain.server.warmup;
 
 import io.coxswain.server.config.NodeConfig;
-import io.coxswain.server.config.WarmUpMode;
 import io.coxswain.server.platform.FileDisk;
 import io.coxswain.server.platform.Jvm;
 import io.coxswain.server.platform.MutedThreads;
@@ -14,6 +13,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,32 +55,11 @@ public final class WarmUp {
 
   /// Blocks until the warm-up has ended, and logs its result.
   public void run() {
-    if (plan.mode() == WarmUpMode.OFF) {
-      return;
-    }
     try {
-      if (plan.mode() == WarmUpMode.IDLE) {
-        Thread.sleep(DELAY);
-        if (cancelled || !Jvm.usesC2()) {
-          return;
-        }
-        Optional<String> obstacle = obstacle();
-        if (obstacle.isPresent()) {
-          LOG.atInfo().addKeyValue("reason", obstacle.get()).log("JIT warm-up skipped");
-          return;
-        }
-      }
-      try (MutedThreads _ = new MutedThreads()) {
-        for (ScratchCluster.Transport transport : plan.transports()) {
-          warm(transport);
-        }
-      } finally {
-        if (starts > 0 && plan.mode() == WarmUpMode.IDLE && !cancelled) {
-          Jvm.releaseMemory();
-        }
-      }
-      if (!cancelled) {
-        LOG.atInfo().addKeyValue("requests", requests).log("JIT warm-up finished");
+      switch (plan.mode()) {
+        case IDLE -> runWhenIdle();
+        case TRAINING -> train();
+        case OFF -> {}
       }
     } catch (InterruptedException stopNow) {
       Thread.currentThread().interrupt();
@@ -126,31 +105,78 @@ public final class WarmUp {
         : Optional.of(plan.parent() + " is not writable");
   }
 
-  private void warm(ScratchCluster.Transport transport) throws IOException, InterruptedException {
-    long startNanos = clock.nanoTime();
-    int goal = requests + plan.requests();
-    BooleanSupplier unfinished =
-        () ->
-            !cancelled
-                && requests < goal
-                && clock.nanoTime() - startNanos < plan.duration().toNanos();
-    IdleGate gate = new IdleGate(load, startNanos);
+  private void runWhenIdle() throws IOException, InterruptedException {
+    Thread.sleep(DELAY);
+    if (cancelled || !Jvm.usesC2()) {
+      return;
+    }
+    Optional<String> obstacle = obstacle();
+    if (obstacle.isPresent()) {
+      LOG.atInfo().addKeyValue("reason", obstacle.get()).log("JIT warm-up skipped");
+      return;
+    }
+    try (MutedThreads _ = new MutedThreads()) {
+      for (ScratchCluster.Transport transport : plan.transports()) {
+        warmWhenIdle(transport);
+      }
+    } finally {
+      if (starts > 0 && !cancelled) {
+        Jvm.releaseMemory();
+      }
+    }
+    logFinished();
+  }
+
+  private void warmWhenIdle(ScratchCluster.Transport transport)
+      throws IOException, InterruptedException {
+    BooleanSupplier unfinished = untilDone();
+    IdleGate gate = new IdleGate(load, clock.nanoTime());
+    Pace pace = paceBy(gate::check);
     do {
-      if (mayStart(gate)) {
-        runCluster(transport, () -> await(gate, startNanos + plan.timeout().toNanos()), unfinished);
+      Thread.sleep(START_CHECK);
+      if (!cancelled && gate.mayStart(clock.nanoTime())) {
+        runCluster(transport, pace, unfinished);
       }
     } while (unfinished.getAsBoolean() && starts < STARTS_MAX);
-    if (plan.mode() == WarmUpMode.TRAINING && requests == goal - plan.requests()) {
-      throw new IOException("the scratch cluster served no request in time");
+  }
+
+  private void train() throws IOException, InterruptedException {
+    try (MutedThreads _ = new MutedThreads()) {
+      for (ScratchCluster.Transport transport : plan.transports()) {
+        int before = requests;
+        // The gate is consulted only so that the AOT cache holds its classes.
+        IdleGate gate = new IdleGate(load, clock.nanoTime());
+        Pace pace =
+            paceBy(now -> {
+              var _ = gate.check(now);
+              return IdleGate.Verdict.RUN;
+            });
+        runCluster(transport, pace, untilDone());
+        if (requests == before) {
+          throw new IOException("the scratch cluster served no request in time");
+        }
+      }
+    }
+    logFinished();
+  }
+
+  private void logFinished() {
+    if (!cancelled) {
+      LOG.atInfo().addKeyValue("requests", requests).log("JIT warm-up finished");
     }
   }
 
-  private boolean mayStart(IdleGate gate) throws InterruptedException {
-    if (plan.mode() == WarmUpMode.TRAINING) {
-      return !cancelled;
-    }
-    Thread.sleep(START_CHECK);
-    return !cancelled && gate.mayStart(clock.nanoTime());
+  /// True until one transport has had its requests or its time, counted from this call.
+  private BooleanSupplier untilDone() {
+    long endNanos = clock.nanoTime() + plan.duration().toNanos();
+    int goal = requests + plan.requests();
+    return () -> !cancelled && requests < goal && clock.nanoTime() - endNanos < 0;
+  }
+
+  /// Follows the gate until the plan's timeout, counted from this call.
+  private Pace paceBy(LongFunction<IdleGate.Verdict> gate) {
+    long deadlineNanos = clock.nanoTime() + plan.timeout().toNanos();
+    return () -> await(gate, deadlineNanos);
   }
 
   private void runCluster(ScratchCluster.Transport transport, Pace pace, BooleanSupplier unfinished)
@@ -178,15 +204,15 @@ public final class WarmUp {
     }
   }
 
-  private void await(IdleGate gate, long deadlineNanos) throws InterruptedException {
+  private void await(LongFunction<IdleGate.Verdict> gate, long deadlineNanos)
+      throws InterruptedException {
     while (true) {
       long now = clock.nanoTime();
-      IdleGate.Verdict verdict = gate.check(now);
-      boolean yields = plan.mode() == WarmUpMode.IDLE;
-      if (cancelled || now - deadlineNanos > 0 || (yields && verdict == IdleGate.Verdict.STOP)) {
+      IdleGate.Verdict verdict = gate.apply(now);
+      if (cancelled || now - deadlineNanos > 0 || verdict == IdleGate.Verdict.STOP) {
         throw new Pace.Stopped();
       }
-      if (!yields || verdict == IdleGate.Verdict.RUN) {
+      if (verdict == IdleGate.Verdict.RUN) {
         return;
       }
       Thread.sleep(PAUSE);
