@@ -29,6 +29,9 @@ public class StoreProcess implements AutoCloseable {
   private static final String CHEAP_COMPILATION =
       "-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining";
 
+  /// The launcher turns Netty's leak detector off for speed.
+  private static final String LEAK_DETECTION = "-Dio.netty.leakDetection.level=simple";
+
   private static final String JAVA_OPTIONS = "COXSWAIN_STORE_JAVA_OPTS";
   private static final int LOG_TAIL_LINES = 30;
 
@@ -140,7 +143,7 @@ public class StoreProcess implements AutoCloseable {
 
   private String javaOptions(String inherited) {
     String compiler = productionCompiler ? "" : CHEAP_COMPILATION;
-    return String.join(" ", compiler, inherited, String.join(" ", memoryOptions)).strip();
+    return String.join(" ", LEAK_DETECTION, compiler, inherited, String.join(" ", memoryOptions)).strip();
   }
 
   public final boolean isRunning() {

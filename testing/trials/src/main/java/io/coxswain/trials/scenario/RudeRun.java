@@ -30,9 +30,9 @@ final class RudeRun implements AutoCloseable {
 
   private static final Duration CATCH_UP_MAX = Duration.ofMinutes(15);
 
-  /// What no client may cause. Who finds no memory doesn't always end: a request is lost, or a connection.
+  /// Log lines that no client may cause. A member can survive them, and lose only a request, a connection or a buffer.
   private static final Pattern TROUBLE =
-      Pattern.compile("Cannot reserve|OutOfMemoryError|OutOfDirectMemoryError|bug in the store");
+      Pattern.compile("Cannot reserve|OutOfMemoryError|OutOfDirectMemoryError|LEAK:|bug in the store");
 
   private static final int SMALL_BYTES = 256;
   private static final int SMALL_CLIENTS = 4;
