@@ -29,6 +29,8 @@ case $strict in
     exit 1
     ;;
 esac
+# The end-to-end tests share a few cores with Kubernetes, so its garbage collectors trade memory for CPU.
+[ "$strict" = 0 ] || export GOGC=${GOGC:-300}
 own_store=$bed/control/package/bin/coxswain-store # a copy: a build would replace the jars under it
 store=${COXSWAIN_TESTBED_STORE:-$own_store}       # what the API server stores in: anything that is started like etcd
 [ "$store" != etcd ] || store=$bin/etcd
