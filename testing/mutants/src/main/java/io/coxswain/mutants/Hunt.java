@@ -17,13 +17,21 @@ record Hunt(HuntFiles paths, long fromSeed, long seconds) {
     clear(classes);
     compiler.compile(List.of(mutant), classes);
     String mutated = classes + File.pathSeparator + paths.classPath();
-    Outcome outcome =
-        new WorldProcess(mutant.world(), mutated, workshop.resolve("log"))
-            .run(fromSeed, Long.MAX_VALUE, seconds);
+    Outcome outcome = search(new WorldProcess(mutant.world(), mutated, workshop.resolve("log")));
     if (outcome.found()) {
       requireMutantsDoing(mutant, outcome.seed());
     }
     return outcome;
+  }
+
+  /// A short run detects most mutants, so it comes first.
+  private Outcome search(WorldProcess process) throws IOException, InterruptedException {
+    long shortSeconds = Math.min(seconds, WorldProcess.SHORT_SECONDS);
+    Outcome first = process.run(fromSeed, Long.MAX_VALUE, shortSeconds);
+    return first.found() || shortSeconds == seconds
+        ? first
+        : first.followedBy(
+            process.run(fromSeed + first.worlds(), Long.MAX_VALUE, seconds - shortSeconds));
   }
 
   /// A world that fails without the mutant too says nothing about the mutant, and much about what is mutated.

@@ -17,6 +17,17 @@ record Outcome(
     return new Outcome(false, "-", "-", from, worlds, millis);
   }
 
+  /// Combines a run without a failure and the run that continued it.
+  Outcome followedBy(Outcome next) {
+    return new Outcome(
+        next.found,
+        next.detector,
+        next.message,
+        next.found ? next.seed : seed,
+        worlds + next.worlds,
+        millis + next.millis);
+  }
+
   /// As a line without its end.
   String toLine() {
     return String.join(

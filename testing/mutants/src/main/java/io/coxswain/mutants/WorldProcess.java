@@ -13,6 +13,9 @@ record WorldProcess(World world, String classPath, Path log) {
   /// Processor time may be short; by then the process must have been forgotten by the machine.
   private static final long WALL_SECONDS_FOR_ONE = 30;
 
+  /// In a run of up to this many seconds, the C2 compiler costs more CPU than it saves.
+  static final long SHORT_SECONDS = 40;
+
   /// Runs at least one world.
   ///
   /// @param from first seed
@@ -40,6 +43,7 @@ record WorldProcess(World world, String classPath, Path log) {
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
             "-Xmx512m",
             "-XX:+UseSerialGC",
+            "-XX:TieredStopAtLevel=" + (seconds <= SHORT_SECONDS ? 1 : 4),
             "-XX:+ExitOnOutOfMemoryError",
             "-cp",
             classPath,
