@@ -6,6 +6,7 @@ import io.coxswain.crd.v1alpha1.StoreCluster;
 import io.coxswain.crd.v1alpha1.StoreClusterStatus;
 import io.coxswain.operator.view.ClusterNames;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodStatus;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
@@ -93,6 +94,7 @@ class ManyClustersTest {
   }
 
   private void play(KubernetesClient kubernetes, PlayedStores stores) {
+    var containers = operator(kubernetes).getContainerStatuses();
     long began = System.nanoTime();
     IntStream.range(0, clusters).forEach(index -> create(kubernetes, "c%04d".formatted(index)));
     Await.until(
@@ -127,6 +129,10 @@ class ManyClustersTest {
         "the same beside %d clusters whose members are silent: %s%n", ILL, text(beside));
     String memory = memory();
     System.out.printf("memory of the operator: %s MiB%n", memory);
+    assertThat(operator(kubernetes).getContainerStatuses())
+        .as("the operator has not restarted, as it would if it were OOM-killed")
+        .usingRecursiveFieldByFieldElementComparatorOnFields("restartCount")
+        .isEqualTo(containers);
     assertThat(perHour).isLessThan(60);
     // A fuller heap means a full collection every few seconds.
     assertThat(metric(kubernetes, "jvm_gc_live_data_size_bytes"))
@@ -183,6 +189,16 @@ class ManyClustersTest {
             millis.get(millis.size() / 2), millis.get(millis.size() * 99 / 100), millis.getLast());
   }
 
+  private static PodStatus operator(KubernetesClient kubernetes) {
+    return kubernetes
+        .pods()
+        .inNamespace(TestBed.OPERATOR_NAMESPACE)
+        .list()
+        .getItems()
+        .getFirst()
+        .getStatus();
+  }
+
   /// How many requests the operator has sent to the API server.
   private double requests(KubernetesClient kubernetes) {
     return metric(kubernetes, "coxswain_operator_api_request_duration_seconds_count");
@@ -190,11 +206,7 @@ class ManyClustersTest {
 
   /// The sum of all series of one of the operator's metrics.
   private double metric(KubernetesClient kubernetes, String name) {
-    String address =
-        kubernetes.pods().inNamespace(TestBed.OPERATOR_NAMESPACE).list().getItems().stream()
-            .map(pod -> pod.getStatus().getPodIP())
-            .findFirst()
-            .orElseThrow();
+    String address = operator(kubernetes).getPodIP();
     try {
       HttpRequest page =
           HttpRequest.newBuilder(URI.create("http://" + address + ":8080/metrics")).build();
