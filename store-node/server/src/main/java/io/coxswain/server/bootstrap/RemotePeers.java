@@ -33,6 +33,11 @@ public final class RemotePeers implements Bootstrap.Census {
   private static final int ROUNDS_PER_NOTICE = 50;
   private static final int BRIEF_ROUNDS_MAX = 3;
 
+  /// An initial member asks only the other initial members, and too few of them may be left.
+  private static final String JOIN_INSTEAD =
+      ". If the cluster already runs and has removed some of them, restart this member with"
+          + " --initial-cluster-state=existing and the current members in --initial-cluster";
+
   private final MemberNetwork transport;
 
   public RemotePeers(MemberNetwork transport) {
@@ -137,8 +142,13 @@ public final class RemotePeers implements Bootstrap.Census {
       }
       pause(
           round,
-          "the data directory is empty, so %d of %s must confirm that this member has not run before; %d confirmed%s"
-              .formatted(plan.answersNeeded(), plan.others(), counted, recall.failures()));
+          "the data directory is empty, so %d of %s must confirm that this member has not run before; %d confirmed%s%s"
+              .formatted(
+                  plan.answersNeeded(),
+                  plan.others(),
+                  counted,
+                  recall.failures(),
+                  plan.genesisMember() ? JOIN_INSTEAD : ""));
     }
   }
 

@@ -9,6 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Adds learners, promotes and removes members in the midst of trouble, and takes data away from some
 /// ([DataLoss]): such a member is replaced.
@@ -74,6 +76,7 @@ public final class MembershipFaults {
       return;
     }
     if (over) {
+      restartStrandedMembers(list);
       return;
     }
     List<Member> voters = list.members().stream().filter(member -> !member.learner()).toList();
@@ -114,17 +117,30 @@ public final class MembershipFaults {
 
   private void add(Snapshot list) {
     String name = "m" + added++;
-    StringBuilder all = new StringBuilder(name + "=http://" + name + ":2380");
-    for (Member member : list.members()) {
-      String host = DataLoss.hostOf(member);
-      all.append(",%s=http://%s:2380".formatted(host, host));
-    }
     List<String> own = new ArrayList<>(flags);
-    own.add("--initial-cluster-state=existing");
-    own.add("--initial-cluster=" + all);
+    own.addAll(flagsToJoin(name, list));
     SimulatedHost host = cluster.add(name, own);
     ask(new Change.Add(List.of(host.peerUrl()), true), "learners added");
     cluster.world().after(random.below(5 * SECOND), host::start);
+  }
+
+  /// Follows the advice that such a member logs.
+  private void restartStrandedMembers(Snapshot list) {
+    List<String> urls = list.members().stream().flatMap(each -> each.peerUrls().stream()).toList();
+    for (SimulatedHost host : cluster.hosts()) {
+      if (urls.contains(host.peerUrl()) && host.awaitsMoreThan(urls)) {
+        host.restartWith(flagsToJoin(host.name(), list));
+      }
+    }
+  }
+
+  private static List<String> flagsToJoin(String name, Snapshot list) {
+    String all =
+        Stream.concat(Stream.of(name), list.members().stream().map(DataLoss::hostOf))
+            .distinct()
+            .map(host -> "%s=http://%s:2380".formatted(host, host))
+            .collect(Collectors.joining(","));
+    return List.of("--initial-cluster-state=existing", "--initial-cluster=" + all);
   }
 
   private void ask(Change change, String what) {

@@ -53,7 +53,7 @@ public final class SimulatedHost {
   SimulatedHost(SimulatedCluster cluster, String name, List<String> flags) {
     this.cluster = cluster;
     this.name = name;
-    this.flags = flags;
+    this.flags = new ArrayList<>(flags);
     this.witness = cluster.witness();
     this.random = cluster.world().split();
     this.disk = new SimulatedDisk(cluster.world().split());
@@ -139,6 +139,25 @@ public final class SimulatedHost {
     kill();
     supportedLevel = supported;
     start();
+  }
+
+  /// Restarts the member with flags that override its earlier ones.
+  public void restartWith(List<String> overrides) {
+    kill();
+    flags.addAll(overrides);
+    start();
+  }
+
+  /// Whether it is an initial member that has yet to bootstrap, and needs more of the other initial members than these peer URLs include.
+  boolean awaitsMoreThan(List<String> peerUrls) {
+    if (tookPart || life == null || !life.plan.genesisMember()) {
+      return false;
+    }
+    long left =
+        life.plan.others().stream()
+            .filter(urls -> peerUrls.contains(urls.getFirst().toString()))
+            .count();
+    return left < life.plan.answersNeeded();
   }
 
   /// Somebody wants the lead to be elsewhere, or this member to be removed.

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coxswain.server.bootstrap.DirectoryId;
 import io.coxswain.server.bootstrap.DirectoryIds;
+import io.coxswain.server.contract.Membership.Change;
 import io.coxswain.server.fault.FaultCode;
 import io.coxswain.server.sim.SeededRandomness;
 import io.coxswain.server.sim.SimulatedDisk;
@@ -13,6 +14,7 @@ import io.coxswain.server.sim.cluster.SimulatedHost;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -120,6 +122,32 @@ class LostDiskTest {
 
     host("c").start();
     await(() -> takesPart("a") && takesPart("b") && takesPart("c"));
+    await(cluster::converged);
+  }
+
+  @Test
+  void anInitialMemberThatMissedTheRemovalOfOthersJoinsAsAnExistingOne() {
+    add("a", "b", "c", "d", "e");
+    List.of("a", "b", "c", "d").forEach(name -> host(name).start());
+    await(() -> cluster.leader().isPresent());
+    SimulatedHost leader = cluster.leader().orElseThrow();
+    List<SimulatedHost> removed =
+        cluster.hosts().stream().filter(host -> host != leader).limit(2).toList();
+    for (SimulatedHost host : removed) {
+      cluster.run(Duration.ofSeconds(10));
+      Change removal = new Change.Remove(host.core().orElseThrow().memberId());
+      cluster.call(
+          leader,
+          member -> member.membership().change(removal, OptionalLong.empty()),
+          (_, _) -> {});
+      await(() -> !takesPart(host.name()));
+    }
+
+    host("e").start();
+    cluster.run(Duration.ofSeconds(5));
+    assertThat(takesPart("e")).as("two of three have answered").isFalse();
+
+    host("e").restartWith(List.of("--initial-cluster-state=existing"));
     await(cluster::converged);
   }
 
