@@ -27,10 +27,13 @@ enum World {
 
   /// The operator's planners, in a Kubernetes where anything may happen.
   OPERATOR("io.coxswain.operator.model.HostileKubernetes"),
+  /// Failures in the middle of an operation that random histories rarely reach.
+  OVERLAP("io.coxswain.operator.model.OverlappingFailuresTest$Door"),
+
   /// One life of a StoreCluster, in which the operator is cut short at one of its writes.
   CRASH("io.coxswain.operator.model.CrashingOperator");
 
-  private static final Set<World> OF_THE_OPERATOR = EnumSet.of(OPERATOR, CRASH);
+  private static final Set<World> OF_THE_OPERATOR = EnumSet.of(OPERATOR, OVERLAP, CRASH);
 
   final String door;
 
