@@ -2,6 +2,7 @@ package io.coxswain.server.gateway;
 
 import io.coxswain.server.pacing.Pacer;
 import io.coxswain.server.pacing.Pacing;
+import io.coxswain.server.platform.HeapSizing;
 import io.coxswain.server.world.Clock;
 import io.netty.util.concurrent.EventExecutor;
 import java.util.ArrayList;
@@ -18,6 +19,7 @@ final class PacerTimer {
   private int turn;
   private long turnNanos;
   private long releasedNanos;
+  private boolean wasPacing;
   private volatile boolean stopped;
 
   PacerTimer(Iterable<EventExecutor> loops, Pacer pacer, Clock clock, Runnable releaseWrites) {
@@ -48,6 +50,11 @@ final class PacerTimer {
     }
     long now = clock.nanoTime();
     long next = pacer.tick(Math.max(0, now - dueNanos));
+    if (pacer.isPacing() != wasPacing) {
+      // A flood's garbage causes collection pauses for every tenant.
+      wasPacing = !wasPacing;
+      HeapSizing.ROOMY.setActive(wasPacing);
+    }
     if (now + next - releasedNanos > Pacing.WRITE_BATCH_NANOS) {
       releasedNanos = now;
       loops.get(turn).execute(releaseWrites);

@@ -8,8 +8,11 @@ final class Account {
   /// The time constant of the moving average.
   private static final double AVERAGE_NANOS = 500e6;
 
-  /// An account is active for this long after its last work, and heavy for this long after it last had to wait.
-  private static final long MEMORY_NANOS = 2_000_000_000L;
+  /// An account is active for this long after its last work. That covers a client that renews a Kubernetes Lease every 10 s.
+  private static final long ACTIVE_NANOS = 15_000_000_000L;
+
+  /// An account is heavy for this long after it last had to wait.
+  private static final long HEAVY_NANOS = 2_000_000_000L;
 
   /// Bounds the wait after one long task.
   private static final long DEBT_NANOS_MAX = 100_000_000;
@@ -59,7 +62,7 @@ final class Account {
   }
 
   boolean isIdle() {
-    return idleNanos > MEMORY_NANOS;
+    return idleNanos > ACTIVE_NANOS;
   }
 
   boolean isHeavy() {
@@ -67,7 +70,7 @@ final class Account {
   }
 
   void markHeavy() {
-    heavyForNanos = MEMORY_NANOS;
+    heavyForNanos = HEAVY_NANOS;
   }
 
   private boolean isPaced() {

@@ -4,7 +4,7 @@ package io.coxswain.server.pacing;
 /// otherwise until it limits nothing. Not thread-safe.
 final class DutyCycle {
   /// The delay may have another cause, such as a busy host, so paced work never stops.
-  static final double MIN = 0.03;
+  static final double MIN = 0.01;
 
   private static final double MAX = 64;
 

@@ -21,7 +21,7 @@ public final class Pacer implements Pacing {
   private static final long DISABLED_NANOS = 1_000_000_000;
 
   /// A heavy account takes at least this share of one CPU, and [#HEAVY_RATIO] times as much per weight as some tenant.
-  private static final double HEAVY_LOAD = 2 * DutyCycle.MIN;
+  private static final double HEAVY_LOAD = 0.06;
 
   private static final double HEAVY_RATIO = 3;
 
@@ -149,7 +149,7 @@ public final class Pacer implements Pacing {
       if (account.isHeavy()) {
         mostOfHeavy = Math.max(mostOfHeavy, account.largestShare() / account.weight());
       } else if (account.isTenant()) {
-        mostOfQuiet = Math.max(mostOfQuiet, account.loadPerWeight());
+        mostOfQuiet = Math.max(mostOfQuiet, account.largestShare() / account.weight());
       } else {
         continue;
       }

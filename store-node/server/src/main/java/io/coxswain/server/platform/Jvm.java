@@ -35,8 +35,8 @@ public final class Jvm {
   /// Returns unused heap and native memory to the kernel, within seconds. Unlike `System.gc()`, G1's periodic collection is concurrent.
   public static void releaseMemory() throws InterruptedException, IOException {
     try (Resources restore = new Resources()) {
-      // In a fuller heap, every young collection would start a marking cycle.
-      set("MaxHeapFreeRatio", "62", restore);
+      HeapSizing.TIGHT.setActive(true);
+      restore.onClose(() -> HeapSizing.TIGHT.setActive(false));
       set("G1PeriodicGCInterval", "250", restore);
       Thread.sleep(COLLECTED_WITHIN);
     }
@@ -69,7 +69,7 @@ public final class Jvm {
     }
   }
 
-  private static HotSpotDiagnosticMXBean options() {
+  static HotSpotDiagnosticMXBean options() {
     return ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
   }
 

@@ -122,10 +122,11 @@ class PacerTest {
   }
 
   @Test
-  void pacingEndsWhenTheQuietTenantLeaves() {
+  void pacingOutlastsAPauseOfTheQuietTenantAndEndsWhenItLeaves() {
     settled();
     demand.remove(QUIET);
-    run(3);
+    assertThat(run(12).get(NOISY)).isLessThan(spare);
+    run(4);
 
     assertThat(run(1)).containsEntry(NOISY, 1.0);
     assertThat(pacer.dutyCycle()).isZero();
