@@ -143,7 +143,8 @@ public class StoreProcess implements AutoCloseable {
 
   private String javaOptions(String inherited) {
     String compiler = productionCompiler ? "" : CHEAP_COMPILATION;
-    return String.join(" ", LEAK_DETECTION, compiler, inherited, String.join(" ", memoryOptions)).strip();
+    return String.join(" ", LEAK_DETECTION, compiler, inherited, String.join(" ", memoryOptions))
+        .strip();
   }
 
   public final boolean isRunning() {

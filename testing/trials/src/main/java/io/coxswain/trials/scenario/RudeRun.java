@@ -32,7 +32,8 @@ final class RudeRun implements AutoCloseable {
 
   /// Log lines that no client may cause. A member can survive them, and lose only a request, a connection or a buffer.
   private static final Pattern TROUBLE =
-      Pattern.compile("Cannot reserve|OutOfMemoryError|OutOfDirectMemoryError|LEAK:|bug in the store");
+      Pattern.compile(
+          "Cannot reserve|OutOfMemoryError|OutOfDirectMemoryError|LEAK:|bug in the store");
 
   private static final int SMALL_BYTES = 256;
   private static final int SMALL_CLIENTS = 4;
