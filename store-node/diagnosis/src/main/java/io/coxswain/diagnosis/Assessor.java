@@ -85,11 +85,13 @@ public record Assessor(
   /// The last change. While its timeouts still fit, it gets the reason for which they fit now.
   private TimingProposal inForce(Assessment before, Target target) {
     TimingProposal last = before.getChange();
-    boolean explainsIt =
+    // A leader that hands over right after a change cannot tell its successor the reason.
+    boolean missed = before.getPolicy().getAutomatic() && last.getEpoch() < epoch;
+    boolean outdated =
         last.getEpoch() == epoch
             && last.getElectionMillis() == timing.electionMillis()
-            && target.timing().sameBeat(timing);
-    return explainsIt && !last.getBinding().equals(target.binding().word())
+            && !last.getBinding().equals(target.binding().word());
+    return (missed || outdated) && target.timing().sameBeat(timing)
         ? proposal(target).toBuilder().setEpoch(epoch).build()
         : last;
   }

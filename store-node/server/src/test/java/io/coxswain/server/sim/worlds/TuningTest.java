@@ -16,6 +16,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Whole members that tune their own timing.
 public class TuningTest {
@@ -196,6 +197,7 @@ public class TuningTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
+  @ValueSource(longs = 1798556036) // The leader that shortens the timeout hands over at once.
   void aLeaderThatKeepsStallingIsReplacedWithinTheShortestTimeout(long seed) {
     TunedCluster tuned = new TunedCluster(seed, "--tempo=auto");
     for (int i = 0; i < 4; i++) {
