@@ -16,6 +16,7 @@ public class OverlappingFailuresTest {
   /// The entry point for mutation tests.
   public static final class Door implements LongConsumer {
     @Override
+    @SuppressWarnings("JUnitMethodInvoked")
     public void accept(long seed) {
       new OverlappingFailuresTest().aReplacementWaitsForTheCleanupOfARemovedMember();
       new OverlappingFailuresTest().aScaleOutWaitsForTheCleanupOfARemovedMember();

@@ -33,7 +33,7 @@ record Detector(String check, String message) {
         message
             .strip()
             .replaceFirst("(?s)\n *\n.*", "")
-            .replaceAll("\\s+", " ")
+            .replaceAll("[\\s\\p{Cntrl}]+", " ")
             .replace('|', '/')
             .replaceAll("-?\\d+", "n");
     String text =

@@ -12,6 +12,12 @@ enum World {
   RAFT("io.coxswain.raft.simulation.HostileWorld"),
   /// The consensus core without faults, with its messages and delays counted.
   MESSAGES("io.coxswain.raft.MessageCountTest$Door"),
+  /// The order in which a leader's followers may succeed it.
+  SUCCESSION("io.coxswain.raft.SuccessionTest$Door"),
+
+  /// A WAL batch that begins a term, cut off at every byte.
+  WAL("io.coxswain.server.wal.TornTailTest$Door"),
+
   /// Whole members with their clients.
   MEMBER("io.coxswain.server.sim.worlds.HostileMembers"),
   /// Whole members that tune their timing, with one that is far, pauses or stalls.

@@ -15,10 +15,12 @@ import io.coxswain.server.fault.StoreFault;
 import io.coxswain.server.sim.SimulatedDisk;
 import io.coxswain.server.world.Disk;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.LongConsumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -38,6 +40,21 @@ class TornTailTest {
   private byte[] before = new byte[0];
 
   private byte[] after = new byte[0];
+
+  /// The entry point for mutation tests.
+  public static final class Door implements LongConsumer {
+    @Override
+    @SuppressWarnings("JUnitMethodInvoked")
+    public void accept(long seed) {
+      try {
+        TornTailTest test = new TornTailTest();
+        test.writeThreeBatches();
+        test.entriesOfANewTermProveItWhenTheirHardStateIsLost();
+      } catch (IOException failure) {
+        throw new UncheckedIOException(failure);
+      }
+    }
+  }
 
   @BeforeEach
   void writeThreeBatches() throws IOException {
