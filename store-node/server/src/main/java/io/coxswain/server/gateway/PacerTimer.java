@@ -12,6 +12,8 @@ import java.util.concurrent.TimeUnit;
 /// Drives the [Pacer] from each client event loop in turn. The timer's lateness is the scheduling delay: like a request, it waits for a CPU, for
 /// the garbage collector and for the loop's other work.
 final class PacerTimer {
+  private static final long SIZING_NANOS = 1_000_000_000;
+
   private final List<EventExecutor> loops = new ArrayList<>();
   private final Pacer pacer;
   private final Clock clock;
@@ -19,6 +21,7 @@ final class PacerTimer {
   private int turn;
   private long turnNanos;
   private long releasedNanos;
+  private long sizedNanos;
   private boolean wasPacing;
   private volatile boolean stopped;
 
@@ -29,6 +32,7 @@ final class PacerTimer {
     this.releaseWrites = releaseWrites;
     this.releasedNanos = clock.nanoTime();
     this.turnNanos = releasedNanos;
+    this.sizedNanos = releasedNanos;
   }
 
   void start() {
@@ -50,11 +54,7 @@ final class PacerTimer {
     }
     long now = clock.nanoTime();
     long next = pacer.tick(Math.max(0, now - dueNanos));
-    if (pacer.isPacing() != wasPacing) {
-      // A flood's garbage causes collection pauses for every tenant.
-      wasPacing = !wasPacing;
-      HeapSizing.ROOMY.setActive(wasPacing);
-    }
+    sizeHeap(now);
     if (now + next - releasedNanos > Pacing.WRITE_BATCH_NANOS) {
       releasedNanos = now;
       loops.get(turn).execute(releaseWrites);
@@ -64,5 +64,14 @@ final class PacerTimer {
       turn = (turn + 1) % loops.size();
     }
     schedule(next);
+  }
+
+  /// A flood's garbage causes collection pauses for every tenant.
+  private void sizeHeap(long nowNanos) {
+    if ((wasPacing || pacer.isPacing()) && nowNanos - sizedNanos > SIZING_NANOS) {
+      sizedNanos = nowNanos;
+      wasPacing = pacer.isPacing();
+      HeapSizing.ROOMY.setActive(wasPacing);
+    }
   }
 }

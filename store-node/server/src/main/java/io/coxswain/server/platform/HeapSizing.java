@@ -17,16 +17,21 @@ public enum HeapSizing {
   private static final String CONFIGURED_MAX = Jvm.options().getVMOption(MAX_FREE).getValue();
   private static final Set<HeapSizing> ACTIVE = EnumSet.noneOf(HeapSizing.class);
 
+  /// G1 counts garbage as used, so a high minimum would grow the heap at every cycle. It applies only below this size.
+  private static final long ROOMY_BYTES = 320L << 20;
+
+  /// Repeat the call for as long as [#ROOMY] is active.
   public void setActive(boolean active) {
+    setActive(active, Runtime.getRuntime().totalMemory());
+  }
+
+  void setActive(boolean active, long heapBytes) {
     synchronized (ACTIVE) {
-      boolean changed = active ? ACTIVE.add(this) : ACTIVE.remove(this);
-      if (!changed) {
-        return;
-      }
+      var _ = active ? ACTIVE.add(this) : ACTIVE.remove(this);
       if (ACTIVE.contains(ROOMY)) {
-        setFreePercent("78", "90");
+        setFreePercent(heapBytes < ROOMY_BYTES ? "78" : "40", "85");
       } else if (ACTIVE.contains(TIGHT)) {
-        setFreePercent("40", "50");
+        setFreePercent("40", "62");
       } else {
         setFreePercent(CONFIGURED_MIN, CONFIGURED_MAX);
       }

@@ -18,12 +18,15 @@ class HeapSizingTest {
     HeapSizing.ROOMY.setActive(false); // An earlier test may have stopped a member that was pacing.
     List<String> configured = freePercent();
 
-    HeapSizing.ROOMY.setActive(true);
-    HeapSizing.TIGHT.setActive(true);
-    assertThat(freePercent()).containsExactly("78", "90");
+    HeapSizing.ROOMY.setActive(true, 100 << 20);
+    HeapSizing.TIGHT.setActive(true, 100 << 20);
+    assertThat(freePercent()).containsExactly("78", "85");
+
+    HeapSizing.ROOMY.setActive(true, 400 << 20);
+    assertThat(freePercent()).as("a large heap stops growing").containsExactly("40", "85");
 
     HeapSizing.ROOMY.setActive(false);
-    assertThat(freePercent()).containsExactly("40", "50");
+    assertThat(freePercent()).containsExactly("40", "62");
 
     HeapSizing.TIGHT.setActive(false);
     assertThat(freePercent()).isEqualTo(configured);
