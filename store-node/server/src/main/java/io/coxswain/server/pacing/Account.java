@@ -20,6 +20,10 @@ final class Account {
   private static final class Bucket {
     private long balanceNanos;
     private long roundNanos;
+
+    // Both are shares of one CPU.
+    private double allowance;
+    private double lastRound;
   }
 
   private final Map<Work, Bucket> buckets = new EnumMap<>(Work.class);
@@ -29,10 +33,7 @@ final class Account {
   private long idleNanos;
   private long heavyForNanos;
   private double load;
-  private double largestShare;
-
-  /// The allowance as a share of one CPU, or 0 if the account is not paced.
-  private double allowance;
+  private boolean paced;
 
   Account(int weight, boolean tenant) {
     this.weight = weight;
@@ -58,7 +59,12 @@ final class Account {
 
   /// The largest share of one CPU that one kind of work took in the last round.
   double largestShare() {
-    return largestShare;
+    return buckets.values().stream().mapToDouble(bucket -> bucket.lastRound).max().orElse(0);
+  }
+
+  /// The share of one CPU that this kind of work took in the last round, divided by the weight.
+  double sharePerWeight(Work work) {
+    return bucket(work).lastRound / weight;
   }
 
   boolean isIdle() {
@@ -73,21 +79,24 @@ final class Account {
     heavyForNanos = HEAVY_NANOS;
   }
 
-  private boolean isPaced() {
-    return allowance > 0;
+  /// @param perWeight the allowance for each kind of work, as a share of one CPU
+  void pace(Map<Work, Double> perWeight) {
+    perWeight.forEach((work, share) -> {
+      bucket(work).allowance = share * weight;
+      if (!paced) {
+        bucket(work).balanceNanos = burstNanos(work);
+      }
+    });
+    paced = true;
   }
 
-  void setAllowance(double share) {
-    boolean begins = !isPaced();
-    allowance = share;
-    if (begins) {
-      buckets.forEach((work, bucket) -> bucket.balanceNanos = burstNanos(work));
-    }
+  void stopPacing() {
+    paced = false;
   }
 
   /// Pacing lowers the load of a flood, so its backlog has to keep it active and heavy.
   boolean mustWait(Work work) {
-    boolean waits = isPaced() && bucket(work).balanceNanos < 0;
+    boolean waits = paced && bucket(work).balanceNanos < 0;
     if (waits) {
       idleNanos = 0;
       markHeavy();
@@ -112,7 +121,8 @@ final class Account {
 
     buckets.forEach((work, bucket) ->
         bucket.balanceNanos =
-            Math.min(burstNanos(work), bucket.balanceNanos + (long) (allowance * elapsedNanos)));
+            Math.min(
+                burstNanos(work), bucket.balanceNanos + (long) (bucket.allowance * elapsedNanos)));
   }
 
   void endRound(long elapsedNanos) {
@@ -120,9 +130,8 @@ final class Account {
     roundNanos = 0;
     idleNanos += elapsedNanos;
     heavyForNanos = Math.max(0, heavyForNanos - elapsedNanos);
-    largestShare = 0;
     for (Bucket bucket : buckets.values()) {
-      largestShare = Math.max(largestShare, (double) bucket.roundNanos / elapsedNanos);
+      bucket.lastRound = (double) bucket.roundNanos / elapsedNanos;
       bucket.roundNanos = 0;
     }
   }
@@ -130,7 +139,7 @@ final class Account {
   /// Covers the time until deferred work runs again, even if its timer is late.
   private long burstNanos(Work work) {
     long interval = work == Work.WRITE ? Pacing.WRITE_BATCH_NANOS : Pacing.RETRY_NANOS;
-    return (long) (allowance * (interval + Pacing.RETRY_NANOS));
+    return (long) (bucket(work).allowance * (interval + Pacing.RETRY_NANOS));
   }
 
   private Bucket bucket(Work work) {

@@ -9,12 +9,14 @@ final class DutyCycle {
   private static final double MAX = 64;
 
   /// The tolerated mean delay. A write is handed from thread to thread more than ten times, and meets it each time.
-  private static final double TARGET_NANOS = 400_000;
+  private static final double TARGET_NANOS = 300_000;
 
   /// A delay up to this long that all samples of a round share is the timer's resolution.
   private static final long RESOLUTION_NANOS_MAX = 1_000_000;
 
-  private static final double GROWTH = 1.08;
+  /// The share rises until a round is late, so it must rise slowly for late rounds to be rare. It doubles in about 35 rounds.
+  private static final double GROWTH = 1.02;
+
   private static final double STRONGEST_CUT = 0.25;
   private static final double MILDEST_CUT = 0.8;
 

@@ -6,9 +6,13 @@ import io.coxswain.server.memory.Holder;
 import io.coxswain.server.tenant.TenantMeters;
 import io.coxswain.server.tenant.Tenants;
 import io.coxswain.server.world.Clock;
+import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Limits heavy users to the [DutyCycle] for as long as a quiet tenant is active. Thread-safe.
@@ -128,11 +132,12 @@ public final class Pacer implements Pacing {
   private void markHeavyAccounts() {
     double lightest = Double.POSITIVE_INFINITY;
     for (Account account : accounts.values()) {
-      if (account.isTenant()) {
+      // The load of a paced tenant is low because it is paced.
+      if (account.isTenant() && !account.isHeavy()) {
         lightest = Math.min(lightest, account.loadPerWeight());
       }
     }
-    shared = accounts.size() > 1 && Double.isFinite(lightest);
+    shared = accounts.size() > 1 && accounts.values().stream().anyMatch(Account::isTenant);
     for (Account account : accounts.values()) {
       if (account.load() > HEAVY_LOAD && account.loadPerWeight() > HEAVY_RATIO * lightest) {
         account.markHeavy();
@@ -141,31 +146,35 @@ public final class Pacer implements Pacing {
   }
 
   private void setAllowances() {
-    int leastWeight = Integer.MAX_VALUE;
-    // Both are per weight, and negative if there is no such account.
-    double mostOfHeavy = -1;
-    double mostOfQuiet = -1;
-    for (Account account : accounts.values()) {
-      if (account.isHeavy()) {
-        mostOfHeavy = Math.max(mostOfHeavy, account.largestShare() / account.weight());
-      } else if (account.isTenant()) {
-        mostOfQuiet = Math.max(mostOfQuiet, account.largestShare() / account.weight());
-      } else {
-        continue;
-      }
-      leastWeight = Math.min(leastWeight, account.weight());
-    }
-    pacing = mostOfHeavy >= 0 && mostOfQuiet >= 0;
-    if (pacing) {
-      duty.adapt(mostOfHeavy * leastWeight);
-    } else {
+    List<Account> heavy = accounts.values().stream().filter(Account::isHeavy).toList();
+    List<Account> quiet =
+        accounts.values().stream().filter(each -> each.isTenant() && !each.isHeavy()).toList();
+    pacing = !heavy.isEmpty() && !quiet.isEmpty();
+    accounts.values().stream()
+        .filter(each -> !pacing || !each.isHeavy())
+        .forEach(Account::stopPacing);
+    if (!pacing) {
       duty.reset();
+      return;
     }
-    // A paced user never gets less than the tenant that it yields to.
-    double perWeight = Math.max(duty.share() / leastWeight, mostOfQuiet);
-    for (Account account : accounts.values()) {
-      account.setAllowance(pacing && account.isHeavy() ? perWeight * account.weight() : 0);
+    int leastWeight =
+        Stream.concat(heavy.stream(), quiet.stream()).mapToInt(Account::weight).min().orElseThrow();
+    duty.adapt(largest(heavy, each -> each.largestShare() / each.weight()) * leastWeight);
+    Map<Work, Double> perWeight = new EnumMap<>(Work.class);
+    for (Work work : Work.values()) {
+      double ofQuiet = largest(quiet, each -> floorPerWeight(each, work));
+      perWeight.put(work, Math.max(duty.share() / leastWeight, ofQuiet));
     }
+    heavy.forEach(account -> account.pace(perWeight));
+  }
+
+  /// A paced user never gets less of a kind of work than the tenant that it yields to. If that tenant is busy itself, its work of any kind counts.
+  private static double floorPerWeight(Account quiet, Work work) {
+    return quiet.load() > HEAVY_LOAD ? quiet.loadPerWeight() : quiet.sharePerWeight(work);
+  }
+
+  private static double largest(List<Account> some, ToDoubleFunction<Account> figure) {
+    return some.stream().mapToDouble(figure).max().orElseThrow();
   }
 
   private synchronized boolean isOverdrawn(Holder holder, Work work) {

@@ -29,6 +29,7 @@ class PacerTest {
   private final Map<Holder, Double> demand = new HashMap<>(Map.of(NOISY, 1.0, QUIET, 0.01));
 
   private double spare = 0.3;
+  private Work quietWork = Work.RANGE;
   private long timerResolution;
   private boolean quietWritesElsewhere;
   private double recentLoad;
@@ -53,8 +54,9 @@ class PacerTest {
     for (int milli = 0; milli < seconds * 1000; milli++) {
       recentLoad *= 0.98;
       demand.forEach((holder, share) -> {
-        if (!pacer.mustWait(holder, Work.RANGE)) {
-          pacer.charge(holder, Work.RANGE, (long) (share * MILLI));
+        Work work = holder.equals(QUIET) ? quietWork : Work.RANGE;
+        if (!pacer.mustWait(holder, work)) {
+          pacer.charge(holder, work, (long) (share * MILLI));
           served.merge(holder, 1.0, Double::sum);
           recentLoad += 0.02 * share;
         }
@@ -146,7 +148,19 @@ class PacerTest {
     assertThat(settled().get(NOISY)).isBetween(DutyCycle.MIN * 0.9, DutyCycle.MIN * 1.1);
     assertThat(pacer.mustWait(NOISY, Work.WRITE)).isFalse();
     spare = 8;
-    assertThat(settled()).containsEntry(NOISY, 1.0);
+    run(25);
+    assertThat(run(5)).containsEntry(NOISY, 1.0);
+  }
+
+  @Test
+  void theQuietTenantsWorkOfAnotherKindRaisesTheAllowanceOnlyIfItIsBusy() {
+    spare = 0;
+    quietWork = Work.INPUT;
+    demand.put(QUIET, 0.04);
+    assertThat(settled().get(NOISY)).isLessThan(DutyCycle.MIN * 1.1);
+
+    demand.put(QUIET, 0.2);
+    assertThat(settled().get(NOISY)).isBetween(0.19, 0.21);
   }
 
   @Test
