@@ -1,7 +1,6 @@
 package io.coxswain.server.peer;
 
 import io.coxswain.api.peer.Envelope;
-import io.coxswain.server.peer.codec.EnvelopeCodec;
 import io.grpc.Status;
 import io.netty.channel.Channel;
 import org.jspecify.annotations.Nullable;
