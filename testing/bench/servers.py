@@ -17,6 +17,8 @@ import sys
 import time
 import urllib.request
 
+import cpu_profile
+
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 STARTUP_SECONDS_MAX = 60
 PORTS = itertools.count(20_000 + os.getpid() % 100 * 100)
@@ -291,6 +293,9 @@ class Cluster:
 
     def cpu_seconds(self):
         return sum(m.cpu_seconds() for m in self.members)
+
+    def sample(self) -> cpu_profile.Sample:
+        return cpu_profile.Sample(m.process.pid for m in self.members)
 
     def rss_bytes(self):
         return sum(m.rss_bytes() for m in self.members)
