@@ -34,6 +34,12 @@ def read_thread(task: pathlib.Path) -> Thread:
     return Thread(status["Name"], int((task / "schedstat").read_text().split()[0]) / 1e9, int(status["voluntary_ctxt_switches"]))
 
 
+def process_ticks(pid: int) -> tuple[int, int]:
+    """The CPU time in user mode and in the kernel."""
+    fields = pathlib.Path(f"/proc/{pid}/stat").read_text().rsplit(")", 1)[1].split()
+    return int(fields[11]), int(fields[12])
+
+
 def machine_ticks() -> list[int]:
     """The machine's counters from user to steal."""
     return [int(ticks) for ticks in pathlib.Path("/proc/stat").read_text().split()[1:9]]
@@ -47,9 +53,9 @@ class Sample:
         self.threads: dict[str, Thread] = {}
         self.user_ticks = self.kernel_ticks = 0
         for pid in pids:
-            fields = pathlib.Path(f"/proc/{pid}/stat").read_text().rsplit(")", 1)[1].split()
-            self.user_ticks += int(fields[11])
-            self.kernel_ticks += int(fields[12])
+            user, kernel = process_ticks(pid)
+            self.user_ticks += user
+            self.kernel_ticks += kernel
             for task in pathlib.Path(f"/proc/{pid}/task").iterdir():
                 with contextlib.suppress(FileNotFoundError, ProcessLookupError):  # the thread has exited
                     self.threads[task.name] = read_thread(task)

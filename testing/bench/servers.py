@@ -23,7 +23,6 @@ ROOT = pathlib.Path(__file__).resolve().parents[2]
 STARTUP_SECONDS_MAX = 60
 PORTS = itertools.count(20_000 + os.getpid() % 100 * 100)
 PUT = ["put", "--key-size=32", "--val-size=256", "--key-space-size=100000"]
-CLOCK_TICKS = os.sysconf("SC_CLK_TCK")
 
 
 @functools.cache
@@ -185,8 +184,7 @@ class Member:
             time.sleep(0.02)
 
     def cpu_seconds(self):
-        fields = pathlib.Path(f"/proc/{self.process.pid}/stat").read_text().rsplit(")", 1)[1].split()
-        return (int(fields[11]) + int(fields[12])) / CLOCK_TICKS
+        return sum(cpu_profile.process_ticks(self.process.pid)) / cpu_profile.TICKS_PER_SECOND
 
     def rss_bytes(self):
         for line in pathlib.Path(f"/proc/{self.process.pid}/status").read_text().splitlines():
