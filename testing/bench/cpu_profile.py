@@ -45,6 +45,13 @@ def machine_ticks() -> list[int]:
     return [int(ticks) for ticks in pathlib.Path("/proc/stat").read_text().split()[1:9]]
 
 
+def machine_shares(before: list[int]) -> str:
+    """How the machine has spent its time since an earlier call of `machine_ticks`."""
+    ticks = [end - start for start, end in zip(before, machine_ticks(), strict=True)]
+    columns = {"user": 0, "kernel": 2, "idle": 3, "I/O wait": 4, "steal": 7}
+    return ", ".join(f"{name} {100 * ticks[column] / max(1, sum(ticks)):.0f} %" for name, column in columns.items())
+
+
 class Sample:
     """The counters of some processes. Without processes, it is the baseline for those that start later."""
 
