@@ -34,7 +34,7 @@ final class Compaction {
     byte[] from = new HistoryKey(counters.sweptTo(), false).encode();
     Optional<byte[]> behind = Optional.of(HistoryKey.firstOf(target + 1));
     try (StateStore.View view = store.view();
-        Cursor cursor = view.scan(Family.HISTORY, from, behind)) {
+        Cursor cursor = view.scanUncached(Family.HISTORY, from, behind)) {
       for (int i = 0; i < recordsMax; i++) {
         if (!cursor.next()) {
           return counters.sweptTo(new Revision(target + 1, 0));

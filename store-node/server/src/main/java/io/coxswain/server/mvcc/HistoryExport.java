@@ -38,7 +38,7 @@ public final class HistoryExport {
 
   /// All records under etcd's keys, without those of a transaction that is half written. Their values need [#message].
   public StateStore.Cursor records() {
-    return view.scan(
+    return view.scanUncached(
         Family.HISTORY, HistoryKey.firstOf(0), Optional.of(HistoryKey.firstOf(revision() + 1)));
   }
 

@@ -45,7 +45,7 @@ final class KvHash {
     CRC32C crc = new CRC32C();
     crc.update("key".getBytes(StandardCharsets.US_ASCII));
     Optional<byte[]> behind = Optional.of(HistoryKey.firstOf(revision + 1));
-    try (Cursor cursor = view.scan(Family.HISTORY, HistoryKey.firstOf(0), behind)) {
+    try (Cursor cursor = view.scanUncached(Family.HISTORY, HistoryKey.firstOf(0), behind)) {
       while (cursor.next()) {
         if (progress.advance(1)) {
           LOG.atInfo()

@@ -96,7 +96,7 @@ public final class MvccStore implements KvReads, KvWrites {
     Milestones progress = Milestones.ofRecords();
     byte[] first = {};
     try (StateStore.View view = store.view();
-        Cursor cursor = view.scan(Family.KEY_INDEX, new byte[0], Optional.empty())) {
+        Cursor cursor = view.scanUncached(Family.KEY_INDEX, new byte[0], Optional.empty())) {
       while (cursor.next()) {
         if (progress.advance(1)) {
           LOG.atInfo().addKeyValue("records", progress.done()).log("still loading the key index");

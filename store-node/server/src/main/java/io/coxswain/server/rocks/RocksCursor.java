@@ -9,7 +9,6 @@ import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 import org.rocksdb.Slice;
-import org.rocksdb.Snapshot;
 
 /// A RocksDB iterator with an upper bound. Its view must stay open.
 final class RocksCursor implements Cursor {
@@ -20,11 +19,12 @@ final class RocksCursor implements Cursor {
   private boolean started;
   private boolean valid;
 
+  /// @param reads closed with this cursor
   RocksCursor(
-      RocksStateStore store, Family family, Snapshot snapshot, byte[] from, Optional<byte[]> to) {
+      RocksStateStore store, Family family, ReadOptions reads, byte[] from, Optional<byte[]> to) {
     this.from = from;
     bound = to.map(Slice::new).orElse(null);
-    reads = new ReadOptions().setSnapshot(snapshot);
+    this.reads = reads;
     if (bound != null) {
       reads.setIterateUpperBound(bound);
     }

@@ -114,6 +114,12 @@ public record TimedStateStores(StateStore.Opener stores, Clock clock, Witness wi
     }
 
     @Override
+    public StateStore.Cursor scanUncached(
+        StateStore.Family family, byte[] from, Optional<byte[]> to) {
+      return view.scanUncached(family, from, to);
+    }
+
+    @Override
     public void close() {
       if (!closed) {
         closed = true;

@@ -106,6 +106,11 @@ public interface StateStore extends AutoCloseable {
     /// Entries from `from` (inclusive) to `to` (exclusive; empty = to the end of the family), in order.
     Cursor scan(Family family, byte[] from, Optional<byte[]> to);
 
+    /// As [#scan], for a long scan that is not repeated soon. It does not evict other data from the cache.
+    default Cursor scanUncached(Family family, byte[] from, Optional<byte[]> to) {
+      return scan(family, from, to);
+    }
+
     @Override
     void close();
   }
