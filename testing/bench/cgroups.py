@@ -1,4 +1,4 @@
-"""CPU control groups of version 1 or 2, which are removed on exit. Needs root."""
+"""CPU and memory control groups of version 1 or 2, which are removed on exit. Needs root."""
 
 import contextlib
 import pathlib
@@ -7,6 +7,7 @@ from collections.abc import Iterator
 
 VERSION_1 = pathlib.Path("/sys/fs/cgroup/cpu/cpu.cfs_quota_us").exists()
 ROOT = pathlib.Path("/sys/fs/cgroup/cpu" if VERSION_1 else "/sys/fs/cgroup")
+MEMORY_ROOT = pathlib.Path("/sys/fs/cgroup/memory") if VERSION_1 else ROOT
 
 
 class Group:
@@ -75,3 +76,17 @@ class Group:
                 loop.kill()
             for loop in loops:
                 loop.wait()
+
+
+@contextlib.contextmanager
+def memory_limit(name: str, mebibytes: int) -> Iterator[Group]:
+    """A group whose processes are OOM-killed beyond the limit, as a container's are."""
+    if not VERSION_1:
+        Group().write("cgroup.subtree_control", "+memory")
+    group = Group(MEMORY_ROOT / name)
+    group.path.mkdir()
+    try:
+        group.write("memory.limit_in_bytes" if VERSION_1 else "memory.max", mebibytes << 20)
+        yield group
+    finally:
+        group.path.rmdir()
