@@ -1,6 +1,7 @@
 """Draws a run of `tuning` as an SVG with three panels over one time axis."""
 
 import dataclasses
+import html
 import math
 from typing import TypedDict
 
@@ -46,7 +47,7 @@ def stall(gaps: Series, freeze: tuple[float, float]) -> float:
 
 
 def text(x: float, y: float, classes: str, content: str) -> str:
-    return f'<text x="{x:.0f}" y="{y:.0f}" class="{classes}">{content}</text>'
+    return f'<text x="{x:.0f}" y="{y:.0f}" class="{classes}">{html.escape(content)}</text>'
 
 
 def round_above(value: float) -> float:
