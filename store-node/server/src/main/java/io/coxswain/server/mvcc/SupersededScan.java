@@ -36,7 +36,7 @@ final class SupersededScan {
     // Each record holds the store's running total, so the step starts with the total of `after`.
     byte[] from = HistoryKey.firstOf(Math.max(after, counters.compacted() + 1));
     try (StateStore.View view = store.view();
-        StateStore.Cursor cursor = view.scan(Family.HISTORY, from, Optional.empty())) {
+        StateStore.Cursor cursor = view.scanUncached(Family.HISTORY, from, Optional.empty())) {
       while (cursor.next()) {
         long revision = HistoryKey.decode(cursor.key()).revision().main();
         if (revision > reached && cost >= STEP_COST) {
