@@ -18,6 +18,9 @@ import javax.net.ssl.SSLException;
 ///
 /// @param acceptingHttp1 for ports that do not speak HTTP/2, and so must not offer it
 record NettyContexts(SslContext accepting, SslContext acceptingHttp1, SslContext calling) {
+  /// Netty passes the key through a key store in memory. The default type, PKCS #12, runs 10,000 rounds of PBKDF2 to encrypt it with an
+  /// empty password and again to decrypt it, for each context.
+  private static final String KEY_STORE_TYPE = "JKS";
 
   static NettyContexts of(
       SslProvider provider, TlsSettings settings, Material material, CertificateVerifier trust)
@@ -59,7 +62,7 @@ record NettyContexts(SslContext accepting, SslContext acceptingHttp1, SslContext
       SslContextBuilder builder, SslProvider provider, TlsSettings.Protocols protocols)
       throws SSLException {
     List<String> suites = protocols.cipherSuites();
-    builder.sslProvider(provider).protocols(protocols.versions());
+    builder.sslProvider(provider).keyStoreType(KEY_STORE_TYPE).protocols(protocols.versions());
     return (suites.isEmpty() ? builder : builder.ciphers(suites)).build();
   }
 }
