@@ -28,14 +28,16 @@ record Material(
     T read(String path) throws IOException;
   }
 
+  /// @param verified pairs whose keys are known to match. The check signs and verifies, which is too slow to repeat for unchanged files
   /// @throws IOException if a file can't be used, which may also mean that it is being replaced. The message names its flag
-  static Material read(TlsSide side, TlsSettings settings, PemFiles files) throws IOException {
-    Shown own = shown(side.flag(""), settings.own().orElseThrow(), files);
+  static Material read(TlsSide side, TlsSettings settings, PemFiles files, List<Shown> verified)
+      throws IOException {
+    Shown own = shown(side.flag(""), settings.own().orElseThrow(), files, verified);
     requireCipherSuite(side, settings.protocols(), own);
     return new Material(
         own,
         settings.calling().isPresent()
-            ? shown(side.flag("client-"), settings.calling().get(), files)
+            ? shown(side.flag("client-"), settings.calling().get(), files, verified)
             : own,
         settings.trustedCaFile().isEmpty()
             ? List.of()
@@ -53,7 +55,8 @@ record Material(
     }
   }
 
-  private static Shown shown(String flagPrefix, KeyPair pair, PemFiles files) throws IOException {
+  private static Shown shown(String flagPrefix, KeyPair pair, PemFiles files, List<Shown> verified)
+      throws IOException {
     String certFlag = flagPrefix + "cert-file";
     String keyFlag = flagPrefix + "key-file";
     List<X509Certificate> chain = read(certFlag, pair.certFile(), files::certificates);
@@ -63,12 +66,13 @@ record Material(
               .formatted(certFlag, pair.certFile(), KeyType.ALL));
     }
     PrivateKey key = read(keyFlag, pair.keyFile(), files::key);
-    if (!new KeyedCertificate(chain.getFirst(), key).keyMatches()) {
+    Shown found = new Shown(chain, key);
+    if (!verified.contains(found) && !new KeyedCertificate(chain.getFirst(), key).keyMatches()) {
       throw new IOException(
           "%s: the key in %s does not match the certificate in %s (%s); in a chain, the member's own certificate comes first"
               .formatted(keyFlag, pair.keyFile(), pair.certFile(), certFlag));
     }
-    return new Shown(chain, key);
+    return found;
   }
 
   /// The suites of TLS 1.3 work with every key.

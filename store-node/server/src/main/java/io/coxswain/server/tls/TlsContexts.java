@@ -64,7 +64,7 @@ public final class TlsContexts {
     this.plaintext = plaintext;
     this.lookedNanos = clock.nanoTime();
     try {
-      this.made = make(Material.read(side, settings, this.files));
+      this.made = make(Material.read(side, settings, this.files, List.of()));
     } catch (IOException | GeneralSecurityException unusable) {
       throw new ConfigRefused(
           "TLS for %s cannot be set up: %s".formatted(side, unusable.getMessage()));
@@ -165,7 +165,8 @@ public final class TlsContexts {
       if (!made.authorities.holdAt(now())) {
         made = make(made.material);
       }
-      Material found = Material.read(side, settings, files);
+      List<Material.Shown> verified = List.of(made.material.own(), made.material.calling());
+      Material found = Material.read(side, settings, files, verified);
       if (!found.equals(made.material)) {
         made = make(found);
         LOG.atInfo()
