@@ -52,6 +52,11 @@ abstract class ForwardingDisk implements Disk {
   }
 
   @Override
+  public final void purge(String directory, String name) throws IOException {
+    disk.purge(directory, name);
+  }
+
+  @Override
   public final void syncDirectory(String directory) throws IOException {
     disk.syncDirectory(directory);
   }

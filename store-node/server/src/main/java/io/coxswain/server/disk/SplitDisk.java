@@ -72,6 +72,11 @@ public final class SplitDisk implements Disk {
   }
 
   @Override
+  public void purge(String directory, String name) throws IOException {
+    diskOf(directory).purge(nameOf(directory), name);
+  }
+
+  @Override
   public void syncDirectory(String directory) throws IOException {
     diskOf(directory).syncDirectory(nameOf(directory));
     if (directory.equals(DataLayout.MEMBER)) {

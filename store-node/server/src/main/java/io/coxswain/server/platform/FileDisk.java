@@ -36,6 +36,7 @@ public final class FileDisk implements Disk {
   private static final long BLOCK_BYTES_MAX = 64 << 10;
 
   private final Path root;
+  private final FileShrinker shrinker = new FileShrinker(new PassingThreads());
 
   /// Found once, because that reads the table of all mounts; its figures are asked for anew each time.
   private volatile @Nullable FileStore fileSystem;
@@ -127,6 +128,11 @@ public final class FileDisk implements Disk {
             return FileVisitResult.CONTINUE;
           }
         });
+  }
+
+  @Override
+  public void purge(String directory, String name) throws IOException {
+    shrinker.delete(resolve(directory + "/" + name), () -> Disk.super.purge(directory, name));
   }
 
   @Override

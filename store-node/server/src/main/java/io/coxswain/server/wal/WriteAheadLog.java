@@ -289,8 +289,7 @@ public final class WriteAheadLog implements Closeable {
   private void releaseThrough(long index) throws IOException {
     while (segments.getFirst().sequence() < snapshotSequence
         && second().firstIndex() <= index + 1) {
-      disk.delete(directory + "/" + segments.getFirst().fileName());
-      disk.syncDirectory(directory);
+      disk.purge(directory, segments.getFirst().fileName());
       segments.removeFirst();
     }
   }

@@ -39,6 +39,12 @@ public interface Disk {
   /// Deletes a file, or a directory with all it holds; nothing happens if absent.
   void delete(String path) throws IOException;
 
+  /// Deletes a large file durably, and may free its space a little later so as not to delay fsyncs. Nobody may still read the file.
+  default void purge(String directory, String name) throws IOException {
+    delete(directory + "/" + name);
+    syncDirectory(directory);
+  }
+
   /// Makes the names inside `directory` durable.
   void syncDirectory(String directory) throws IOException;
 

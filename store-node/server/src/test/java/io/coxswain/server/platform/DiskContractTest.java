@@ -50,6 +50,17 @@ class DiskContractTest {
     }
 
     @Test
+    void aPurgedFileIsGoneAtOnce() throws Exception {
+      Disk disk = disk();
+      disk.createDirectories("d");
+      disk.create("d/old").close();
+      disk.create("d/new").close();
+      disk.purge("d", "old");
+      disk.purge("d", "absent");
+      assertThat(disk.list("d")).containsExactly("new");
+    }
+
+    @Test
     void namesComeAndGo() throws Exception {
       Disk disk = disk();
       assertThat(disk.list("d")).isEmpty();
