@@ -37,12 +37,20 @@ func expiry(client *clientv3.Client, leases int) figures {
 	})
 }
 
-// compaction drops nine of ten revisions under a writer, who goes on for five seconds after the answer: a store may work on.
+// compaction drops nine of ten revisions under a writer, until five seconds after the member has deleted them.
+// Only a metric tells when that is, because Coxswain responds before it deletes.
 func compaction(client *clientv3.Client, revisions int) figures {
+	const finished = "etcd_debugging_mvcc_db_compaction_total_duration_milliseconds_count"
 	fill(client, "/history/", revisions/10, revisions, value)
+	before := metric(finished)
 	time.Sleep(5 * time.Second) // what filling has left to do is not compaction
 	return putsDuring(client, func() {
 		must(client.Compact(ctx, must(client.Get(ctx, "/writer")).Header.Revision, clientv3.WithCompactPhysical()))
+		for deadline := time.Now().Add(10 * time.Minute); metric(finished) == before; time.Sleep(5 * time.Second) {
+			if time.Now().After(deadline) {
+				log.Fatal("the compaction has not finished after ten minutes")
+			}
+		}
 		time.Sleep(5 * time.Second)
 	})
 }
