@@ -40,7 +40,8 @@ final class ApiTunnel {
   ///
   /// @param proxy the HTTP or SOCKS proxy in front of the server
   static URI open(HostAndPort server, Optional<URI> proxy) {
-    proxy.map(URI::getUserInfo).ifPresent(ApiTunnel::logIn);
+    // A socket takes its proxy's password only from the default authenticator.
+    proxy.map(URI::getUserInfo).map(ProxyLogin::new).ifPresent(Authenticator::setDefault);
     ApiTunnel tunnel = new ApiTunnel(server, proxy.map(ApiTunnel::at).orElse(Proxy.NO_PROXY));
     try {
       tunnel.connect().close(); // a later failure could name only the tunnel
@@ -62,11 +63,6 @@ final class ApiTunnel {
     int port = url.getPort() >= 0 ? url.getPort() : socks ? SOCKS_PORT : HTTP_PORT;
     return new Proxy(
         socks ? Proxy.Type.SOCKS : Proxy.Type.HTTP, new InetSocketAddress(url.getHost(), port));
-  }
-
-  /// A socket takes its proxy's password only from the default authenticator.
-  private static void logIn(String userInfo) {
-    Authenticator.setDefault(new ProxyLogin(userInfo));
   }
 
   private Socket connect() throws IOException {

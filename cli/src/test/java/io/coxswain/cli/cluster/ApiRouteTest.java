@@ -33,7 +33,7 @@ class ApiRouteTest {
       ApiRoute.apply(new io.fabric8.kubernetes.api.model.Cluster(), config);
 
       assertThat(config.getHttpsProxy() != null).isEqualTo(proxied);
-      assertThat(proxy.requests().contains("CONNECT " + server)).isEqualTo(proxied);
+      assertThat(proxy.requests().contains("CONNECT " + server + " HTTP/1.1")).isEqualTo(proxied);
     }
   }
 }

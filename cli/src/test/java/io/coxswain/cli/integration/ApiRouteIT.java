@@ -65,6 +65,7 @@ class ApiRouteIT {
   @ParameterizedTest
   @CsvSource({
     "http, false, api.localhost, ''",
+    "http, false, gateway.localhost, api.localhost",
     "http, true, api.localhost, ''",
     "http, true, gateway.localhost, api.localhost",
     "socks5, false, api.localhost, ''",
@@ -77,7 +78,9 @@ class ApiRouteIT {
       String settings =
           "proxy-url: '%s', tls-server-name: '%s'".formatted(proxy.url(scheme), serverName);
       assertThat(status("https://" + host + ":1", settings)).contains(REACHED);
-      assertThat(proxy.requests()).containsOnly("CONNECT " + host + ":1");
+      assertThat(proxy.requests())
+          .containsOnly(
+              "CONNECT %s:1 %s".formatted(host, scheme.equals("http") ? "HTTP/1.1" : "SOCKS/5"));
     }
   }
 

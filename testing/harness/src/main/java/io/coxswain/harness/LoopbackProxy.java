@@ -47,7 +47,8 @@ public final class LoopbackProxy implements AutoCloseable {
         .formatted(scheme, needsPassword ? "user:p%40ss@" : "", listener.getLocalPort());
   }
 
-  /// The method and target of each connection that was let through, such as `CONNECT example.com:443`.
+  /// The request line of each connection that was let through, such as `CONNECT example.com:443 HTTP/1.1`. A SOCKS request ends with
+  /// `SOCKS/5`.
   public List<String> requests() {
     return List.copyOf(requests);
   }
@@ -86,7 +87,7 @@ public final class LoopbackProxy implements AutoCloseable {
           """);
       throw new IOException("wrong password");
     }
-    requests.add(head.substring(0, head.indexOf(" HTTP/")));
+    requests.add(head.substring(0, head.indexOf("\r\n")));
     if (!head.startsWith("CONNECT")) {
       return head;
     }
@@ -109,7 +110,7 @@ public final class LoopbackProxy implements AutoCloseable {
       out.write(new byte[] {1, 0});
     }
     in.skipNBytes(4); // version, CONNECT, a reserved byte, and the address type "name"
-    requests.add("CONNECT " + readText(in) + ":" + in.readUnsignedShort());
+    requests.add("CONNECT " + readText(in) + ":" + in.readUnsignedShort() + " SOCKS/5");
     out.write(new byte[] {SOCKS, 0, 0, 1, 0, 0, 0, 0, 0, 0});
     return "";
   }

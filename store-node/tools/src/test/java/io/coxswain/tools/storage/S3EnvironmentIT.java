@@ -175,7 +175,7 @@ class S3EnvironmentIT {
     environment.put("HTTPS_PROXY", proxy.url("http"));
     environment.put("AWS_REGION", "eu-north-1");
     list(0, trustOurCa);
-    assertThat(proxy.requests()).containsOnly("CONNECT %s:%d".formatted(S3, port()));
+    assertThat(proxy.requests()).containsOnly("CONNECT %s:%d HTTP/1.1".formatted(S3, port()));
     assertThat(signature()).contains("Credential=static/", "/eu-north-1/s3/");
     assertThat(listings).noneMatch(headers -> headers.containsKey("Proxy-Authorization"));
   }
@@ -203,7 +203,7 @@ class S3EnvironmentIT {
     environment.put("HTTPS_PROXY", proxy.url("http"));
     environment.put("NO_PROXY", "192.0.2.0/24,.svc");
     list(0, trustOurCa);
-    assertThat(proxy.requests()).containsOnly("CONNECT %s:%d".formatted(STS, port()));
+    assertThat(proxy.requests()).containsOnly("CONNECT %s:%d HTTP/1.1".formatted(STS, port()));
     assertThat(logins)
         .singleElement()
         .asString()
