@@ -21,8 +21,7 @@ final class ObservedApiServer implements AutoCloseable {
 
   final RecordingApiServer server = new RecordingApiServer();
   final KubernetesClient client = server.client();
-  private final GrpcStoreAdmin store =
-      new GrpcStoreAdmin(MemberDeadlines.all(Duration.ofSeconds(1)));
+  final GrpcStoreAdmin store = new GrpcStoreAdmin(MemberDeadlines.all(Duration.ofSeconds(1)));
   private final NodeWatch nodes = new NodeWatch(client, () -> 0);
   final Observer observer =
       new Observer(
