@@ -12,7 +12,9 @@ import org.junit.jupiter.api.Test;
 /// checked and `testing/bin/sim` for running fresh ones by the hour.
 class MemberSimulationTest {
   private static final int RUNS = 8;
-  private static final long HOURS_MAX = 1;
+
+  /// Without a limit, every requested seed runs.
+  private static final long HOURS_MAX = Long.getLong("coxswain.hours", 24 * 365);
 
   /// Paths that a few runs reach. [MemberSimulationIT] requires the rare ones.
   static final List<Mark> COMMON =
@@ -30,7 +32,7 @@ class MemberSimulationTest {
   @Test
   void clustersKeepTheirPromises() throws InterruptedException {
     try (Worlds worlds = new Worlds(Integer.getInteger("coxswain.threads", 2))) {
-      worlds.run(Seeds.asked(RUNS), Duration.ofHours(Long.getLong("coxswain.hours", HOURS_MAX)));
+      worlds.run(Seeds.asked(RUNS), Duration.ofHours(HOURS_MAX));
       if (worlds.count() >= RUNS) {
         worlds.runUntilReached(COMMON, Seeds.range(RUNS, 2 * RUNS));
       }
