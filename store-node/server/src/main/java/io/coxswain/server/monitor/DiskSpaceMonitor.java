@@ -7,8 +7,6 @@ import io.coxswain.server.config.CompactionMode;
 import io.coxswain.server.config.SpaceSettings;
 import io.coxswain.server.contract.Proposals;
 import io.coxswain.server.contract.RequestFailed;
-import io.coxswain.server.disk.AtomicFile;
-import io.coxswain.server.disk.DataLayout;
 import io.coxswain.server.disk.ReservedDisk;
 import io.coxswain.server.lane.Lane;
 import io.coxswain.server.lane.Mailbox;
@@ -44,7 +42,7 @@ public final class DiskSpaceMonitor implements Lane<DiskSpaceMonitor.Event> {
   private final Rules rules;
   private final Clock clock;
   private final NoSpaceAlarm alarm;
-  private final AtomicFile note;
+  private final FullDiskMarker marker;
   private final GrowthMeter growth;
   private final SpaceReclaim reclaim;
   private final AtomicLong writtenBytes = new AtomicLong();
@@ -53,10 +51,6 @@ public final class DiskSpaceMonitor implements Lane<DiskSpaceMonitor.Event> {
   private volatile long freeBytes = Long.MAX_VALUE;
   private volatile long diskBytes;
   private volatile Margin margin;
-
-  /// Whether the disk is why the alarm was raised. The note says it to the next start.
-  private boolean diskWasFull;
-
   private long roundAtNanos;
 
   /// What it hears.
@@ -121,7 +115,7 @@ public final class DiskSpaceMonitor implements Lane<DiskSpaceMonitor.Event> {
     this.growth = new GrowthMeter(clock.nanoTime());
     this.reclaim = new SpaceReclaim(member.files(), clock);
     this.margin = rules.margins().apply(0); // until the first look, which is due now
-    this.note = new AtomicFile(disk, DataLayout.MEMBER, "disk-was-full");
+    this.marker = new FullDiskMarker(disk);
     this.roundAtNanos = clock.nanoTime();
   }
 
@@ -215,6 +209,7 @@ public final class DiskSpaceMonitor implements Lane<DiskSpaceMonitor.Event> {
   private void look() {
     lookAsked.set(false);
     writtenBytes.set(0);
+    marker.retry();
     growth.note(clock.nanoTime(), member.files().storedBytes());
     try {
       diskBytes = disk.capacityBytes();
@@ -253,7 +248,7 @@ public final class DiskSpaceMonitor implements Lane<DiskSpaceMonitor.Event> {
 
   private void holdOut() {
     if (!alarm.stands() && !alarm.isAsking()) {
-      remember();
+      marker.set();
       ask(AlarmAction.ACTIVATE);
     }
   }
@@ -276,13 +271,12 @@ public final class DiskSpaceMonitor implements Lane<DiskSpaceMonitor.Event> {
     boolean usedUp = isUsedUp(used) || member.keysFillMemory().getAsBoolean();
     if (rules.limits().alarmIsAnswered() && settings().leaveRoomFor(used) && !usedUp) {
       ask(AlarmAction.DEACTIVATE);
-    } else if (diskWasFull || note.exists()) {
+    } else if (marker.isSet()) {
       if (alarm.stands() && usedUp) {
         LOG.warn(
             "the quota or the memory for keys is also exhausted, so the NOSPACE alarm stays"
                 + " active until you disarm it");
-        diskWasFull = false;
-        note.delete();
+        marker.clear();
       } else {
         ask(AlarmAction.DEACTIVATE); // also if it is not raised: it may still be on its way
       }
@@ -294,24 +288,9 @@ public final class DiskSpaceMonitor implements Lane<DiskSpaceMonitor.Event> {
     return quota > 0 && used >= quota;
   }
 
-  /// A restart must know why the alarm stands. Without the note a person has to disarm it then, as in etcd.
-  private void remember() {
-    diskWasFull = true;
-    try {
-      note.replace("NOSPACE was raised because the disk was nearly full\n");
-    } catch (IOException failure) {
-      LOG.atWarn()
-          .addKeyValue("reason", failure.getMessage())
-          .log(
-              "failed to record the cause of the NOSPACE alarm; after a restart you must"
-                  + " disarm it manually");
-    }
-  }
-
   private void forget() {
-    diskWasFull = false;
     try {
-      note.delete();
+      marker.clear();
       rules.limits().alarmIsOver();
     } catch (IOException failure) {
       LOG.atWarn()

@@ -60,6 +60,7 @@ class DiskSpaceMonitorTest {
   @BeforeEach
   void makeTheDirectoryThatEveryMemberHas() throws IOException {
     whole.createDirectories("member");
+    whole.syncDirectory("");
   }
 
   @Test
@@ -91,11 +92,45 @@ class DiskSpaceMonitorTest {
   }
 
   @Test
-  void roomLowersTheAlarmAlsoIfNotEvenItsReasonFoundRoom() throws IOException {
+  void freeSpaceClearsTheAlarmAfterARestartEvenIfNoByteWasFree() {
     free(0);
+    look();
+    assertThat(alarms).containsExactly(ALARM);
+
+    whole.crash();
+    watch = started();
+    free(2 * MARGIN);
+    look();
+    assertThat(alarms).isEmpty();
+  }
+
+  @Test
+  void freeSpaceClearsTheAlarmIfItsCauseCouldNotBeRecorded() {
+    free(0);
+    whole.trouble().refuseNewFiles(true);
     look();
     assertThat(whole.exists("member/disk-was-full")).isFalse();
     assertThat(alarms).containsExactly(ALARM);
+    free(2 * MARGIN);
+    look();
+    assertThat(alarms).isEmpty();
+
+    whole.trouble().refuseNewFiles(false);
+    look();
+    assertThat(whole.exists("member/disk-was-full")).isFalse();
+  }
+
+  @Test
+  void theCauseIsRecordedAsSoonAsTheDiskAllowsIt() {
+    free(0);
+    whole.trouble().refuseNewFiles(true);
+    look();
+    whole.trouble().refuseNewFiles(false);
+    look();
+    assertThat(alarms).containsExactly(ALARM);
+
+    whole.crash();
+    watch = started();
     free(2 * MARGIN);
     look();
     assertThat(alarms).isEmpty();

@@ -1,5 +1,6 @@
 package io.coxswain.server.sim;
 
+import io.coxswain.server.world.Disk;
 import java.io.IOException;
 import java.util.function.LongSupplier;
 
@@ -16,6 +17,7 @@ public final class DiskTrouble {
   private long roomBytes = 1L << 40;
 
   private boolean struck;
+  private boolean refusesNewFiles;
   private Runnable atEachCall = () -> {};
   private Runnable atEachSync = () -> {};
 
@@ -45,6 +47,11 @@ public final class DiskTrouble {
     roomBytes = usedBytes.getAsLong() + bytes;
   }
 
+  /// As a file system that has no room for another inode.
+  public void refuseNewFiles(boolean refuse) {
+    refusesNewFiles = refuse;
+  }
+
   /// Whether the program has met a failure since it was started.
   public boolean hasStruck() {
     return struck;
@@ -65,6 +72,7 @@ public final class DiskTrouble {
     syncsLeft = NEVER;
     readsLeft = NEVER;
     struck = false;
+    refusesNewFiles = false;
     atEachCall = () -> {};
     atEachSync = () -> {};
   }
@@ -78,6 +86,12 @@ public final class DiskTrouble {
       throw new PowerCut(change);
     }
     atEachCall.run();
+  }
+
+  void beforeCreate() throws IOException {
+    if (refusesNewFiles) {
+      throw new Disk.NoSpace("No space left on device", null);
+    }
   }
 
   void beforeSync() throws IOException {

@@ -106,6 +106,7 @@ public final class SimulatedDisk implements Disk {
     if (names.find(path) != null) {
       throw new FileAlreadyExistsException(path);
     }
+    trouble.beforeCreate();
     SimulatedFile file = new SimulatedFile();
     names.set(path, file);
     change("create " + path);

@@ -73,6 +73,7 @@ class MemberSimulationIT {
         + " answer the new leader",
     "1797792933775, bits changed behind the end of a log that had just been read",
     "1798672532, simulated removals left two voters and one had a corrupt WAL",
+    "1798697389, a full disk had no room for the file that lets a restarted member clear NOSPACE",
   })
   void whatHasFailedOnceHolds(long seed, String what) {
     Simulation simulation = new Simulation(seed);
