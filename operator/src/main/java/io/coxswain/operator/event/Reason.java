@@ -276,8 +276,8 @@ public enum Reason {
 
   MEMBERS_SPREAD(
       Where.TOPOLOGY,
-      "The quorum survives the loss of any one node, and of any one zone if the nodes span three or"
-          + " more zones. Also reported for a one-member cluster.",
+      "The quorum survives the loss of any one node, and of any one zone if the zones are known."
+          + " Also reported for a one-member cluster.",
       "Nothing."),
   PLACES_UNKNOWN(
       Where.TOPOLOGY,
@@ -291,8 +291,9 @@ public enum Reason {
   ZONE_HOLDS_QUORUM(
       Where.TOPOLOGY,
       "The cluster would lose its quorum with one zone.",
-      "Add capacity in the other zones, then delete one of the named pods. A zonal volume pins its"
-          + " member to its zone."),
+      "Provide capacity in three zones, then delete one of the named pods. A zonal volume pins its"
+          + " member to its zone. With fewer zones, the cluster works but depends on the named"
+          + " zone."),
   CERTIFICATES_VALID(
       Where.CERTIFICATES, "Members, clients and the operator have valid certificates.", "Nothing."),
   CERTIFICATES_PENDING(

@@ -6,16 +6,18 @@ import io.coxswain.operator.event.Reason;
 import io.coxswain.operator.view.ClusterView;
 import io.coxswain.operator.view.NodeView;
 import io.coxswain.operator.view.PodView;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/// `TopologyHealthy`: does the quorum outlive the loss of any one node, and of any one zone?
+/// `TopologyHealthy`: does the quorum survive the loss of any one node, and of any one zone?
 final class TopologyHealthyCheck implements ConditionCheck {
-  /// With two zones one of them holds a quorum, whatever anybody does.
-  private static final int ZONES_MIN = 3;
+  /// With fewer zones, no placement survives the loss of each of them.
+  private static final int ZONES_NEEDED = 3;
 
   @Override
   public String type() {
@@ -35,51 +37,65 @@ final class TopologyHealthyCheck implements ConditionCheck {
     if (voters.isEmpty()) {
       return Finding.unknown(Reason.PLACES_UNKNOWN, "the nodes of the voters are unknown");
     }
+    if (all == 1) {
+      return Finding.yes(Reason.MEMBERS_SPREAD, "a one-member cluster runs on one node");
+    }
     Function<PodView, Optional<String>> zone =
         pod -> pod.node().map(node -> view.nodes().get(node)).flatMap(NodeView::zone);
-    long zones = view.nodes().values().stream().flatMap(n -> n.zone().stream()).distinct().count();
-    return holder(voters, all, PodView::node)
-        .map(node -> held(Reason.NODE_HOLDS_QUORUM, "node", node, all))
+    boolean zonesKnown = voters.stream().map(zone).allMatch(Optional::isPresent);
+    return describeCritical("node", voters, all, PodView::node)
+        .map(nodes -> Finding.no(Reason.NODE_HOLDS_QUORUM, nodes))
         .or(() ->
-            holder(voters, all, zones < ZONES_MIN ? _ -> Optional.empty() : zone)
-                .map(found -> held(Reason.ZONE_HOLDS_QUORUM, "zone", found, all)))
-        .orElseGet(() -> spread(view, all));
+            describeCritical("zone", voters, all, zone)
+                .map(zones -> Finding.no(Reason.ZONE_HOLDS_QUORUM, zones + tooFewZones(view))))
+        .orElseGet(() -> spread(view, zonesKnown));
   }
 
-  private static Finding spread(ClusterView view, int voters) {
-    String zones =
+  private static Finding spread(ClusterView view, boolean zonesKnown) {
+    String unchecked =
         view.nodes().isEmpty()
-            ? "; zones are not checked because the operator cannot read nodes"
-            : "";
+            ? "the operator cannot read nodes"
+            : "a voter's node has no zone label";
     return Finding.yes(
         Reason.MEMBERS_SPREAD,
-        voters == 1
-            ? "a one-member cluster runs on one node"
-            : "the quorum survives the loss of any one node" + zones);
+        "the quorum survives the loss of any one node"
+            + (zonesKnown ? " or zone" : "; zones are not checked because " + unchecked));
   }
 
-  /// The place with which the quorum would go.
-  private static Optional<Map.Entry<String, List<PodView>>> holder(
-      List<PodView> voters, int all, Function<PodView, Optional<String>> place) {
-    return voters.stream()
-        .filter(pod -> place.apply(pod).isPresent())
-        .collect(Collectors.groupingBy(pod -> place.apply(pod).orElseThrow()))
-        .entrySet()
-        .stream()
-        .filter(there -> all > 1 && !QuorumMath.canCommit(all, all - there.getValue().size()))
-        .findFirst();
+  private static String tooFewZones(ClusterView view) {
+    long zones = view.nodes().values().stream().flatMap(n -> n.zone().stream()).distinct().count();
+    return zones < ZONES_NEEDED
+        ? "; surviving the loss of any zone takes three zones, and the nodes are in " + zones
+        : "";
   }
 
-  private static Finding held(
-      Reason reason, String kind, Map.Entry<String, List<PodView>> place, int all) {
-    return Finding.no(
-        reason,
-        "%s %s hosts %s (%d of %d voters); if it fails, the cluster loses its quorum"
-            .formatted(
-                kind,
-                place.getKey(),
-                place.getValue().stream().map(PodView::name).collect(Collectors.joining(", ")),
-                place.getValue().size(),
-                all));
+  /// Names each node or zone that the quorum depends on; empty if there is none.
+  private static Optional<String> describeCritical(
+      String kind, List<PodView> voters, int all, Function<PodView, Optional<String>> place) {
+    Map<String, List<String>> podsByPlace = new TreeMap<>();
+    for (PodView pod : voters) {
+      place
+          .apply(pod)
+          .ifPresent(
+              name -> podsByPlace.computeIfAbsent(name, _ -> new ArrayList<>()).add(pod.name()));
+    }
+    podsByPlace.values().removeIf(pods -> all == 0 || QuorumMath.canCommit(all, all - pods.size()));
+    if (podsByPlace.isEmpty()) {
+      return Optional.empty();
+    }
+    String places =
+        podsByPlace.entrySet().stream()
+            .map(there ->
+                "%s %s hosts %s (%d of %d voters)"
+                    .formatted(
+                        kind,
+                        there.getKey(),
+                        String.join(", ", there.getValue()),
+                        there.getValue().size(),
+                        all))
+            .collect(Collectors.joining(" and "));
+    return Optional.of(
+        "%s; if %s fails, the cluster loses its quorum"
+            .formatted(places, podsByPlace.size() == 1 ? "it" : "either"));
   }
 }

@@ -101,8 +101,8 @@ class ReasonTest {
       - `lastTransitionTime` also restarts when a chosen state, a planned state or a warning, such as `NoBackup`, `MembersStarting` or `SpaceRunningOut`, begins or ends.
       - `kubectl wait --for=condition=Available stc/NAME` waits until clients can use the cluster. `--for=condition=Ready` also waits until a spec
         change is rolled out. Every condition has an `observedGeneration`.
-      - `TopologyHealthy` checks zones only if the nodes span at least three zones and the operator may read nodes. It can therefore be True for a
-        cluster in a single zone. It is also True for a one-member cluster.
+      - `TopologyHealthy` checks zones only if the operator may read nodes and they have zone labels. With one or two zones it is False, and names
+        the zone that the cluster cannot lose. It is True for a one-member cluster.
       - `HeartbeatHealthy` shows the most harmful finding of the [diagnosis](diagnosis.md). `status.timing.findings` lists all findings.
 
       ## Reasons

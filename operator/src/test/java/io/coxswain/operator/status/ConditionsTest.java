@@ -278,7 +278,7 @@ class ConditionsTest {
             "TopologyHealthy",
             "True",
             "MembersSpread",
-            "the quorum survives the loss of any one node"),
+            "the quorum survives the loss of any one node or zone"),
         story(
             "one node",
             c -> nodes(c, "a1"),
@@ -301,9 +301,18 @@ class ConditionsTest {
             "two zones only",
             c -> nodes(c, "a1", "a2", "b1"),
             "TopologyHealthy",
-            "True",
-            "MembersSpread",
-            "the quorum survives the loss of any one node"));
+            "False",
+            "ZoneHoldsQuorum",
+            "zone a hosts config-0, config-1 (2 of 3 voters); if it fails, the cluster loses its"
+                + " quorum; surviving the loss of any zone takes three zones, and the nodes are in"
+                + " 2"),
+        story(
+            "one zone only",
+            c -> nodes(c, "a1", "a2", "a3"),
+            "TopologyHealthy",
+            "False",
+            "ZoneHoldsQuorum",
+            "zone a hosts config-0, config-1, config-2 (3 of 3 voters)"));
   }
 
   /// Nodes of the zones by which their names begin; the members are spread over them.
