@@ -74,6 +74,7 @@ class MovedFromEtcdTest {
                     PAGE, "### Follow", Map.of("etcd-0.etcd:2379", etcd, "import:", how)))
             .contains("Following");
         assertThat(store.etcdctl("put", "early", "1").text()).contains("not capable");
+        assertThat(store.etcdctl("get", "early").text()).contains("this cluster is importing");
         assertThat(
                 TestBed.kubectl(
                         "-n",

@@ -10,6 +10,7 @@ import io.coxswain.api.admin.RaiseFeatureLevelRequest;
 import io.coxswain.api.admin.TransferLeadershipRequest;
 import io.coxswain.api.etcd.KVGrpc;
 import io.coxswain.api.etcd.ResponseHeader;
+import io.coxswain.api.header.ReadProbe;
 import io.coxswain.tempo.Timing;
 import io.grpc.CallOptions;
 import io.grpc.ClientInterceptor;
@@ -66,7 +67,7 @@ public final class GrpcStoreAdmin implements StoreAdmin {
   public Answer<ReadProof> confirm(Endpoint member) {
     return ask(() -> {
       ResponseHeader header =
-          call(member, deadlines.query(), KVGrpc.getRangeMethod(), Wire.PROBE).getHeader();
+          call(member, deadlines.query(), KVGrpc.getRangeMethod(), ReadProbe.REQUEST).getHeader();
       return new ReadProof(new MemberId(header.getMemberId()), header.getRaftTerm());
     });
   }

@@ -1,6 +1,5 @@
 package io.coxswain.operator.storeclient;
 
-import com.google.protobuf.ByteString;
 import io.coxswain.api.admin.AddLearner;
 import io.coxswain.api.admin.ChangeMembershipRequest;
 import io.coxswain.api.admin.ConfigureSpaceRequest;
@@ -15,7 +14,6 @@ import io.coxswain.api.admin.SpaceStatus;
 import io.coxswain.api.admin.TimingStatus;
 import io.coxswain.api.admin.UpdatePeerUrls;
 import io.coxswain.api.etcd.AlarmType;
-import io.coxswain.api.etcd.RangeRequest;
 import io.coxswain.tempo.Timing;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -34,14 +32,6 @@ final class Wire {
 
   /// How the store's errors begin, as etcd's do.
   private static final String STORE = "etcdserver: ";
-
-  /// Any key serves: only who answers, in which term, is of interest.
-  static final RangeRequest PROBE =
-      RangeRequest.newBuilder()
-          .setKey(ByteString.copyFromUtf8("coxswain/probe"))
-          .setKeysOnly(true)
-          .setLimit(1)
-          .build();
 
   private Wire() {}
 

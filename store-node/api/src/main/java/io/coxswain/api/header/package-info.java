@@ -1,4 +1,4 @@
-/// **Request headers that Coxswain adds to etcd's API.**
+/// **Request headers and conventions that Coxswain adds to etcd's API.**
 ///
 /// Start reading at: `FreshHash`.
 @NullMarked

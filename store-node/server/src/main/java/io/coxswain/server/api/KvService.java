@@ -13,6 +13,7 @@ import io.coxswain.api.etcd.RangeResponse;
 import io.coxswain.api.etcd.RangeStreamResponse;
 import io.coxswain.api.etcd.TxnRequest;
 import io.coxswain.api.etcd.TxnResponse;
+import io.coxswain.api.header.ReadProbe;
 import io.coxswain.server.api.access.Access;
 import io.coxswain.server.api.access.CallerIdentity;
 import io.coxswain.server.api.backend.ApiBackend;
@@ -191,7 +192,7 @@ final class KvService extends KVGrpc.KVImplBase {
           RequestChecks.txn(request, limits.maxTxnOps());
           return ReadOnlyTxn.isSerializable(request)
               ? CompletableFuture.completedFuture(null)
-              : reads.linearizable();
+              : linearizable();
         });
     replies.reply(
         client,
@@ -203,9 +204,25 @@ final class KvService extends KVGrpc.KVImplBase {
   }
 
   private CompletableFuture<Void> readable(RangeRequest request) {
-    return request.getSerializable()
-        ? CompletableFuture.completedFuture(null)
-        : reads.linearizable();
+    if (request.getSerializable()) {
+      return CompletableFuture.completedFuture(null);
+    }
+    return request.equals(ReadProbe.REQUEST) ? reads.linearizable() : linearizable();
+  }
+
+  /// An importing cluster lags behind its source. That is checked after the read has caught up, so that every member serves reads as soon as
+  /// the switchover is committed.
+  private CompletableFuture<Void> linearizable() {
+    return reads
+        .linearizable()
+        .thenRun(() -> {
+          if (facts.isImporting()) {
+            throw RequestFailed.advising(
+                WireError.NOT_CAPABLE,
+                "this cluster is importing and may be behind its source; read from the source, or"
+                    + " use a serializable read");
+          }
+        });
   }
 
   /// The one call a learner answers depending on its contents; the others are sorted out by `CallGate`.

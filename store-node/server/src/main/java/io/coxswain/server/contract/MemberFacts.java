@@ -24,6 +24,9 @@ public interface MemberFacts {
 
   boolean isLearner();
 
+  /// Whether the cluster copies its data from another one.
+  boolean isImporting();
+
   FeatureLevel featureLevel();
 
   long committedIndex();

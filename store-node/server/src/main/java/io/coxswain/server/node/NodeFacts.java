@@ -43,6 +43,11 @@ record NodeFacts(
   }
 
   @Override
+  public boolean isImporting() {
+    return state.isImporting();
+  }
+
+  @Override
   public FeatureLevel featureLevel() {
     return state.standing().features().level();
   }

@@ -101,6 +101,7 @@ public final class FakeMember
 
   public volatile long leaderId = MEMBER_ID;
   public volatile boolean learner;
+  public volatile boolean importing;
   volatile FeatureLevel level = FeatureLevel.HIGHEST;
 
   /// The compacted revision that hashes report and depend on.
@@ -415,6 +416,11 @@ public final class FakeMember
   @Override
   public long leaderId() {
     return leaderId;
+  }
+
+  @Override
+  public boolean isImporting() {
+    return importing;
   }
 
   @Override

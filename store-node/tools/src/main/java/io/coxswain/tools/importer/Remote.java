@@ -20,6 +20,7 @@ import io.coxswain.api.etcd.RangeRequest;
 import io.coxswain.api.etcd.RangeResponse;
 import io.coxswain.api.etcd.StatusRequest;
 import io.coxswain.api.etcd.StatusResponse;
+import io.coxswain.api.header.ReadProbe;
 import io.coxswain.client.Connection;
 import io.grpc.Channel;
 import io.grpc.Status;
@@ -42,14 +43,20 @@ public record Remote(Connection connection) {
 
   /// Linearizable, so the member that later calls go to has at least this.
   public StatusResponse status() throws IOException {
-    var _ = range(RangeRequest.newBuilder().setKey(ZERO));
+    var _ = send(ReadProbe.REQUEST);
     return connection.call(
         member -> maintenance(member).status(StatusRequest.getDefaultInstance()));
   }
 
+  /// As current as a linearizable read, which an importing cluster would reject.
   RangeResponse range(RangeRequest.Builder request) throws IOException {
-    return connection.call(member ->
-        KVGrpc.newBlockingStub(member).withDeadlineAfter(CALL_MAX).range(request.build()));
+    var _ = send(ReadProbe.REQUEST);
+    return send(request.setSerializable(true).build());
+  }
+
+  private RangeResponse send(RangeRequest request) throws IOException {
+    return connection.call(
+        member -> KVGrpc.newBlockingStub(member).withDeadlineAfter(CALL_MAX).range(request));
   }
 
   private static MaintenanceGrpc.MaintenanceBlockingStub maintenance(Channel member) {

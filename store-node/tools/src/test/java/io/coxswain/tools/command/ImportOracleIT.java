@@ -79,6 +79,7 @@ class ImportOracleIT {
     target.logIn("root");
     assertThat(target.ask(WRITE)).contains("not capable");
     assertThat(target.ask("UserAdd name: 'x' password: 'x'")).contains("not capable");
+    assertThat(target.ask("Range key: 'a'")).contains("not capable", "this cluster is importing");
     etcd.draw(requests, 500);
     deleteMoreKeysThanARequestCanName();
     awaitLevel(importer);
@@ -211,7 +212,11 @@ class ImportOracleIT {
 
   private static boolean holds(OneSide side, String key) {
     return KVGrpc.newBlockingStub(side.channel)
-            .range(RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8(key)).build())
+            .range(
+                RangeRequest.newBuilder()
+                    .setKey(ByteString.copyFromUtf8(key))
+                    .setSerializable(true)
+                    .build())
             .getCount()
         > 0;
   }

@@ -14,12 +14,16 @@ import io.coxswain.api.etcd.PutRequest;
 import io.coxswain.api.etcd.PutResponse;
 import io.coxswain.api.etcd.RangeRequest;
 import io.coxswain.api.etcd.RangeResponse;
+import io.coxswain.api.etcd.RangeStreamResponse;
 import io.coxswain.api.etcd.StatusRequest;
 import io.coxswain.api.etcd.StatusResponse;
+import io.coxswain.api.etcd.TxnRequest;
+import io.coxswain.api.etcd.TxnResponse;
 import io.coxswain.api.etcd.WatchCreateRequest;
 import io.coxswain.api.etcd.WatchGrpc;
 import io.coxswain.api.etcd.WatchRequest;
 import io.coxswain.api.etcd.WatchResponse;
+import io.coxswain.api.header.ReadProbe;
 import io.coxswain.server.api.ApiUnderTest;
 import io.coxswain.server.api.Caught;
 import io.grpc.Status;
@@ -30,6 +34,7 @@ import io.grpc.health.v1.HealthGrpc;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -66,6 +71,39 @@ class CallGateTest {
     Caught<MemberListRequest, MemberListResponse> list = Caught.all();
     ClusterGrpc.newStub(server.channel).memberList(MemberListRequest.getDefaultInstance(), list);
     assertThat(WireError.of(list.failure())).contains(WireError.NOT_SUPPORTED_FOR_LEARNER);
+  }
+
+  @Test
+  void anImportingClusterServesOnlySerializableReadsAndTheProbe() {
+    server.member.importing = true;
+    assertThat(range(true).only().getCount()).isZero();
+    Caught<RangeRequest, RangeResponse> probe = Caught.all();
+    KVGrpc.newStub(server.channel).range(ReadProbe.REQUEST, probe);
+    assertThat(probe.only().hasHeader()).isTrue();
+
+    RangeRequest read = RangeRequest.newBuilder().setKey(PUT.getKey()).build();
+    Caught<RangeRequest, RangeStreamResponse> stream = Caught.all();
+    KVGrpc.newStub(server.channel).rangeStream(read, stream);
+    TxnRequest.Builder reading = TxnRequest.newBuilder();
+    reading.addSuccessBuilder().setRequestRange(read);
+    Caught<TxnRequest, TxnResponse> txn = Caught.all();
+    KVGrpc.newStub(server.channel).txn(reading.build(), txn);
+    assertThat(List.of(range(false).failure(), stream.failure(), txn.failure()))
+        .allSatisfy(status -> {
+          assertThat(status.getCode()).isEqualTo(Status.Code.FAILED_PRECONDITION);
+          assertThat(status.getDescription()).contains("not capable", "is importing");
+        });
+  }
+
+  @Test
+  void aMemberThatHasYetToApplyTheSwitchoverServesALinearizableRead() {
+    server.member.importing = true;
+    server.member.readable = new CompletableFuture<>();
+    Caught<RangeRequest, RangeResponse> read = range(false);
+    server.member.readAsked.join();
+    server.member.importing = false;
+    server.member.readable.complete(null);
+    assertThat(read.only().getCount()).isZero();
   }
 
   @Test
