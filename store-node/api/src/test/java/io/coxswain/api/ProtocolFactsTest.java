@@ -81,7 +81,8 @@ class ProtocolFactsTest {
             "etcdserverpb.InternalRaftRequest.coxswain_feature_level",
             "etcdserverpb.InternalRaftRequest.coxswain_tenant",
             "etcdserverpb.RequestHeader.coxswain_member_id",
-            "etcdserverpb.RequestHeader.coxswain_own");
+            "etcdserverpb.RequestHeader.coxswain_own",
+            "membershippb.Attributes.coxswain_site");
   }
 
   @Test

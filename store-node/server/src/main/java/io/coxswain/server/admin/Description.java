@@ -159,7 +159,9 @@ final class Description {
 
   static MembershipStatus.Builder membership(Membership.Snapshot list) {
     MembershipStatus.Builder membership =
-        MembershipStatus.newBuilder().setMembershipIndex(list.membershipIndex());
+        MembershipStatus.newBuilder()
+            .setMembershipIndex(list.membershipIndex())
+            .addAllSites(list.sites());
     for (Membership.Member member : list.members()) {
       membership.addMembers(
           Member.newBuilder()

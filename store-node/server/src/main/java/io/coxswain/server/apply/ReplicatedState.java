@@ -323,11 +323,8 @@ public final class ReplicatedState implements StateMachine {
   }
 
   private Result publish(ClusterMemberAttrSetRequest request, Group group) {
-    var attributes = request.getMemberAttributes();
     MemberList members =
-        working
-            .members()
-            .published(request.getMemberID(), attributes.getName(), attributes.getClientUrlsList());
+        working.members().published(request.getMemberID(), request.getMemberAttributes());
     working = working.with(working.conf(), members);
     return nothing(group);
   }

@@ -50,6 +50,7 @@ final class ConfigParser {
         name,
         dataDir,
         walDir(dataDir),
+        SiteFlags.read(settings, urls.listenPeer()),
         urls,
         bootstrap(cluster),
         new NodeConfig.Timing(

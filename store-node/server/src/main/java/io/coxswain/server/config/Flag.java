@@ -316,6 +316,18 @@ enum Flag {
       "standard",
       "Timeout tuning profile: 'standard' or 'fast'. 'fast' allows election timeouts"
           + " of five round trips instead of ten and changes the leader for a smaller gain."),
+  SITE(
+      Group.COXSWAIN,
+      Kind.TEXT,
+      "",
+      "Name of the site (data centre or region) of this member. If the voters are in several sites,"
+          + " the leader moves to the one with the lowest write latency. Requires peer TLS."),
+  SITE_ROLE(
+      Group.COXSWAIN,
+      Kind.TEXT,
+      "full",
+      "Role of this member in a cluster with sites: 'full', 'preferred' (leads while it is"
+          + " healthy) or 'tie-breaker' (votes and stores all data, but serves no clients)."),
   WARM_UP(
       Group.COXSWAIN,
       Kind.TEXT,

@@ -1,5 +1,6 @@
 package io.coxswain.server.config;
 
+import io.coxswain.api.site.Site;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -11,11 +12,13 @@ import java.util.Optional;
 /// @param name the member's name, unique in the cluster by convention only
 /// @param dataDir the directory that holds log and state; one process at a time
 /// @param walDir holds the log in its place; empty: there is none
+/// @param site the default instance if the member has none
 /// @param warnings lines that a person should see once
 public record NodeConfig(
     String name,
     String dataDir,
     String walDir,
+    Site site,
     Urls urls,
     Bootstrap bootstrap,
     Timing timing,
@@ -54,8 +57,8 @@ public record NodeConfig(
             bootstrap.stagedRestore,
             bootstrap.discovery);
     return new NodeConfig(
-        name, dataDir, walDir, urls, found, timing, limits, grpc, features, tls, auth, logging,
-        warnings);
+        name, dataDir, walDir, site, urls, found, timing, limits, grpc, features, tls, auth,
+        logging, warnings);
   }
 
   /// Where the member listens and under which addresses others find it.

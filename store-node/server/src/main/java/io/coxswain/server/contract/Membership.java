@@ -1,5 +1,7 @@
 package io.coxswain.server.contract;
 
+import io.coxswain.api.site.MemberSite;
+import io.coxswain.api.site.Site;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -12,11 +14,31 @@ public interface Membership {
   ///
   /// @param id uint64
   /// @param name empty until the member has published itself
+  /// @param site the default instance unless the member has published one
   record Member(
-      long id, String name, List<String> peerUrls, List<String> clientUrls, boolean learner) {
+      long id,
+      String name,
+      List<String> peerUrls,
+      List<String> clientUrls,
+      boolean learner,
+      Site site) {
     public Member {
       peerUrls = List.copyOf(peerUrls);
       clientUrls = List.copyOf(clientUrls);
+    }
+
+    /// A member without a site.
+    public Member(
+        long id, String name, List<String> peerUrls, List<String> clientUrls, boolean learner) {
+      this(id, name, peerUrls, clientUrls, learner, Site.getDefaultInstance());
+    }
+
+    public boolean hasSite() {
+      return !site.getName().isEmpty();
+    }
+
+    public boolean isTieBreaker() {
+      return site.getRole() == Site.Role.TIE_BREAKER;
     }
   }
 
@@ -28,6 +50,15 @@ public interface Membership {
 
     public Optional<Member> byId(long id) {
       return members.stream().filter(member -> member.id() == id).findFirst();
+    }
+
+    /// The sites of the members that have one.
+    public List<MemberSite> sites() {
+      return members.stream()
+          .filter(Member::hasSite)
+          .map(member ->
+              MemberSite.newBuilder().setMemberId(member.id()).setSite(member.site()).build())
+          .toList();
     }
   }
 

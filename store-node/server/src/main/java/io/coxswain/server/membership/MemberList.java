@@ -1,7 +1,10 @@
 package io.coxswain.server.membership;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.coxswain.api.membership.Attributes;
 import io.coxswain.api.raftpb.MemberRegister;
+import io.coxswain.api.site.MemberSite;
+import io.coxswain.api.site.Site;
 import io.coxswain.raft.ConfChange;
 import io.coxswain.raft.ConfState;
 import io.coxswain.server.contract.Membership;
@@ -50,11 +53,18 @@ public record MemberList(long index, List<Member> members, Set<Long> removedIds)
   }
 
   /// The list after a member has announced itself; unchanged if it is no member.
-  public MemberList published(long memberId, String name, List<String> clientUrls) {
+  public MemberList published(long memberId, Attributes attributes) {
     return replaced(
         index,
         memberId,
-        was -> new Member(was.id(), name, was.peerUrls(), clientUrls, was.learner()));
+        was ->
+            new Member(
+                was.id(),
+                attributes.getName(),
+                was.peerUrls(),
+                attributes.getClientUrlsList(),
+                was.learner(),
+                attributes.getCoxswainSite()));
   }
 
   /// As clients see it.
@@ -87,16 +97,24 @@ public record MemberList(long index, List<Member> members, Set<Long> removedIds)
     MemberRegister.Builder register = MemberRegister.newBuilder().setMembershipIndex(index);
     members.forEach(member -> register.addMembers(toMessage(member)));
     new TreeSet<>(removedIds).forEach(register::addRemovedIds);
-    return register.build().toByteArray();
+    return register.addAllSites(toSnapshot().sites()).build().toByteArray();
   }
 
   /// @throws IllegalArgumentException if the bytes are not a stored list
   public static MemberList decode(byte[] bytes) {
     try {
       MemberRegister register = MemberRegister.parseFrom(bytes);
+      Map<Long, Site> sites =
+          register.getSitesList().stream()
+              .collect(
+                  Collectors.toMap(
+                      MemberSite::getMemberId, MemberSite::getSite, (first, _) -> first));
       return new MemberList(
           register.getMembershipIndex(),
-          register.getMembersList().stream().map(MemberList::ofMessage).toList(),
+          register.getMembersList().stream()
+              .map(member ->
+                  ofMessage(member, sites.getOrDefault(member.getID(), Site.getDefaultInstance())))
+              .toList(),
           Set.copyOf(register.getRemovedIdsList()));
     } catch (InvalidProtocolBufferException malformed) {
       throw new IllegalArgumentException("the stored member list is corrupt", malformed);
@@ -116,12 +134,17 @@ public record MemberList(long index, List<Member> members, Set<Long> removedIds)
 
   /// The other way round.
   public static Member ofMessage(io.coxswain.api.etcd.Member message) {
+    return ofMessage(message, Site.getDefaultInstance());
+  }
+
+  private static Member ofMessage(io.coxswain.api.etcd.Member message, Site site) {
     return new Member(
         message.getID(),
         message.getName(),
         message.getPeerURLsList(),
         message.getClientURLsList(),
-        message.getIsLearner());
+        message.getIsLearner(),
+        site);
   }
 
   private MemberList added(ConfigChangeContext context, long at) {
@@ -137,7 +160,8 @@ public record MemberList(long index, List<Member> members, Set<Long> removedIds)
     return replaced(
         at,
         context.memberId(),
-        was -> new Member(was.id(), was.name(), was.peerUrls(), was.clientUrls(), false));
+        was ->
+            new Member(was.id(), was.name(), was.peerUrls(), was.clientUrls(), false, was.site()));
   }
 
   private MemberList updated(ConfigChangeContext context, long at) {
@@ -145,7 +169,13 @@ public record MemberList(long index, List<Member> members, Set<Long> removedIds)
         at,
         context.memberId(),
         was ->
-            new Member(was.id(), was.name(), context.peerUrls(), was.clientUrls(), was.learner()));
+            new Member(
+                was.id(),
+                was.name(),
+                context.peerUrls(),
+                was.clientUrls(),
+                was.learner(),
+                was.site()));
   }
 
   private MemberList removed(long memberId, long at) {

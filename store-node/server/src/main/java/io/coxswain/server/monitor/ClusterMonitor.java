@@ -4,7 +4,6 @@ import com.google.protobuf.MessageLite;
 import io.coxswain.api.etcd.AlarmMember;
 import io.coxswain.api.etcd.AlarmRequest;
 import io.coxswain.api.etcd.AlarmType;
-import io.coxswain.api.membership.Attributes;
 import io.coxswain.api.membership.ClusterMemberAttrSetRequest;
 import io.coxswain.api.membership.ClusterVersionSetRequest;
 import io.coxswain.api.raftpb.TenantChange;
@@ -20,6 +19,7 @@ import io.coxswain.server.contract.RequestKind;
 import io.coxswain.server.lane.Lane;
 import io.coxswain.server.lane.Mailbox;
 import io.coxswain.server.state.AppliedState;
+import io.coxswain.server.version.FeatureLevel;
 import io.coxswain.server.world.Clock;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -37,6 +37,9 @@ public final class ClusterMonitor implements Lane<ClusterMonitor.Event> {
   /// Election timeouts without a leader after which streams that demand one end (etcd's figure).
   private static final int LEADERLESS_ELECTIONS = 3;
 
+  /// A new cluster raises its feature level well within this time.
+  private static final long LEVEL_WAIT_NANOS = 30_000_000_000L;
+
   private final Mailbox<Event> own;
   private final Mailbox<ConsensusEvent> consensus;
   private final Context member;
@@ -46,6 +49,7 @@ public final class ClusterMonitor implements Lane<ClusterMonitor.Event> {
   private int announcements;
   private long announcedAtNanos;
   private long patienceNanos = ROUND_NANOS;
+  private boolean siteWarned;
   private boolean catchingUp;
   private boolean readConfirmed;
   private boolean countingHistory;
@@ -79,8 +83,7 @@ public final class ClusterMonitor implements Lane<ClusterMonitor.Event> {
   /// @param endStreamsThatRequireLeader see `ClientApi`
   public record Context(
       long id,
-      String name,
-      List<String> clientUrls,
+      OwnAttributes attributes,
       Timing configured,
       RequestProposer requests,
       AppliedState state,
@@ -152,6 +155,8 @@ public final class ClusterMonitor implements Lane<ClusterMonitor.Event> {
     } else if (!published.isDone() && isAnnouncementOverdue()) {
       patienceNanos *= 2;
       publish();
+    } else if (published.isDone() && announcements == 0) {
+      publishSite();
     }
     if (!caughtUp.isDone() && !catchingUp) {
       catchUp();
@@ -180,16 +185,33 @@ public final class ClusterMonitor implements Lane<ClusterMonitor.Event> {
         && clock.nanoTime() - announcedAtNanos >= patienceNanos;
   }
 
+  /// The first announcement lacks the site if the feature level was too low, as in every new cluster.
+  private void publishSite() {
+    OwnAttributes attributes = member.attributes();
+    if (attributes.hasSiteBeyond(level())) {
+      if (!siteWarned && clock.nanoTime() - announcedAtNanos > LEVEL_WAIT_NANOS) {
+        siteWarned = true;
+        LOG.warn(
+            "--site has no effect on the cluster below feature level 2; raise the level as"
+                + " docs/upgrade.md describes");
+      }
+    } else if (member.state().standing().members().members().stream()
+        .anyMatch(one -> one.id() == member.id() && !one.site().equals(attributes.site()))) {
+      publish();
+    }
+  }
+
+  private FeatureLevel level() {
+    return member.state().standing().features().level();
+  }
+
   private void publish() {
     announcements++;
     announcedAtNanos = clock.nanoTime();
     ClusterMemberAttrSetRequest announcement =
         ClusterMemberAttrSetRequest.newBuilder()
             .setMemberID(member.id())
-            .setMemberAttributes(
-                Attributes.newBuilder()
-                    .setName(member.name())
-                    .addAllClientUrls(member.clientUrls()))
+            .setMemberAttributes(member.attributes().at(level()))
             .build();
     var _ =
         member

@@ -21,6 +21,7 @@ import io.coxswain.server.monitor.CorruptionChecker;
 import io.coxswain.server.monitor.DiskSpaceMonitor;
 import io.coxswain.server.monitor.FeatureLevels;
 import io.coxswain.server.monitor.LeadershipNotifier;
+import io.coxswain.server.monitor.OwnAttributes;
 import io.coxswain.server.monitor.StateFiles;
 import io.coxswain.server.pacing.Pacer;
 import io.coxswain.server.state.AppliedState;
@@ -237,8 +238,7 @@ final class LaneFactory {
         lanes.consensus(),
         new ClusterMonitor.Context(
             found.memberId(),
-            config.name(),
-            config.urls().advertiseClient().stream().map(URI::toString).toList(),
+            new OwnAttributes(config.name(), config.urls().advertiseClient().stream().map(URI::toString).toList(), config.site()),
             MemberCore.configuredTiming(config.timing()),
             requests,
             state,

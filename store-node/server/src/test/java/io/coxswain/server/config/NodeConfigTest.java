@@ -6,6 +6,7 @@ import static io.coxswain.server.config.Configs.flags;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.coxswain.api.site.Site;
 import java.net.URI;
 import java.time.Duration;
 import java.util.HashMap;
@@ -45,6 +46,7 @@ class NodeConfigTest {
                 "default",
                 "default.etcd",
                 "",
+                Site.getDefaultInstance(),
                 new NodeConfig.Urls(
                     List.of(peer),
                     List.of(client),
@@ -97,7 +99,7 @@ class NodeConfigTest {
       case HEARTBEAT_INTERVAL -> "50";
       case ELECTION_TIMEOUT -> "300";
       case WAL_DIR -> "/w/n1";
-      case LISTEN_PEER_URLS -> "http://10.0.0.1:12380";
+      case LISTEN_PEER_URLS -> "https://10.0.0.1:12380";
       case LISTEN_CLIENT_URLS -> "http://10.0.0.1:12379,http://127.0.0.1:0";
       case LISTEN_CLIENT_HTTP_URLS -> "http://10.0.0.1:12378";
       case QUOTA_BACKEND_BYTES -> "53248";
@@ -158,6 +160,8 @@ class NodeConfigTest {
       case HOST_WHITELIST -> "a, b";
       case TEMPO -> "auto";
       case TEMPO_PROFILE -> "fast";
+      case SITE -> "east";
+      case SITE_ROLE -> "preferred";
       case WARM_UP -> "off";
       case SNAPSHOT_BYTES_PER_SECOND -> "2000000";
       case RECOVER_QUORUM -> "false"; // excludes the other way
@@ -186,8 +190,9 @@ class NodeConfigTest {
           "n1",
           "/d/n1",
           "/w/n1",
+          Site.newBuilder().setName("east").setRole(Site.Role.PREFERRED).build(),
           new NodeConfig.Urls(
-              List.of(URI.create("http://10.0.0.1:12380")),
+              List.of(URI.create("https://10.0.0.1:12380")),
               List.of(URI.create("http://10.0.0.1:12379"), URI.create("http://127.0.0.1:0")),
               List.of(URI.create("http://10.0.0.1:12378")),
               List.of(URI.create("http://0.0.0.0:12381")),

@@ -3,6 +3,8 @@ package io.coxswain.server.membership;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.coxswain.api.membership.Attributes;
+import io.coxswain.api.site.Site;
 import io.coxswain.raft.Bytes;
 import io.coxswain.raft.ConfChange;
 import io.coxswain.raft.ConfChange.Kind;
@@ -34,14 +36,22 @@ class MemberListTest {
     commit(
         Kind.ADD_LEARNER,
         new ConfigChangeContext(-2, List.of("http://b:1"), true, "", false, 1, 8));
-    list = list.published(-2, "b", List.of("http://b:2"));
+    Site east = Site.newBuilder().setName("east").setRole(Site.Role.PREFERRED).build();
+    list =
+        list.published(
+            -2,
+            Attributes.newBuilder()
+                .setName("b")
+                .addClientUrls("http://b:2")
+                .setCoxswainSite(east)
+                .build());
     commit(Kind.ADD_VOTER, new ConfigChangeContext(-2, List.of(), false, "", true, 1, 9));
     commit(Kind.UPDATE, context(-2, "http://c:1"));
 
     assertThat(list.members())
         .containsExactly(
             new Member(1, "", List.of("http://a:1"), List.of(), false),
-            new Member(-2, "b", List.of("http://c:1"), List.of("http://b:2"), false));
+            new Member(-2, "b", List.of("http://c:1"), List.of("http://b:2"), false, east));
     assertThat(list.index()).isEqualTo(4);
 
     commit(Kind.REMOVE, context(1, ""));
@@ -60,7 +70,7 @@ class MemberListTest {
     commit(Kind.UPDATE, context(5, "http://z:1"));
 
     assertThat(list).isEqualTo(before);
-    assertThat(list.published(5, "x", List.of())).isEqualTo(before);
+    assertThat(list.published(5, Attributes.newBuilder().setName("x").build())).isEqualTo(before);
   }
 
   @Test

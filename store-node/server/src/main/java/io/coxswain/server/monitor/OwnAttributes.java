@@ -1,0 +1,31 @@
+package io.coxswain.server.monitor;
+
+import io.coxswain.api.membership.Attributes;
+import io.coxswain.api.site.Site;
+import io.coxswain.server.version.FeatureLevel;
+import java.util.List;
+
+/// The attributes that this member publishes in the member list.
+public record OwnAttributes(String name, List<String> clientUrls, Site site) {
+
+  public boolean isTieBreaker() {
+    return site.getRole() == Site.Role.TIE_BREAKER;
+  }
+
+  /// Whether the member has a site that this level cannot record. Members of earlier releases would drop it.
+  boolean hasSiteBeyond(FeatureLevel level) {
+    return !site.getName().isEmpty() && level.isBelow(FeatureLevel.TWO);
+  }
+
+  /// A tie-breaker publishes no client URL, so that clients which discover endpoints do not use it.
+  Attributes at(FeatureLevel level) {
+    Attributes.Builder attributes = Attributes.newBuilder().setName(name);
+    if (!isTieBreaker()) {
+      attributes.addAllClientUrls(clientUrls);
+    }
+    if (!site.getName().isEmpty() && !hasSiteBeyond(level)) {
+      attributes.setCoxswainSite(site);
+    }
+    return attributes.build();
+  }
+}
