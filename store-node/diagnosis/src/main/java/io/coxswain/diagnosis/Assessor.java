@@ -64,13 +64,14 @@ public record Assessor(
         cluster.voters().stream()
             .filter(id -> plan.memory().leftOut().contains(cluster.name(id)))
             .toList();
+    List<Long> far = leftOut.stream().filter(id -> automatic && !cluster.isTieBreaker(id)).toList();
     Assessment.Builder next =
         Assessment.newBuilder()
             .setPolicy(before.getPolicy())
             .setTarget(proposal(plan.target()))
             .setChange(change.map(this::proposal).orElse(inForce(before, plan.target())))
             .addAllLeftOutIds(leftOut)
-            .addAllUnfitIds(Fitness.unfit(cluster, automatic ? leftOut : List.of()))
+            .addAllUnfitIds(Fitness.unfit(cluster, far))
             .setComplete(measured.complete())
             .setEpoch(epoch)
             .setTerm(term)

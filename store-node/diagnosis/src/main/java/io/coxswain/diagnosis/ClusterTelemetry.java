@@ -1,5 +1,6 @@
 package io.coxswain.diagnosis;
 
+import io.coxswain.api.site.Site;
 import io.coxswain.api.telemetry.LinkTelemetry;
 import io.coxswain.api.telemetry.Peaks;
 import io.coxswain.api.telemetry.Telemetry;
@@ -14,12 +15,14 @@ import java.util.NavigableMap;
 /// @param self the id of that one
 /// @param leads whether it is the leader; else nobody is
 /// @param names of all members by id, no two alike
+/// @param sites by id, of the members that have one
 /// @param members those that have answered of late, `self` among them
 public record ClusterTelemetry(
     long self,
     boolean leads,
     List<Long> voters,
     Map<Long, String> names,
+    Map<Long, Site> sites,
     NavigableMap<Long, Telemetry> members) {
   /// A member counts as starting for this long, while the JIT compiler warms up.
   public static final long WARM_UP_MILLIS = 60_000;
@@ -33,6 +36,22 @@ public record ClusterTelemetry(
 
   String name(long id) {
     return names.getOrDefault(id, Long.toHexString(id));
+  }
+
+  Site site(long id) {
+    return sites.getOrDefault(id, Site.getDefaultInstance());
+  }
+
+  public boolean isTieBreaker(long id) {
+    return site(id).getRole() == Site.Role.TIE_BREAKER;
+  }
+
+  /// The tie-breakers, if the other voters that can be reached from here form a quorum.
+  List<Long> spareTieBreakers() {
+    long others = voters.stream().filter(id -> !isTieBreaker(id) && isLiveVoter(id)).count();
+    return others > voters.size() / 2
+        ? voters.stream().filter(this::isTieBreaker).toList()
+        : List.of();
   }
 
   /// All zeros of one that has not answered.
@@ -77,7 +96,7 @@ public record ClusterTelemetry(
         .toList();
   }
 
-  private boolean isLiveVoter(long id) {
+  boolean isLiveVoter(long id) {
     return voters.contains(id)
         && (id == self
             || of(self).getLinksList().stream()

@@ -1,5 +1,6 @@
 package io.coxswain.diagnosis;
 
+import io.coxswain.api.site.Site;
 import io.coxswain.api.telemetry.Peaks;
 import io.coxswain.api.telemetry.Telemetry;
 import java.util.Comparator;
@@ -66,6 +67,17 @@ public final class Fitness {
                 || (stalled && heir.ahead() && 2 * worst(cluster.of(heir.id())) < stall))
         .map(Heir::id)
         .min(Comparator.comparingDouble(id -> worst(cluster.of(id))));
+  }
+
+  /// The voter that a tie-breaker transfers leadership to. Unlike [#successor], it takes an unfit one if there is no other.
+  public static Optional<Long> successorOfTieBreaker(
+      ClusterTelemetry cluster, List<Long> unfit, List<Long> caughtUp) {
+    return caughtUp.stream()
+        .filter(id -> !cluster.isTieBreaker(id))
+        .min(
+            Comparator.<Long, Boolean>comparing(unfit::contains)
+                .thenComparing(id -> cluster.site(id).getRole() != Site.Role.PREFERRED)
+                .thenComparingDouble(id -> worst(cluster.of(id))));
   }
 
   static double stallLimitMillis(long electionMillis) {

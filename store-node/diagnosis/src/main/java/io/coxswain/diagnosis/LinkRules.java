@@ -115,7 +115,11 @@ record LinkRules(ClusterTelemetry cluster, Limits limits) {
         : Optional.empty();
   }
 
+  /// A tie-breaker is meant to be far away.
   private Optional<Symptom> distance(Link link) {
+    if (cluster.spareTieBreakers().stream().anyMatch(ends(link)::contains)) {
+      return Optional.empty();
+    }
     double roundTrip = evidence(link).distanceMillis();
     double needed = limits.profile().roundTrips() * roundTrip;
     return limits.isNotable(needed)

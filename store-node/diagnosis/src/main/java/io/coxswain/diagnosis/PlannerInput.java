@@ -17,6 +17,7 @@ record PlannerInput(ClusterTelemetry cluster) {
     return new Measurements(
         cluster.leads() ? Optional.of(cluster.name(cluster.self())) : Optional.empty(),
         cluster.voters().stream().map(cluster::name).collect(Collectors.toSet()),
+        cluster.spareTieBreakers().stream().map(cluster::name).collect(Collectors.toSet()),
         cluster.votersLinks().stream()
             .map(link ->
                 new LinkMeasurement(

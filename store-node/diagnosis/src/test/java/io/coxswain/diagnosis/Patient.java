@@ -1,5 +1,6 @@
 package io.coxswain.diagnosis;
 
+import io.coxswain.api.site.Site;
 import io.coxswain.api.telemetry.Assessment;
 import io.coxswain.api.telemetry.Campaign;
 import io.coxswain.api.telemetry.Finding;
@@ -18,6 +19,7 @@ import java.util.TreeMap;
 /// Three voters `a`, `b` and `c` with the ids 1 to 3, healthy at first, as `a` sees them while it leads.
 final class Patient {
   private final NavigableMap<Long, Telemetry.Builder> members = new TreeMap<>();
+  final Map<Long, Site> sites = new TreeMap<>();
   Timing timing = new Timing(50, 500, 50);
   Assessment assessment = Assessment.getDefaultInstance();
   private long epoch = 1;
@@ -62,6 +64,15 @@ final class Patient {
         .orElseThrow();
   }
 
+  void site(long id, String name, Site.Role role) {
+    sites.put(id, Site.newBuilder().setName(name).setRole(role).build());
+  }
+
+  void roundTrip(long one, long other, double millis) {
+    link(one, other).setRoundTripMillis(millis);
+    link(other, one).setRoundTripMillis(millis);
+  }
+
   void campaign(long by, Campaign.Trigger trigger, long before, long after, long ageMillis) {
     member(by)
         .addCampaignsBuilder()
@@ -92,7 +103,7 @@ final class Patient {
     NavigableMap<Long, Telemetry> built = new TreeMap<>();
     members.forEach((id, member) -> built.put(id, member.build()));
     return new ClusterTelemetry(
-        1, true, List.of(1L, 2L, 3L), Map.of(1L, "a", 2L, "b", 3L, "c"), built);
+        1, true, List.of(1L, 2L, 3L), Map.of(1L, "a", 2L, "b", 3L, "c"), Map.copyOf(sites), built);
   }
 
   /// The findings after so many seconds.

@@ -4,11 +4,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /// The measurements that the timeouts are computed from.
 ///
 /// @param leader empty while there is none
 /// @param voters every voter, reachable or not
+/// @param spare tie-breakers that the quorum does not need at present
 /// @param links those that are connected and measured; links of non-voters are dropped
 /// @param stalls the newest first; those of former or excluded voters are dropped
 /// @param syncMillis the slowest voter's 99th percentile of fsync
@@ -16,6 +18,7 @@ import java.util.Set;
 public record Measurements(
     Optional<String> leader,
     Set<String> voters,
+    Set<String> spare,
     List<LinkMeasurement> links,
     List<Stall> stalls,
     double syncMillis,
@@ -24,6 +27,7 @@ public record Measurements(
   public Measurements {
     Set<String> voting = Set.copyOf(voters);
     voters = voting;
+    spare = spare.stream().filter(voting::contains).collect(Collectors.toUnmodifiableSet());
     links =
         links.stream()
             .filter(link -> voting.contains(link.from()) && voting.contains(link.to()))
@@ -34,7 +38,8 @@ public record Measurements(
   Measurements without(Set<String> names) {
     Set<String> kept = new HashSet<>(voters);
     kept.removeAll(names);
-    return new Measurements(leader.filter(kept::contains), kept, links, stalls, syncMillis, leases);
+    return new Measurements(
+        leader.filter(kept::contains), kept, spare, links, stalls, syncMillis, leases);
   }
 
   /// The same with every round trip multiplied.
@@ -44,7 +49,7 @@ public record Measurements(
             .map(link ->
                 new LinkMeasurement(link.from(), link.to(), factor * link.roundTripMillis()))
             .toList();
-    return new Measurements(leader, voters, longer, stalls, syncMillis, leases);
+    return new Measurements(leader, voters, spare, longer, stalls, syncMillis, leases);
   }
 
   /// Whether the leader has measured its link to every other voter, and each of them has reported. Timeouts are lowered only then.

@@ -23,18 +23,28 @@ final class Outliers {
 
   private Outliers() {}
 
-  /// At most as many as the cluster can spare, those that can't be reached at all included.
+  /// The spare tie-breakers and the far voters. At most as many as the cluster can spare, those that can't be reached at all included.
   ///
   /// @param before those that were left out until now
-  static Set<String> of(Measurements measured, TempoBounds bounds, Set<String> before) {
+  static Set<String> of(Measurements all, TempoBounds bounds, Set<String> before) {
+    Set<String> farBefore = new HashSet<>(before);
+    farBefore.removeAll(all.spare());
+    Set<String> leftOut = new HashSet<>(all.spare());
+    leftOut.addAll(far(all.without(all.spare()), all.voters().size(), bounds, farBefore));
+    return Set.copyOf(leftOut);
+  }
+
+  /// @param voters the number of all voters, which decides the quorum
+  private static Set<String> far(
+      Measurements measured, int voters, TempoBounds bounds, Set<String> before) {
     List<String> reached =
         measured.links().stream()
             .flatMap(link -> Stream.of(link.from(), link.to()))
             .distinct()
             .sorted()
             .toList();
-    int unreachable = measured.voters().size() - reached.size();
-    int spare = (measured.voters().size() - 1) / 2 - unreachable;
+    int unreachable = voters - reached.size();
+    int spare = (voters - 1) / 2 - unreachable;
     double margin = before.isEmpty() ? 1 : RETURN_MARGIN;
     if (isNear(measured, bounds, margin * TempoFormula.ELECTION_MILLIS_MIN)) {
       return Set.of();

@@ -19,6 +19,7 @@ final class Cluster {
 
   double oddRoundTrip = 5000;
   String down = "";
+  Set<String> spare = Set.of();
   boolean disturbed;
   TempoBounds bounds = TempoBounds.of(0, 0, Profile.STANDARD);
   Timing current = new Timing(100, 1000, 100);
@@ -85,6 +86,6 @@ final class Cluster {
       }
     }
     return new Measurements(
-        Optional.of(up.getFirst()), Set.copyOf(all), links, stalls, sync, leases);
+        Optional.of(up.getFirst()), Set.copyOf(all), spare, links, stalls, sync, leases);
   }
 }

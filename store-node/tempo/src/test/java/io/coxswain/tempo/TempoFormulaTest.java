@@ -5,6 +5,7 @@ import static io.coxswain.tempo.Stall.Kind.LEADER_PAUSE;
 import static io.coxswain.tempo.Stall.Kind.QUORUM_GAP;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -155,6 +156,17 @@ class TempoFormulaTest {
     assertThat(String.join("", new TreeSet<>(cluster.look().memory().leftOut())))
         .isEqualTo(leftOut);
     assertThat(election() == 300).isEqualTo(!leftOut.isEmpty());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"abcde, d, de", "abcde, cd, e", "abce, c, e"})
+  void aSpareTieBreakerUsesUpOneOfTheVotersThatTheQuorumCanSpare(
+      String voters, String far, String leftOut) {
+    cluster.voters = voters;
+    cluster.odd = far;
+    cluster.spare = Set.of("e");
+    assertThat(String.join("", new TreeSet<>(cluster.look().memory().leftOut())))
+        .isEqualTo(leftOut);
   }
 
   @Test

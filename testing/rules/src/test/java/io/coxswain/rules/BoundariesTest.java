@@ -83,6 +83,7 @@ class BoundariesTest {
             .resideInAnyPackage(
                 "io.coxswain.diagnosis..",
                 "io.coxswain.tempo..",
+                "io.coxswain.api.site",
                 "io.coxswain.api.telemetry",
                 "java.lang..",
                 "java.util",

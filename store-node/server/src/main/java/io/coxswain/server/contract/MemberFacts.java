@@ -24,6 +24,9 @@ public interface MemberFacts {
 
   boolean isLearner();
 
+  /// Whether this member's flags make it a tie-breaker.
+  boolean isTieBreaker();
+
   /// Whether the cluster copies its data from another one.
   boolean isImporting();
 

@@ -99,6 +99,10 @@ public final class ClusterMonitor implements Lane<ClusterMonitor.Event> {
     this.clock = clock;
   }
 
+  public OwnAttributes attributes() {
+    return member.attributes();
+  }
+
   /// Completes when this start's announcement was applied here.
   public CompletableFuture<Void> published() {
     return published;

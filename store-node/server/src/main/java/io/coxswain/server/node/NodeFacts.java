@@ -20,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 record NodeFacts(
     long clusterId,
     long memberId,
+    boolean isTieBreaker,
     ConsensusLoop consensus,
     AppliedState state,
     CompletableFuture<Void> caughtUp,

@@ -301,6 +301,7 @@ public final class StoreNode {
         new NodeFacts(
             core.clusterId(),
             core.memberId(),
+            core.monitor().attributes().isTieBreaker(),
             core.consensus(),
             core.state(),
             core.monitor().caughtUp(),

@@ -13,6 +13,7 @@ import io.coxswain.server.lane.Mailbox;
 import io.coxswain.server.timing.TimingFloor;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,6 +32,7 @@ final class Actions {
   private List<Long> rankedLast = List.of();
   private long handOverFromNanos;
   private long commitBefore;
+  private long tieBreakerTerm;
 
   Actions(Mailbox<ConsensusEvent> consensus, long nowNanos) {
     this.consensus = consensus;
@@ -58,9 +60,9 @@ final class Actions {
     }
   }
 
-  void rankLast(List<Long> unfit) {
-    if (!unfit.equals(rankedLast) && feed(new Input.RankLast(unfit))) {
-      rankedLast = unfit;
+  void rankLast(List<Long> ineligible) {
+    if (!ineligible.equals(rankedLast) && feed(new Input.RankLast(ineligible))) {
+      rankedLast = ineligible;
     }
   }
 
@@ -98,15 +100,41 @@ final class Actions {
             rankedLast,
             heirs,
             status.timing().current().electionNanos() / NANOS_PER_MILLI);
-    if (successor.isPresent()
-        && nowNanos - handOverFromNanos >= 0
-        && status.transferee() == MemberId.NONE) {
-      handOverFromNanos = nowNanos + Fitness.HAND_OVER_MILLIS_MIN * NANOS_PER_MILLI;
-      LOG.atWarn()
-          .addKeyValue("member", MemberId.format(successor.get()))
-          .log("transferring leadership to a healthier voter");
-      feed(new Input.TransferLeadership(successor.get()));
+    if (successor.isPresent() && mayHandOver(status, nowNanos)) {
+      LOG.atWarn().addKeyValue("member", MemberId.format(successor.get())).log("transferring leadership to a healthier voter");
+      handOver(successor.get(), nowNanos);
     }
+  }
+
+  /// The first attempt of each term does not wait for the usual interval.
+  void handOverAsTieBreaker(RaftStatus status, ClusterTelemetry cluster, List<Long> unfit, long nowNanos) {
+    if (status.term() != tieBreakerTerm) {
+      tieBreakerTerm = status.term();
+      handOverFromNanos = nowNanos;
+    }
+    Optional<Long> successor =
+        Fitness.successorOfTieBreaker(cluster, unfit, votersAt(status, status.commit()));
+    if (successor.isPresent() && mayHandOver(status, nowNanos)) {
+      LOG.atInfo().addKeyValue("member", MemberId.format(successor.get())).log("transferring leadership because this member is a tie-breaker");
+      handOver(successor.get(), nowNanos);
+    }
+  }
+
+  /// The other voters that respond and have the entries up to this index.
+  private static List<Long> votersAt(RaftStatus status, long index) {
+    return status.progress().entrySet().stream()
+        .filter(peer -> !peer.getValue().learner() && peer.getValue().recentlyActive() && peer.getValue().match() >= index)
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
+  private boolean mayHandOver(RaftStatus status, long nowNanos) {
+    return nowNanos - handOverFromNanos >= 0 && status.transferee() == MemberId.NONE;
+  }
+
+  private void handOver(long successor, long nowNanos) {
+    handOverFromNanos = nowNanos + Fitness.HAND_OVER_MILLIS_MIN * NANOS_PER_MILLI;
+    feed(new Input.TransferLeadership(successor));
   }
 
   private boolean feed(Input input) {

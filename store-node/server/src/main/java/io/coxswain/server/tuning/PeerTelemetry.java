@@ -1,5 +1,6 @@
 package io.coxswain.server.tuning;
 
+import io.coxswain.api.site.Site;
 import io.coxswain.api.telemetry.Telemetry;
 import io.coxswain.diagnosis.ClusterTelemetry;
 import io.coxswain.raft.RaftStatus;
@@ -44,8 +45,17 @@ final class PeerTelemetry {
             answer.telemetry.toBuilder()
                 .setAgeMillis(TimeUnit.NANOSECONDS.toMillis(nowNanos - answer.askedNanos))
                 .build()));
+    Map<Long, Site> sites =
+        members.stream()
+            .filter(Member::hasSite)
+            .collect(Collectors.toMap(Member::id, Member::site));
     return new ClusterTelemetry(
-        status.id(), status.role() == RoleKind.LEADER, status.conf().voters(), names(members), all);
+        status.id(),
+        status.role() == RoleKind.LEADER,
+        status.conf().voters(),
+        names(members),
+        sites,
+        all);
   }
 
   /// etcd lets members share a name; those are known by their ids.

@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /// The lane of the rounds. Every two seconds a member reads its meters. The leader then assesses the cluster, acts, and sends the assessment to
 /// the others, who answer with their telemetry for the next round. While nobody leads, each assesses for itself.
@@ -152,9 +153,22 @@ public final class Tuner implements Lane<Tuner.Event> {
     long now = clock.nanoTime();
     lookAtNanos = now + STALL_NANOS;
     if (now - roundNanos > ROUND_NANOS - STALL_NANOS / 2
-        || member.measured().meters().disk().oldestUnsyncedNanos() > STALL_NANOS) {
+        || member.measured().meters().disk().oldestUnsyncedNanos() > STALL_NANOS
+        || leadsAsTieBreaker()) {
       beginRound(now);
     }
+  }
+
+  private boolean leadsAsTieBreaker() {
+    ConsensusView view = member.view().get();
+    return view.role() == RoleKind.LEADER && tieBreakers().contains(view.leader());
+  }
+
+  private List<Long> tieBreakers() {
+    return member.members().get().stream()
+        .filter(Membership.Member::isTieBreaker)
+        .map(Membership.Member::id)
+        .toList();
   }
 
   /// The question waits among the clients' requests, and so measures their queue.
@@ -238,7 +252,11 @@ public final class Tuner implements Lane<Tuner.Event> {
             .assess(assessment);
     publish(result.assessment(), assessment.getPolicy());
     result.change().ifPresent(to -> actions.retime(status, to, assessment.getChange().getReason()));
-    actions.handOverIfUnfit(status, cluster, nowNanos);
+    if (cluster.isTieBreaker(status.id())) {
+      actions.handOverAsTieBreaker(status, cluster, assessment.getUnfitIdsList(), nowNanos);
+    } else {
+      actions.handOverIfUnfit(status, cluster, nowNanos);
+    }
   }
 
   private void ask(long peer, long nowNanos) {
@@ -254,7 +272,7 @@ public final class Tuner implements Lane<Tuner.Event> {
     Assessment before = assessment;
     boolean newer = heard.getVersion() > before.getPolicy().getVersion() && isSound(heard);
     assessment = next.toBuilder().setPolicy(newer ? heard : before.getPolicy()).build();
-    actions.rankLast(next.getUnfitIdsList());
+    actions.rankLast(Stream.concat(next.getUnfitIdsList().stream(), tieBreakers().stream()).distinct().toList());
     FindingLog.changes(Findings.of(before), Findings.of(next));
   }
 

@@ -101,6 +101,7 @@ public final class FakeMember
 
   public volatile long leaderId = MEMBER_ID;
   public volatile boolean learner;
+  public volatile boolean tieBreaker;
   public volatile boolean importing;
   volatile FeatureLevel level = FeatureLevel.HIGHEST;
 
@@ -421,6 +422,11 @@ public final class FakeMember
   @Override
   public boolean isImporting() {
     return importing;
+  }
+
+  @Override
+  public boolean isTieBreaker() {
+    return tieBreaker;
   }
 
   @Override

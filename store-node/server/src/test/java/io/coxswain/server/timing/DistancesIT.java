@@ -71,6 +71,7 @@ class DistancesIT {
               NAMES.get((i + 1 + i / 3) % 3),
               links.get(i).nanos().orElseThrow() / 1e6));
     }
-    return new Measurements(Optional.of("a"), Set.copyOf(NAMES), measured, List.of(), 2, false);
+    return new Measurements(
+        Optional.of("a"), Set.copyOf(NAMES), Set.of(), measured, List.of(), 2, false);
   }
 }

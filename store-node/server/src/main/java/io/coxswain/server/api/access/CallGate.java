@@ -4,7 +4,9 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.coxswain.api.error.WireError;
 import io.coxswain.api.etcd.KVGrpc;
+import io.coxswain.api.etcd.LeaseGrpc;
 import io.coxswain.api.etcd.MaintenanceGrpc;
+import io.coxswain.api.etcd.WatchGrpc;
 import io.coxswain.server.api.metrics.ClientVersions;
 import io.coxswain.server.contract.MemberFacts;
 import io.coxswain.server.grpc.RawHeader;
@@ -19,7 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Stands before every etcd call: what a learner serves, what a client demands of the cluster, what it says of itself. The order is
+/// Stands before every etcd call: what a learner or a tie-breaker serves, what a client demands of the cluster, what it says of itself. The order is
 /// etcd's (`v3rpc/interceptor.go`).
 public final class CallGate implements ServerInterceptor {
   static final Metadata.Key<String> REQUIRE_LEADER =
@@ -34,6 +36,16 @@ public final class CallGate implements ServerInterceptor {
           MaintenanceGrpc.getStatusMethod().getFullMethodName(),
           MaintenanceGrpc.getSnapshotMethod().getFullMethodName(),
           KVGrpc.getRangeMethod().getFullMethodName());
+
+  /// A tie-breaker still serves the calls that administer it. Locks and elections are built on these services.
+  private static final Set<String> DATA_SERVICES =
+      Set.of(KVGrpc.SERVICE_NAME, WatchGrpc.SERVICE_NAME, LeaseGrpc.SERVICE_NAME);
+
+  /// `UNAVAILABLE`, so that a client with other endpoints tries those.
+  private static final Status TIE_BREAKER =
+      Status.UNAVAILABLE.withDescription(
+          "this member is a tie-breaker and serves no clients; remove it from the client's"
+              + " endpoints");
 
   private static final String UNKNOWN_VERSION = "unknown";
 
@@ -54,6 +66,10 @@ public final class CallGate implements ServerInterceptor {
     if (facts.isLearner()
         && !SERVED_BY_LEARNER.contains(call.getMethodDescriptor().getFullMethodName())) {
       return refuse(call, WireError.NOT_SUPPORTED_FOR_LEARNER.status());
+    }
+    if (facts.isTieBreaker()
+        && DATA_SERVICES.contains(call.getMethodDescriptor().getServiceName())) {
+      return refuse(call, TIE_BREAKER);
     }
     Optional<String> version = versionOf(headers);
     if (version.isEmpty()) {

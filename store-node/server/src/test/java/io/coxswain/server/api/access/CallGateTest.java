@@ -74,6 +74,25 @@ class CallGateTest {
   }
 
   @Test
+  void aTieBreakerServesAdministrationButNoData() {
+    server.member.tieBreaker = true;
+    Caught<MemberListRequest, MemberListResponse> list = Caught.all();
+    ClusterGrpc.newStub(server.channel).memberList(MemberListRequest.getDefaultInstance(), list);
+    assertThat(list.only().getMembersCount()).isOne();
+
+    Caught<PutRequest, PutResponse> put = Caught.all();
+    KVGrpc.newStub(server.channel).put(PUT, put);
+    Caught<WatchRequest, WatchResponse> watch = Caught.all();
+    WatchGrpc.newStub(server.channel).watch(watch);
+    assertThat(List.of(put.failure(), watch.failure(), range(true).failure()))
+        .allSatisfy(status -> {
+          assertThat(status.getCode()).isEqualTo(Status.Code.UNAVAILABLE);
+          assertThat(status.getDescription()).contains("tie-breaker");
+        });
+    assertThat(server.member.proposed).isEmpty();
+  }
+
+  @Test
   void anImportingClusterServesOnlySerializableReadsAndTheProbe() {
     server.member.importing = true;
     assertThat(range(true).only().getCount()).isZero();
@@ -100,9 +119,9 @@ class CallGateTest {
     server.member.importing = true;
     server.member.readable = new CompletableFuture<>();
     Caught<RangeRequest, RangeResponse> read = range(false);
-    server.member.readAsked.join();
     server.member.importing = false;
     server.member.readable.complete(null);
+    server.runLoop();
     assertThat(read.only().getCount()).isZero();
   }
 

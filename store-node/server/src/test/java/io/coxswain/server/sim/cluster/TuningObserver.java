@@ -9,6 +9,7 @@ import io.coxswain.raft.Input;
 import io.coxswain.raft.Payload;
 import io.coxswain.raft.Timing;
 import io.coxswain.server.consensus.ConsensusEvent;
+import io.coxswain.server.contract.Membership.Member;
 import io.coxswain.server.node.MemberCore;
 import java.util.List;
 
@@ -16,15 +17,24 @@ import java.util.List;
 /// Its telemetry is still that of the round which decided, since the next round waits behind the order.
 final class TuningObserver {
   private long handedOverMillis = -30_000;
+  private long handedOverTerm;
 
   void takes(Object event, MemberCore.Running member) {
     Telemetry own = member.tuner().telemetry();
     if (event instanceof ConsensusEvent.Feed(Input.TransferLeadership(long to))) {
-      assertThat(own.getUptimeMillis() - handedOverMillis)
-          .as("between two hand-overs")
-          .isGreaterThanOrEqualTo(30_000);
+      boolean tieBreaker = member.monitor().attributes().isTieBreaker();
+      long term = member.consensus().view().term();
+      if (!tieBreaker || term == handedOverTerm) {
+        assertThat(own.getUptimeMillis() - handedOverMillis)
+            .as("between two hand-overs")
+            .isGreaterThanOrEqualTo(30_000);
+      }
       handedOverMillis = own.getUptimeMillis();
-      if (member.consensus().leads()) {
+      handedOverTerm = term;
+      assertThat(member.membership().current().byId(to).filter(Member::isTieBreaker))
+          .as("a tie-breaker as the successor")
+          .isEmpty();
+      if (member.consensus().leads() && !tieBreaker) {
         List<Long> unfit = member.tuner().assessment().getUnfitIdsList();
         assertThat(unfit).as("the successor is fit").doesNotContain(to);
         assertThat(unfit.contains(member.memberId()) || own.getDisk().getUnsyncedMillis() > 500)
