@@ -1,5 +1,6 @@
 package io.coxswain.diagnosis;
 
+import io.coxswain.api.site.Placement;
 import io.coxswain.api.telemetry.Assessment;
 import io.coxswain.api.telemetry.TimingPolicy;
 import io.coxswain.api.telemetry.TimingProposal;
@@ -14,7 +15,7 @@ import io.coxswain.tempo.Timing;
 import java.util.List;
 import java.util.Optional;
 
-/// One round: plans the timing, and diagnoses by the same measurements.
+/// One round: plans the timing and the site of the leader, and diagnoses by the same measurements.
 ///
 /// @param timing in force, under `epoch`
 /// @param changing whether the membership has just changed, or a snapshot is on its way
@@ -78,6 +79,12 @@ public record Assessor(
             .setMemory(PlannerInput.toWire(plan.memory(), history));
     if (automatic) {
       plan.settlesInMillis().ifPresent(next::setSettlesInMillis);
+    }
+    if (LeaderPlacement.appliesTo(cluster)) {
+      Placement placed =
+          before.getTerm() == term ? before.getPlacement() : Placement.getDefaultInstance();
+      next.setPlacement(
+          new LeaderPlacement(cluster, next.getUnfitIdsList()).plan(placed, elapsedMillis));
     }
     new Findings(cluster, timing, bounds.profile(), elapsedMillis, unixMillis).addTo(next, before);
     return new Result(next.build(), change.map(Target::timing));

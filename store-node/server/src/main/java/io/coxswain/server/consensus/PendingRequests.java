@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 
 /// Client calls that wait for their request to be applied here, by request id. Bounded by count and by
@@ -21,6 +22,7 @@ public final class PendingRequests<T> {
   private final ConcurrentHashMap<Long, Waiting<T>> byId = new ConcurrentHashMap<>();
   private final AtomicInteger count = new AtomicInteger();
   private final AtomicLong bytes = new AtomicLong();
+  private final LongAdder registered = new LongAdder();
   private final AtomicLong failures = new AtomicLong();
 
   PendingRequests(int countMax, long bytesMax) {
@@ -36,6 +38,7 @@ public final class PendingRequests<T> {
       release(sizeBytes);
       return Optional.empty();
     }
+    registered.increment();
     CompletableFuture<T> future = new CompletableFuture<>();
     byId.put(id, new Waiting<>(future, sizeBytes, startNanos, true));
     return Optional.of(future);
@@ -82,6 +85,11 @@ public final class PendingRequests<T> {
   /// Whether anybody still waits for this id.
   boolean isWaiting(long id) {
     return byId.containsKey(id);
+  }
+
+  /// Calls since the start.
+  public long registered() {
+    return registered.sum();
   }
 
   /// Calls that were answered with a failure, since the start.

@@ -33,12 +33,14 @@ import io.coxswain.server.state.StateFlusher;
 import io.coxswain.server.tuning.OwnTelemetry;
 import io.coxswain.server.tuning.QueueMeter;
 import io.coxswain.server.tuning.Tuner;
+import io.coxswain.server.tuning.WriteRateMeter;
 import io.coxswain.server.version.FormatFile;
 import io.coxswain.server.wal.LogWriter;
 import io.coxswain.server.wal.WriteAheadLog;
 import io.coxswain.server.watch.WatchLane;
 import java.io.IOException;
 import java.net.URI;
+import java.util.Optional;
 
 /// Makes the lanes of a member, each with the mailboxes and parts that it uses; [MemberCore] starts them.
 final class LaneFactory {
@@ -178,6 +180,9 @@ final class LaneFactory {
             outside.peers()::figures,
             outside.peers()::settling,
             new QueueMeter(scheduler, found.pending().requests()),
+            config.site().getName().isEmpty()
+                ? Optional.empty()
+                : Optional.of(new WriteRateMeter(found.pending().requests()::registered)),
             () -> report.alarmOf(found.memberId()),
             world.clock().nanoTime());
     return new Tuner(
@@ -238,7 +243,10 @@ final class LaneFactory {
         lanes.consensus(),
         new ClusterMonitor.Context(
             found.memberId(),
-            new OwnAttributes(config.name(), config.urls().advertiseClient().stream().map(URI::toString).toList(), config.site()),
+            new OwnAttributes(
+                config.name(),
+                config.urls().advertiseClient().stream().map(URI::toString).toList(),
+                config.site()),
             MemberCore.configuredTiming(config.timing()),
             requests,
             state,

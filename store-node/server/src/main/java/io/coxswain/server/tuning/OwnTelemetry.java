@@ -21,15 +21,18 @@ public final class OwnTelemetry {
   private final Consumer<Boolean> onSettling;
   private final Settling settling;
   private final QueueMeter queues;
+  private final Optional<WriteRateMeter> writes;
   private final Supplier<Optional<SpaceAlarm>> spaceAlarm;
   private final long startNanos;
 
   /// @param onSettling is told in each round whether the member is starting or catching up
+  /// @param writes empty unless the member has a site
   public OwnTelemetry(
       Meters meters,
       Supplier<Map<Long, LinkFigures>> links,
       Consumer<Boolean> onSettling,
       QueueMeter queues,
+      Optional<WriteRateMeter> writes,
       Supplier<Optional<SpaceAlarm>> spaceAlarm,
       long startNanos) {
     this.meters = meters;
@@ -37,6 +40,7 @@ public final class OwnTelemetry {
     this.onSettling = onSettling;
     this.settling = new Settling(startNanos);
     this.queues = queues;
+    this.writes = writes;
     this.spaceAlarm = spaceAlarm;
     this.startNanos = startNanos;
   }
@@ -81,6 +85,7 @@ public final class OwnTelemetry {
                     nowNanos));
     new TreeMap<>(links.get()).values().forEach(link -> own.addLinks(link.telemetry()));
     runQueue.waits(nowNanos).ifPresent(own::setCpuWaits);
+    writes.ifPresent(meter -> own.setWritesPerSecond(meter.perSecond(nowNanos)));
     spaceAlarm.get().ifPresent(own::setSpaceAlarm);
     return own;
   }

@@ -44,6 +44,7 @@ public final class Tuner implements Lane<Tuner.Event> {
   private final Context member;
   private final Clock clock;
   private final Actions actions;
+  private final LeaderMoves moves;
   private final TuningHistory history;
   private final PeerTelemetry others = new PeerTelemetry();
   private volatile Telemetry telemetry = Telemetry.getDefaultInstance();
@@ -85,7 +86,8 @@ public final class Tuner implements Lane<Tuner.Event> {
     this.roundNanos = clock.nanoTime();
     this.lookAtNanos = roundNanos + ROUND_NANOS;
     this.history = new TuningHistory(member.measured().meters(), clock);
-    this.actions = new Actions(member.consensus(), roundNanos);
+    this.actions = new Actions(member.consensus());
+    this.moves = new LeaderMoves(member.consensus(), roundNanos);
     this.assessment = Assessment.newBuilder().setPolicy(member.configured()).build();
   }
 
@@ -252,11 +254,7 @@ public final class Tuner implements Lane<Tuner.Event> {
             .assess(assessment);
     publish(result.assessment(), assessment.getPolicy());
     result.change().ifPresent(to -> actions.retime(status, to, assessment.getChange().getReason()));
-    if (cluster.isTieBreaker(status.id())) {
-      actions.handOverAsTieBreaker(status, cluster, assessment.getUnfitIdsList(), nowNanos);
-    } else {
-      actions.handOverIfUnfit(status, cluster, nowNanos);
-    }
+    moves.consider(status, cluster, assessment, actions.rankedLast(), nowNanos);
   }
 
   private void ask(long peer, long nowNanos) {
@@ -272,7 +270,8 @@ public final class Tuner implements Lane<Tuner.Event> {
     Assessment before = assessment;
     boolean newer = heard.getVersion() > before.getPolicy().getVersion() && isSound(heard);
     assessment = next.toBuilder().setPolicy(newer ? heard : before.getPolicy()).build();
-    actions.rankLast(Stream.concat(next.getUnfitIdsList().stream(), tieBreakers().stream()).distinct().toList());
+    actions.rankLast(
+        Stream.concat(next.getUnfitIdsList().stream(), tieBreakers().stream()).distinct().toList());
     FindingLog.changes(Findings.of(before), Findings.of(next));
   }
 

@@ -37,7 +37,10 @@ final class TuningObserver {
       if (member.consensus().leads() && !tieBreaker) {
         List<Long> unfit = member.tuner().assessment().getUnfitIdsList();
         assertThat(unfit).as("the successor is fit").doesNotContain(to);
-        assertThat(unfit.contains(member.memberId()) || own.getDisk().getUnsyncedMillis() > 500)
+        assertThat(
+                unfit.contains(member.memberId())
+                    || own.getDisk().getUnsyncedMillis() > 500
+                    || member.tuner().assessment().getPlacement().getTargetMillis() >= 30_000)
             .as("it has a reason to hand over")
             .isTrue();
       }

@@ -44,6 +44,15 @@ final class Simulation {
 
   private static final List<String> NAMES = List.of("a", "b", "c", "d", "e");
 
+  /// The flags of these members in a world with sites. Members that join later have no site.
+  private static final List<List<String>> SITES =
+      List.of(
+          List.of("--site=east", "--site-role=preferred"),
+          List.of("--site=east"),
+          List.of("--site=west"),
+          List.of("--site=west"),
+          List.of("--site=north", "--site-role=tie-breaker"));
+
   private final long seed;
   private final SimulatedCluster cluster;
 
@@ -95,6 +104,9 @@ final class Simulation {
     for (String name : names) {
       List<String> own = new ArrayList<>(flags);
       own.add("--initial-cluster=" + all);
+      if (hasSites(seed)) {
+        own.addAll(SITES.get(names.indexOf(name)));
+      }
       cluster.add(name, own).start();
     }
     Clients clients = new Clients(cluster, compactedBy(seed));
@@ -130,6 +142,11 @@ final class Simulation {
   /// Every tenth world has authentication on.
   private static boolean hasUsers(long seed) {
     return Math.floorMod(seed, 10) == 3;
+  }
+
+  /// These worlds begin with five members.
+  private static boolean hasSites(long seed) {
+    return Math.floorMod(seed, 20) == 17;
   }
 
   private static boolean hasTenants(long seed) {

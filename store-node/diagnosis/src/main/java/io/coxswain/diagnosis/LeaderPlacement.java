@@ -1,0 +1,141 @@
+package io.coxswain.diagnosis;
+
+import io.coxswain.api.site.Placement;
+import io.coxswain.api.site.Site;
+import io.coxswain.api.site.SiteMeasurement;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Chooses the site of the leader: a preferred one, and otherwise the one with the lowest [WriteLatency] (decision 062).
+public final class LeaderPlacement {
+  /// A transfer interrupts writes, so the gain must be clear and must last.
+  private static final double GAIN_SHARE_MIN = 0.2;
+
+  private static final double GAIN_MILLIS_MIN = 5;
+  private static final long GAIN_HOLD_MILLIS = 120_000;
+  private static final long PREFERENCE_HOLD_MILLIS = 30_000;
+
+  /// Three writes a minute. Fewer do not show where the clients are.
+  private static final double WRITES_PER_SECOND_MIN = 0.04;
+
+  private final ClusterTelemetry cluster;
+  private final List<Long> unfit;
+  private final WriteLatency latency;
+
+  private record Candidate(long id, Site site, double millis) {
+    boolean isPreferred() {
+      return site.getRole() == Site.Role.PREFERRED;
+    }
+  }
+
+  public LeaderPlacement(ClusterTelemetry cluster, List<Long> unfit) {
+    this.cluster = cluster;
+    this.unfit = unfit;
+    this.latency = new WriteLatency(cluster);
+  }
+
+  /// Whether this member leads voters in several sites.
+  static boolean appliesTo(ClusterTelemetry cluster) {
+    return cluster.leads() && siteNames(cluster).size() > 1;
+  }
+
+  private static List<String> siteNames(ClusterTelemetry cluster) {
+    return cluster.voters().stream()
+        .map(id -> cluster.site(id).getName())
+        .filter(name -> !name.isEmpty())
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
+  /// @param before of the previous round in this term, if there was one
+  Placement plan(Placement before, long elapsedMillis) {
+    Placement.Builder next = Placement.newBuilder();
+    siteNames(cluster).forEach(name -> next.addSites(measure(name)));
+    better(cluster.voters())
+        .ifPresent(better -> {
+          next.setTarget(better.site().getName());
+          if (next.getTarget().equals(before.getTarget())) {
+            next.setTargetMillis(before.getTargetMillis() + elapsedMillis);
+          }
+        });
+    return next.build();
+  }
+
+  /// The voter that the leader should transfer leadership to now; empty: it stays.
+  ///
+  /// @param caughtUp the voters that could take over at once
+  public Optional<Long> successor(Placement placement, List<Long> caughtUp) {
+    return better(caughtUp.stream().filter(id -> isIn(placement.getTarget(), id)).toList())
+        .filter(better ->
+            placement.getTargetMillis()
+                >= (isPreferredToSelf(better) ? PREFERENCE_HOLD_MILLIS : GAIN_HOLD_MILLIS))
+        .map(Candidate::id);
+  }
+
+  /// The best of these voters, if it is worth a transfer. A member that is still starting would be slow.
+  private Optional<Candidate> better(List<Long> voters) {
+    return candidates(voters.stream().filter(id -> !cluster.isSettling(id)))
+        .min(
+            Comparator.comparing((Candidate one) -> !one.isPreferred())
+                .thenComparingDouble(Candidate::millis))
+        .filter(best -> isPreferredToSelf(best) || isClearlyFaster(best));
+  }
+
+  private boolean isPreferredToSelf(Candidate other) {
+    return other.isPreferred() && !isSelfPreferred();
+  }
+
+  private boolean isSelfPreferred() {
+    return cluster.site(cluster.self()).getRole() == Site.Role.PREFERRED;
+  }
+
+  private boolean isClearlyFaster(Candidate other) {
+    double now = latency.expectedMillis(cluster.self()).orElse(0);
+    return other.isPreferred() == isSelfPreferred()
+        && !isIn(other.site().getName(), cluster.self())
+        && latency.writesPerSecond() >= WRITES_PER_SECOND_MIN
+        && now - other.millis() >= Math.max(GAIN_MILLIS_MIN, GAIN_SHARE_MIN * now);
+  }
+
+  private Stream<Candidate> candidates(Stream<Long> voters) {
+    return voters
+        .filter(id ->
+            cluster.sites().containsKey(id) && !cluster.isTieBreaker(id) && !unfit.contains(id))
+        .flatMap(id ->
+            latency.expectedMillis(id).stream()
+                .mapToObj(millis -> new Candidate(id, cluster.site(id), millis)));
+  }
+
+  private SiteMeasurement measure(String name) {
+    SiteMeasurement.Builder site =
+        SiteMeasurement.newBuilder()
+            .setName(name)
+            .setWritesPerSecond(votersIn(name).mapToDouble(latency::writesPerSecond).sum());
+    candidates(votersIn(name))
+        .mapToDouble(Candidate::millis)
+        .min()
+        .ifPresent(site::setExpectedWriteMillis);
+    for (String other : siteNames(cluster)) {
+      if (!other.equals(name)) {
+        votersIn(name)
+            .flatMapToDouble(from ->
+                votersIn(other).flatMapToDouble(to -> latency.roundTripMillis(from, to).stream()))
+            .min()
+            .ifPresent(
+                millis -> site.addDistancesBuilder().setSite(other).setRoundTripMillis(millis));
+      }
+    }
+    return site.build();
+  }
+
+  private Stream<Long> votersIn(String site) {
+    return cluster.voters().stream().filter(id -> isIn(site, id));
+  }
+
+  private boolean isIn(String site, long id) {
+    return cluster.site(id).getName().equals(site);
+  }
+}

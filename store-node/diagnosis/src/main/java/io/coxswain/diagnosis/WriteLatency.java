@@ -1,0 +1,57 @@
+package io.coxswain.diagnosis;
+
+import io.coxswain.diagnosis.ClusterTelemetry.Link;
+import java.util.List;
+import java.util.OptionalDouble;
+import java.util.stream.DoubleStream;
+
+/// Predicts the time that writes spend between members: a round trip from the member that receives the write to the leader, and one from the
+/// leader to its quorum.
+final class WriteLatency {
+  private final ClusterTelemetry cluster;
+  private final List<Link> links;
+
+  /// The voters that the leader reaches. The last reports of a lost site must not count as writes.
+  private final List<Long> live;
+
+  WriteLatency(ClusterTelemetry cluster) {
+    this.cluster = cluster;
+    this.links = cluster.votersLinks();
+    this.live = cluster.voters().stream().filter(cluster::isLiveVoter).toList();
+  }
+
+  double writesPerSecond() {
+    return live.stream().mapToDouble(this::writesPerSecond).sum();
+  }
+
+  double writesPerSecond(long id) {
+    return live.contains(id) ? cluster.of(id).getWritesPerSecond() : 0;
+  }
+
+  /// The mean over the current writes; without any, the time of a write that is sent to the leader. Empty if that voter does not reach every
+  /// voter that the present leader reaches, or no quorum.
+  OptionalDouble expectedMillis(long leader) {
+    double[] roundTrips =
+        live.stream().flatMapToDouble(id -> roundTripMillis(leader, id).stream()).toArray();
+    int quorum = cluster.voters().size() / 2 + 1;
+    if (!live.contains(leader) || roundTrips.length < Math.max(quorum, live.size())) {
+      return OptionalDouble.empty();
+    }
+    double forwarding = 0;
+    for (int i = 0; i < roundTrips.length; i++) {
+      forwarding += roundTrips[i] * writesPerSecond(live.get(i));
+    }
+    double commit = DoubleStream.of(roundTrips).sorted().toArray()[quorum - 1];
+    return OptionalDouble.of(commit + (forwarding > 0 ? forwarding / writesPerSecond() : 0));
+  }
+
+  /// As `from` has measured it; empty if it has no connection.
+  OptionalDouble roundTripMillis(long from, long to) {
+    return from == to
+        ? OptionalDouble.of(0)
+        : links.stream()
+            .filter(link -> link.from() == from && link.to() == to)
+            .mapToDouble(link -> link.measured().getRoundTripMillis())
+            .findFirst();
+  }
+}

@@ -1,0 +1,127 @@
+package io.coxswain.server.tuning;
+
+import io.coxswain.api.telemetry.Assessment;
+import io.coxswain.diagnosis.ClusterTelemetry;
+import io.coxswain.diagnosis.Fitness;
+import io.coxswain.diagnosis.LeaderPlacement;
+import io.coxswain.raft.Input;
+import io.coxswain.raft.MemberId;
+import io.coxswain.raft.RaftStatus;
+import io.coxswain.server.consensus.ConsensusEvent;
+import io.coxswain.server.lane.Mailbox;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Transfers leadership away from a tie-breaker or an unhealthy member, or to a better site. For the [Tuner]'s lane.
+///
+/// An attempt stops writes until it ends, so the next one waits as long after a failure as after a success.
+final class LeaderMoves {
+  private static final Logger LOG = LoggerFactory.getLogger(LeaderMoves.class);
+  private static final long NANOS_PER_MILLI = 1_000_000;
+
+  private final Mailbox<ConsensusEvent> consensus;
+  private long allowedFromNanos;
+  private long commitBefore;
+  private long tieBreakerTerm;
+
+  LeaderMoves(Mailbox<ConsensusEvent> consensus, long nowNanos) {
+    this.consensus = consensus;
+    this.allowedFromNanos = nowNanos;
+  }
+
+  /// Call it once per round.
+  ///
+  /// @param ineligible the unfit voters and the tie-breakers
+  void consider(
+      RaftStatus status,
+      ClusterTelemetry cluster,
+      Assessment assessment,
+      List<Long> ineligible,
+      long nowNanos) {
+    boolean tieBreaker = cluster.isTieBreaker(status.id());
+    if (tieBreaker && cluster.leads() && status.term() != tieBreakerTerm) {
+      tieBreakerTerm = status.term();
+      allowedFromNanos = nowNanos;
+    }
+    // A tie-breaker cannot wait a round to see who keeps up.
+    List<Long> caughtUp = votersAt(status, tieBreaker ? status.commit() : commitBefore);
+    commitBefore = status.commit();
+    if (nowNanos - allowedFromNanos < 0 || status.transferee() != MemberId.NONE) {
+      return;
+    }
+    Optional<Long> successor =
+        tieBreaker
+            ? fullVoter(cluster, assessment, caughtUp)
+            : healthier(status, cluster, ineligible, caughtUp)
+                .or(() -> betterPlaced(cluster, assessment, caughtUp));
+    successor.ifPresent(id -> {
+      allowedFromNanos = nowNanos + Fitness.HAND_OVER_MILLIS_MIN * NANOS_PER_MILLI;
+      consensus.offerUrgent(new ConsensusEvent.Feed(new Input.TransferLeadership(id)));
+    });
+  }
+
+  private static Optional<Long> fullVoter(
+      ClusterTelemetry cluster, Assessment assessment, List<Long> caughtUp) {
+    Optional<Long> successor =
+        Fitness.successorOfTieBreaker(cluster, assessment.getUnfitIdsList(), caughtUp);
+    successor.ifPresent(id ->
+        LOG.atInfo()
+            .addKeyValue("member", MemberId.format(id))
+            .log("transferring leadership because this member is a tie-breaker"));
+    return successor;
+  }
+
+  private static Optional<Long> healthier(
+      RaftStatus status, ClusterTelemetry cluster, List<Long> ineligible, List<Long> caughtUp) {
+    List<Fitness.Heir> heirs =
+        status.progress().entrySet().stream()
+            .filter(peer -> caughtUp.contains(peer.getKey()))
+            .map(peer -> heir(status, peer.getKey(), peer.getValue()))
+            .toList();
+    Optional<Long> successor =
+        Fitness.successor(
+            cluster,
+            ineligible,
+            heirs,
+            status.timing().current().electionNanos() / NANOS_PER_MILLI);
+    successor.ifPresent(id ->
+        LOG.atWarn()
+            .addKeyValue("member", MemberId.format(id))
+            .log("transferring leadership to a healthier voter"));
+    return successor;
+  }
+
+  private static Fitness.Heir heir(RaftStatus status, long id, RaftStatus.PeerProgress peer) {
+    return new Fitness.Heir(id, Math.min(peer.match(), status.commit()) > status.persisted());
+  }
+
+  private static Optional<Long> betterPlaced(
+      ClusterTelemetry cluster, Assessment assessment, List<Long> caughtUp) {
+    if (assessment.getPlacement().getTarget().isEmpty()) {
+      return Optional.empty();
+    }
+    Optional<Long> successor =
+        new LeaderPlacement(cluster, assessment.getUnfitIdsList())
+            .successor(assessment.getPlacement(), caughtUp);
+    successor.ifPresent(id ->
+        LOG.atInfo()
+            .addKeyValue("member", MemberId.format(id))
+            .addKeyValue("site", assessment.getPlacement().getTarget())
+            .log("transferring leadership to a preferred site or one with a lower write latency"));
+    return successor;
+  }
+
+  /// The other voters that respond and have the entries up to this index.
+  private static List<Long> votersAt(RaftStatus status, long index) {
+    return status.progress().entrySet().stream()
+        .filter(peer ->
+            !peer.getValue().learner()
+                && peer.getValue().recentlyActive()
+                && peer.getValue().match() >= index)
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+}
