@@ -20,8 +20,8 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "diagnose",
     description =
-        "Show the heartbeat interval, the election timeout and the diagnosis findings. Exits with 2"
-            + " if a finding is harmful or the diagnosis is incomplete.")
+        "Show the heartbeat interval, the election timeout, the sites and the diagnosis findings."
+            + " Exits with 2 if a finding is harmful or the diagnosis is incomplete.")
 final class DiagnoseCommand implements Callable<Integer> {
   private static final int TEXT_CHARS_MAX = 4096;
   private static final Duration CALL_MAX = Duration.ofSeconds(10);
@@ -49,6 +49,7 @@ final class DiagnoseCommand implements Callable<Integer> {
           "settles:  in %d minutes, if the measurements stay stable%n",
           Duration.ofMillis(assessment.getSettlesInMillis()).toMinutes());
     }
+    SiteReport.lines(member).forEach(line -> System.out.println(printable(line)));
     System.out.printf(
         "findings: %d%s%n",
         Findings.of(assessment).size(),

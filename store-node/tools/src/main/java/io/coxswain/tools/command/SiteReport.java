@@ -1,0 +1,115 @@
+package io.coxswain.tools.command;
+
+import static java.util.stream.Collectors.joining;
+
+import io.coxswain.api.admin.DescribeResponse;
+import io.coxswain.api.etcd.Member;
+import io.coxswain.api.site.MemberSite;
+import io.coxswain.api.site.Placement;
+import io.coxswain.api.site.Site;
+import io.coxswain.api.site.SiteMeasurement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+
+/// The sites of a cluster as lines for `diagnose`.
+final class SiteReport {
+  private final DescribeResponse described;
+  private final Placement placement;
+
+  /// Voters by the name of their site, which is empty for those without one.
+  private final Map<String, List<Member>> voters = new TreeMap<>();
+
+  private SiteReport(DescribeResponse described) {
+    this.described = described;
+    this.placement = described.getAssessment().getPlacement();
+    described.getMembership().getMembersList().stream()
+        .filter(member -> !member.getIsLearner())
+        .forEach(member ->
+            voters.computeIfAbsent(siteOf(member).getName(), _ -> new ArrayList<>()).add(member));
+  }
+
+  /// Empty if no member has a site. The lines quote the names of members, so print them safely.
+  static List<String> lines(DescribeResponse described) {
+    return described.getMembership().getSitesCount() == 0
+        ? List.of()
+        : new SiteReport(described).lines();
+  }
+
+  private List<String> lines() {
+    List<String> lines = new ArrayList<>(List.of("sites:    " + tolerance()));
+    voters.forEach((site, members) -> {
+      lines.add(
+          "  %s: %s"
+              .formatted(
+                  site.isEmpty() ? "no --site" : site,
+                  members.stream().map(this::describe).sorted().collect(joining(", "))));
+      placement.getSitesList().stream()
+          .filter(measured -> measured.getName().equals(site))
+          .forEach(measured -> lines.addAll(describe(measured)));
+    });
+    if (!placement.getTarget().isEmpty()) {
+      lines.add(
+          "  the leader will move to %s if it stays the better site"
+              .formatted(placement.getTarget()));
+    }
+    return lines;
+  }
+
+  private String tolerance() {
+    int all = voters.values().stream().mapToInt(List::size).sum();
+    String critical =
+        voters.entrySet().stream()
+            .filter(site -> !site.getKey().isEmpty() && all - site.getValue().size() <= all / 2)
+            .map(Map.Entry::getKey)
+            .collect(joining(" or "));
+    if (!critical.isEmpty()) {
+      return "the cluster loses its quorum if %s fails".formatted(critical);
+    }
+    return voters.containsKey("")
+        ? "unknown whether the quorum survives the loss of a site, because a voter has none"
+        : "the quorum survives the loss of any one site";
+  }
+
+  private String describe(Member member) {
+    List<String> notes = new ArrayList<>();
+    if (member.getID() == described.getRaft().getLeaderId()) {
+      notes.add("leader");
+    }
+    switch (siteOf(member).getRole()) {
+      case PREFERRED -> notes.add("preferred");
+      case TIE_BREAKER -> notes.add("tie-breaker");
+      case FULL, UNRECOGNIZED -> {}
+    }
+    String name = member.getName().isEmpty() ? Long.toHexString(member.getID()) : member.getName();
+    return notes.isEmpty() ? name : "%s (%s)".formatted(name, String.join(", ", notes));
+  }
+
+  private static List<String> describe(SiteMeasurement site) {
+    if (site.getDistancesCount() == 0) {
+      return List.of("    no connection to the other sites");
+    }
+    String distances =
+        site.getDistancesList().stream()
+            .map(to -> "%s %d ms".formatted(to.getSite(), Math.round(to.getRoundTripMillis())))
+            .collect(joining(", "));
+    String expected =
+        site.hasExpectedWriteMillis()
+            ? "with the leader here, the cluster's writes take %d ms"
+                .formatted(Math.round(site.getExpectedWriteMillis()))
+            : "not a candidate for the leader";
+    return List.of(
+        "    round trips: " + distances,
+        String.format(Locale.ROOT, "    %.1f writes/s; %s", site.getWritesPerSecond(), expected));
+  }
+
+  private Site siteOf(Member member) {
+    return described.getMembership().getSitesList().stream()
+        .filter(one -> one.getMemberId() == member.getID())
+        .map(MemberSite::getSite)
+        .findFirst()
+        .orElse(Site.getDefaultInstance());
+  }
+}
