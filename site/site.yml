@@ -39,6 +39,7 @@ nav:
       - S3 storage: docs/s3.md
       - Migrate from etcd: docs/migrate-from-etcd.md
       - Timeout tuning: docs/timing.md
+      - Several sites: docs/sites.md
       - Run with systemd: deploy/systemd/README.md
       - Run in containers: docs/containers.md
   - Troubleshoot:
