@@ -66,13 +66,10 @@ import io.coxswain.server.world.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
-import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -151,8 +148,7 @@ public final class FakeMember
 
   public final List<RangeQuery> queries = new CopyOnWriteArrayList<>();
   public final List<FakeWatch> watches = new CopyOnWriteArrayList<>();
-  private final NavigableMap<ByteString, KeyValue> keys =
-      new TreeMap<>(ByteString.unsignedLexicographicalComparator());
+  private final FakeKeys keys = new FakeKeys();
 
   public ApiBackend backend(Clock clock) {
     return new ApiBackend(
@@ -204,7 +200,6 @@ public final class FakeMember
             PutRequest put = (PutRequest) now.request();
             revision++;
             keys.put(
-                put.getKey(),
                 KeyValue.newBuilder()
                     .setKey(put.getKey())
                     .setValue(put.getValue())
@@ -258,17 +253,17 @@ public final class FakeMember
 
   @Override
   public ReadCost cost(RangeQuery query, ReadCost max) {
-    return costOf(inRange(query), max);
+    return costOf(keys.inRange(query), max);
   }
 
   @Override
   public boolean visit(RangeQuery query, Predicate<KeyValue> visitor) {
-    return inRange(query).stream().allMatch(visitor);
+    return keys.inRange(query).stream().allMatch(visitor);
   }
 
   @Override
   public long visitNanos(RangeQuery query, long nanosMax) {
-    return nanosPerKey * inRange(query).size();
+    return nanosPerKey * keys.inRange(query).size();
   }
 
   private static ReadCost costOf(Collection<KeyValue> found, ReadCost max) {
@@ -288,7 +283,7 @@ public final class FakeMember
     if (query.revision() > 0 && query.revision() < compacted) {
       throw new RevisionCompacted(query.revision(), compacted);
     }
-    List<KeyValue> found = new ArrayList<>(inRange(query));
+    List<KeyValue> found = new ArrayList<>(keys.inRange(query));
     boolean cut = query.limit() > 0 && found.size() > query.limit();
     int count = found.size();
     if (cut) {
@@ -299,21 +294,6 @@ public final class FakeMember
       throw new AnswerTooLarge();
     }
     return new RangeAnswer(revision, query.countOnly() ? List.of() : found, cut, count);
-  }
-
-  private Collection<KeyValue> inRange(RangeQuery query) {
-    if (query.rangeEnd().isEmpty()) {
-      return Optional.ofNullable(keys.get(query.key())).map(List::of).orElse(List.of());
-    }
-    boolean open = query.rangeEnd().size() == 1 && query.rangeEnd().byteAt(0) == 0;
-    Comparator<ByteString> order = ByteString.unsignedLexicographicalComparator();
-    if (!open && order.compare(query.key(), query.rangeEnd()) >= 0) {
-      return List.of();
-    }
-    return (open
-            ? keys.tailMap(query.key(), true)
-            : keys.subMap(query.key(), true, query.rangeEnd(), false))
-        .values();
   }
 
   @Override
