@@ -78,7 +78,8 @@
     <coxswain.tests.excluded>e2e</coxswain.tests.excluded>
     <!-- Whether the output of tests goes to a file under target. -->
     <coxswain.tests.silent>true</coxswain.tests.silent>
-    <coxswain.test.args>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Xmx1g -XX:+UseParallelGC</coxswain.test.args>
+    <!-- The clone intrinsic is off, as in a member (docs/decisions/063-no-clone-intrinsic.md). -->
+    <coxswain.test.args>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Xmx1g -XX:+UseParallelGC -XX:+UnlockDiagnosticVMOptions -XX:DisableIntrinsic=_clone</coxswain.test.args>
   </properties>
 
   <dependencyManagement>

@@ -43,6 +43,9 @@ record WorldProcess(World world, String classPath, Path log) {
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
             "-Xmx512m",
             "-XX:+UseSerialGC",
+            // A miscompiled copy would count as a detected mutant (decision 063).
+            "-XX:+UnlockDiagnosticVMOptions",
+            "-XX:DisableIntrinsic=_clone",
             "-XX:TieredStopAtLevel=" + (seconds <= SHORT_SECONDS ? 1 : 4),
             "-XX:+ExitOnOutOfMemoryError",
             "-cp",
