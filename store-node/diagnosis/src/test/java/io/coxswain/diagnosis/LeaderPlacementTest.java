@@ -18,12 +18,7 @@ class LeaderPlacementTest {
 
   @BeforeEach
   void threeSites() {
-    cluster.site(1, "east", Site.Role.FULL);
-    cluster.site(2, "west", Site.Role.FULL);
-    cluster.site(3, "north", Site.Role.TIE_BREAKER);
-    cluster.roundTrip(1, 2, 40);
-    cluster.roundTrip(1, 3, 80);
-    cluster.roundTrip(2, 3, 80);
+    cluster.spreadOverSites(40, 80);
   }
 
   private void writes(double east, double west) {

@@ -64,6 +64,16 @@ final class Patient {
         .orElseThrow();
   }
 
+  /// Puts `a` in the east, `b` in the west, and `c` in the north as a tie-breaker.
+  void spreadOverSites(double eastToWestMillis, double toNorthMillis) {
+    site(1, "east", Site.Role.FULL);
+    site(2, "west", Site.Role.FULL);
+    site(3, "north", Site.Role.TIE_BREAKER);
+    roundTrip(1, 2, eastToWestMillis);
+    roundTrip(1, 3, toNorthMillis);
+    roundTrip(2, 3, toNorthMillis);
+  }
+
   void site(long id, String name, Site.Role role) {
     sites.put(id, Site.newBuilder().setName(name).setRole(role).build());
   }

@@ -12,12 +12,7 @@ class TieBreakerTest {
 
   @BeforeEach
   void twoSitesAndAFarTieBreaker() {
-    cluster.site(1, "east", Site.Role.FULL);
-    cluster.site(2, "west", Site.Role.FULL);
-    cluster.site(3, "north", Site.Role.TIE_BREAKER);
-    cluster.roundTrip(1, 2, 30);
-    cluster.roundTrip(1, 3, 200);
-    cluster.roundTrip(2, 3, 200);
+    cluster.spreadOverSites(30, 200);
     cluster.tune();
   }
 
