@@ -1,5 +1,6 @@
 package io.coxswain.operator.operation;
 
+import io.coxswain.crd.v1alpha1.OperationStatus;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.decision.Situation;
 import io.coxswain.operator.decision.Step;
@@ -35,7 +36,7 @@ public final class LeaderTransfer {
   }
 
   /// The follower with the least objections ([LeaderChoice]). Of several, it is the warmest, and then the one with the longest log. Members
-  /// that run elsewhere are left out.
+  /// that run elsewhere are left out. So is a member that is about to be removed, because its removal would transfer leadership back.
   public static Optional<MemberId> heir(Situation situation) {
     return heir(situation, _ -> true);
   }
@@ -47,8 +48,14 @@ public final class LeaderTransfer {
         .flatMap(health ->
             health.furthest(
                 situation.view().confirmedLeader().orElseThrow(),
-                other -> situation.isOurs(other) && fits.test(other),
+                other ->
+                    situation.isOurs(other) && !isLeaving(situation, other) && fits.test(other),
                 preference(situation)));
+  }
+
+  private static boolean isLeaving(Situation situation, MemberId member) {
+    OperationStatus operation = situation.view().status().operation();
+    return operation != null && Removals.isLeaving(operation, member);
   }
 
   private static Comparator<MemberId> preference(Situation situation) {

@@ -1,12 +1,15 @@
 package io.coxswain.operator.operation;
 
+import io.coxswain.crd.v1alpha1.StoreTaskStatus.Begun;
 import io.coxswain.operator.assess.Health;
 import io.coxswain.operator.assess.QuorumMath;
+import io.coxswain.operator.assess.Rollout;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.decision.Situation;
 import io.coxswain.operator.decision.Step;
 import io.coxswain.operator.event.Reason;
 import io.coxswain.operator.storeclient.MemberId;
+import io.coxswain.operator.view.ClusterView;
 import io.coxswain.operator.view.PodView;
 import java.time.Duration;
 import java.util.Comparator;
@@ -67,6 +70,18 @@ public final class Restarts {
     MemberId id = situation.view().confirmedLeader().orElseThrow().report().memberId();
     return awaitWarmUp(situation)
         .orElseGet(() -> LeaderTransfer.from(situation, id, Reason.ROLLING_OUT, "it restarts"));
+  }
+
+  /// Whether a rolling update or a StoreTask has yet to restart a pod.
+  public static boolean isPending(ClusterView view, String name) {
+    PodView pod = view.pods().get(name);
+    return pod != null
+        && (Rollout.of(view).outdated().contains(pod)
+            || view.tasks().orElse(List.of()).stream()
+                .filter(task -> task.spec().restart() != null)
+                .flatMap(
+                    task -> Optional.ofNullable(task.status().begun()).map(Begun::pods).stream())
+                .anyMatch(uids -> uids.containsValue(pod.uid())));
   }
 
   private static Optional<Decision> awaitWarmUp(Situation situation) {

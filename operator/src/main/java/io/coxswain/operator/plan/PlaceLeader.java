@@ -8,6 +8,7 @@ import io.coxswain.operator.event.Reason;
 import io.coxswain.operator.operation.LeaderChoice;
 import io.coxswain.operator.operation.LeaderChoice.Objection;
 import io.coxswain.operator.operation.LeaderTransfer;
+import io.coxswain.operator.operation.Restarts;
 import io.coxswain.operator.storeclient.MemberId;
 import io.coxswain.operator.view.LeaderView;
 import java.util.EnumSet;
@@ -26,7 +27,14 @@ final class PlaceLeader implements Rule {
         .view()
         .confirmedLeader()
         .flatMap(leader ->
-            LeaderTransfer.heir(situation).flatMap(heir -> move(situation, leader, heir)));
+            LeaderTransfer.heir(situation, other -> wouldStay(situation, leader, other))
+                .flatMap(heir -> move(situation, leader, heir)));
+  }
+
+  /// A rolling restart takes leadership from the last member that it has to restart. If that restart is held up, the two would alternate.
+  private static boolean wouldStay(Situation situation, LeaderView leader, MemberId other) {
+    return Restarts.isPending(situation.view(), leader.pod())
+        || !Restarts.isPending(situation.view(), situation.podOf(other));
   }
 
   private static Optional<Decision> move(Situation situation, LeaderView leader, MemberId heir) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coxswain.crd.v1alpha1.LeadershipSpec;
 import io.coxswain.crd.v1alpha1.PodSpec;
 import io.coxswain.crd.v1alpha1.ReplacementStatus;
+import io.coxswain.crd.v1alpha1.StoreTaskSpec;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.model.ModelCluster;
 import io.coxswain.operator.model.ModelMember;
@@ -13,10 +14,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeSet;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Three members on nodes `a1`, `b1` and `c1` of the zones `a`, `b` and `c`, with disks of their own; `b2` and `b3` are free.
 class PlacesTest {
@@ -66,7 +70,7 @@ class PlacesTest {
   }
 
   private void letLead(String pod) {
-    cluster.leader = java.util.Optional.of(cluster.require(pod).id);
+    cluster.leader = Optional.of(cluster.require(pod).id);
     cluster.term++;
   }
 
@@ -168,5 +172,27 @@ class PlacesTest {
         null,
         null,
         null);
+  }
+
+  @ParameterizedTest(name = "by a StoreTask: {0}")
+  @ValueSource(booleans = {false, true})
+  void leadershipDoesNotReturnToThePreferredMemberWhileItsRestartIsHeldUp(boolean byTask) {
+    String preferred = podOn("a1");
+    cluster.leadership = new LeadershipSpec(List.of("a"), null);
+    letLead(preferred);
+    cluster.refuses = step -> step.key().equals("EvictPod " + preferred);
+    if (byTask) {
+      cluster.tasks.ask(
+          "restart",
+          new StoreTaskSpec(
+              "config", null, new StoreTaskSpec.Restart(null), null, null, null, null, null));
+    } else {
+      cluster.restart = Optional.of("now");
+    }
+    assertThat(acts(FIVE_MINUTES)).filteredOn(act -> act.startsWith("transferring")).hasSize(1);
+
+    cluster.refuses = _ -> false;
+    acts(FIVE_MINUTES);
+    assertThat(leader().pod).isEqualTo(preferred);
   }
 }
