@@ -28,6 +28,13 @@ public final class LastKnownList {
         : names(view).contains(pod);
   }
 
+  /// Whether a pod's member was a learner when the operator last saw the member list.
+  public static boolean isLearner(ClusterView view, String pod) {
+    return Optional.ofNullable(view.status().members()).orElse(List.of()).stream()
+        .anyMatch(
+            member -> member.name().equals(pod) && member.role() == MemberStatus.Role.LEARNER);
+  }
+
   /// A mark on one proves that there was a cluster; others may not have got theirs yet, and a pod too many does no harm.
   private static List<String> withVolumes(ClusterView view) {
     List<VolumeView> ours =

@@ -1,7 +1,9 @@
 package io.coxswain.operator.assess;
 
+import io.coxswain.crd.v1alpha1.RecoveryStatus;
 import io.coxswain.operator.storeclient.MemberReport;
 import io.coxswain.operator.view.ClusterView;
+import io.coxswain.operator.view.PodView;
 import io.coxswain.operator.view.VolumeView;
 import java.time.Duration;
 import java.util.List;
@@ -98,11 +100,15 @@ public final class TerminatingVolumes {
     return !healthy.contains(pod) && QuorumMath.canCommit(health.voterCount(), safe);
   }
 
-  /// A quorum recovery keeps only the survivor's data.
+  /// A quorum recovery must stop the other members, and keeps only the survivor's data. A pod that has stopped already keeps its copy, in
+  /// case the survivor does not start. A learner may not have received the data yet.
   private static boolean isGivenUp(ClusterView view, String pod) {
-    return view.status()
-        .openRecovery()
-        .filter(recovery -> !recovery.survivor().equals(pod) && !has(view, recovery.survivor()))
-        .isPresent();
+    return Optional.ofNullable(view.pods().get(pod)).filter(PodView::running).isPresent()
+        && view.status()
+            .openRecovery()
+            .map(RecoveryStatus::survivor)
+            .filter(survivor -> !survivor.equals(pod) && !has(view, survivor))
+            .filter(survivor -> !LastKnownList.isLearner(view, survivor))
+            .isPresent();
   }
 }

@@ -4,6 +4,7 @@ import io.coxswain.crd.v1alpha1.RecoveryStatus;
 import io.coxswain.crd.v1alpha1.StoreTaskSpec;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus.Begun;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus.Phase;
+import io.coxswain.operator.assess.LastKnownList;
 import io.coxswain.operator.assess.LostData;
 import io.coxswain.operator.assess.NewerFormat;
 import io.coxswain.operator.assess.QuorumMath;
@@ -166,13 +167,27 @@ record RecoverQuorumTask(StoreTaskSpec.RecoverQuorum asked) implements TaskAct {
               .formatted(heard, voters.size()));
     }
     return answering.keySet().stream()
-        .filter(pod -> survivor.equals(answering.get(pod)) && TerminatingVolumes.has(view, pod))
-        .map(pod ->
-            TerminatingVolumes.danger(view, pod)
-                + ", and a recovery restarts the survivor; see docs/runbooks/pvc-deleted.md")
+        .filter(pod -> survivor.equals(answering.get(pod)))
+        .flatMap(pod -> destroysData(view, pod).stream())
         .findFirst()
         .or(() -> NewerFormat.describe(view))
         .or(() -> silent.stream().flatMap(pod -> mayRun(view, pod).stream()).findFirst());
+  }
+
+  /// Why a recovery from this survivor would destroy data on a Terminating PVC that the survivor may not have.
+  private static Optional<String> destroysData(ClusterView view, String survivor) {
+    String runbook = "; see docs/runbooks/pvc-deleted.md";
+    if (TerminatingVolumes.has(view, survivor)) {
+      return Optional.of(
+          TerminatingVolumes.danger(view, survivor)
+              + ", and a recovery restarts the survivor"
+              + runbook);
+    }
+    return TerminatingVolumes.obstacle(view)
+        .filter(_ -> LastKnownList.isLearner(view, survivor))
+        .map(danger ->
+            "%s, and the survivor %s is a learner that may lack that data%s"
+                .formatted(danger, survivor, runbook));
   }
 
   /// Why a silent member may still serve clients, or come back by itself; empty: it does neither.

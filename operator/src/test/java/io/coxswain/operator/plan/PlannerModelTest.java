@@ -17,8 +17,9 @@ class PlannerModelTest {
   /// was being deleted when its StoreCluster went, a member that started without its name in the list, a disruption budget of an
   /// earlier StoreCluster that kept the last member from restarting, a peer URL that changed before the pod template, a pod without a member
   /// that held up a rolling update, a scale-down that left only Terminating PVCs, a surplus learner that held up a migration, a learner whose pod predated TLS, a task that
-  /// succeeded on a Terminating PVC and ran again, a PVC that the model released under a restore pod, and two rolling
-  /// updates that held back the pod which the quorum needed.
+  /// succeeded on a Terminating PVC and ran again, a PVC that the model released under a restore pod, two rolling
+  /// updates that held back the pod which the quorum needed, a recovery from a learner that destroyed the only voter's PVC, and leadership that
+  /// went back and forth between a restart and a removal.
   private static final List<Long> FOUND =
       List.of(
           -3330898044855224063L,
@@ -34,6 +35,8 @@ class PlannerModelTest {
           1798500422L,
           1798500907L,
           1798672345L,
+          1798712807L,
+          1798714809L,
           1798800286L,
           1798801397L,
           8474325658650447622L,

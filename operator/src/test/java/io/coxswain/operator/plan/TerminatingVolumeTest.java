@@ -2,6 +2,7 @@ package io.coxswain.operator.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coxswain.crd.v1alpha1.LeadershipSpec;
 import io.coxswain.crd.v1alpha1.StoreTaskSpec;
 import io.coxswain.crd.v1alpha1.UpdateSpec;
 import io.coxswain.operator.decision.Decision;
@@ -129,14 +130,47 @@ class TerminatingVolumeTest {
     scenario.cluster.disks.deleteByHand("config-0");
     scenario.cluster.lost.damage("config-1");
     scenario.cluster.lost.damage("config-2");
-    scenario.cluster.tasks.ask(
-        "recover",
-        new StoreTaskSpec(
-            "config", null, null, null, new StoreTaskSpec.RecoverQuorum(null), null, null, null));
+    requestRecovery(scenario);
     scenario.run(100);
     assertThat(scenario.cluster.tasks.open().getFirst().status().message())
         .contains("PVC data-config-0 is Terminating");
     assertThat(scenario.cluster.status.openRecovery()).isEmpty();
+  }
+
+  @Test
+  void aStoppedPodKeepsItsPvcUntilTheSurvivorServes() {
+    VolumeScenario scenario = new VolumeScenario(3);
+    ModelCluster cluster = scenario.cluster;
+    ModelPod stopped = cluster.pods.get("config-1");
+    cluster.disks.deleteByHand("config-1");
+    cluster.crashing.add("config-1");
+    cluster.lost.damage("config-2");
+    cluster.refuses = step -> step.key().equals("DeletePod config-0");
+    requestRecovery(scenario);
+    scenario.runUntil(() -> cluster.status.openRecovery().isPresent());
+    cluster.restart = Optional.of("now");
+
+    scenario.run(60);
+
+    assertThat(cluster.pods).containsValue(stopped);
+  }
+
+  @Test
+  void aRecoveryFromALearnerDoesNotDestroyTheOnlyVotersData() {
+    VolumeScenario scenario = new VolumeScenario(1);
+    ModelCluster cluster = scenario.cluster;
+    ModelPod voter = cluster.pods.get("config-0");
+    cluster.disks.deleteByHand("config-0");
+    scenario.runUntil(() -> cluster.member("config-1").filter(one -> one.started).isPresent());
+    assertThat(cluster.require("config-1").learner).isTrue();
+    cluster.crashing.add("config-0");
+    requestRecovery(scenario);
+
+    scenario.run(200);
+
+    assertThat(cluster.pods).containsValue(voter);
+    assertThat(cluster.tasks.open().getFirst().status().message())
+        .contains("PVC data-config-0 is Terminating", "config-1 is a learner");
   }
 
   @Test
@@ -209,5 +243,31 @@ class TerminatingVolumeTest {
     assertThat(scenario.stepsUntilRest()).doesNotContain("EvictPod config-0");
 
     assertThat(scenario.cluster.volumes.values()).hasSize(1).noneMatch(VolumeView::deleting);
+  }
+
+  @Test
+  void aHeldRestartDoesNotSendLeadershipBackToTheMemberThatIsBeingRemoved() {
+    VolumeScenario scenario = new VolumeScenario(3);
+    ModelCluster cluster = scenario.cluster;
+    cluster.leadership = new LeadershipSpec(null, List.of("config-2", "config-3"));
+    cluster.refuses = step -> step.key().equals("EvictPod config-0");
+    cluster.restart = Optional.of("now");
+    scenario.run(120);
+    String deleted = scenario.volume("config-1").uid();
+    cluster.disks.deleteByHand("config-1");
+
+    List<Decision> decisions = scenario.run(120);
+
+    assertThat(scenario.volume("config-1").uid()).isNotEqualTo(deleted);
+    assertThat(decisions)
+        .filteredOn(decision -> decision.text().startsWith("transferring leadership"))
+        .hasSizeBetween(1, 3);
+  }
+
+  private static void requestRecovery(VolumeScenario scenario) {
+    scenario.cluster.tasks.ask(
+        "recover",
+        new StoreTaskSpec(
+            "config", null, null, null, new StoreTaskSpec.RecoverQuorum(null), null, null, null));
   }
 }

@@ -10,6 +10,7 @@ import io.coxswain.operator.view.VolumeView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 
 /// A model cluster at rest, for the tests of volumes.
 final class VolumeScenario {
@@ -32,6 +33,13 @@ final class VolumeScenario {
     }
     assertThat(world.acts.crimes()).isEmpty();
     return decisions;
+  }
+
+  void runUntil(BooleanSupplier condition) {
+    for (int i = 0; !condition.getAsBoolean(); i++) {
+      Decision decision = run(1).getFirst();
+      assertThat(i).as("reconciles; the last decision: %s", decision).isLessThan(PASSES_MAX);
+    }
   }
 
   /// Runs until the planner rests, and returns the keys of its steps.
