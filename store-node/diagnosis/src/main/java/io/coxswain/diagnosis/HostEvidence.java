@@ -135,6 +135,15 @@ record HostEvidence(Telemetry measured, Limits limits, boolean lastMinute) {
     return millis > delayMillis() ? millis : 0;
   }
 
+  /// The p99 of the last minute's fsyncs, or 0 if the host explains it. The slowest fsyncs meet the longest waits for a CPU, even if those do
+  /// not recur.
+  double syncTailMillis() {
+    HostEvidence recent = inLastMinute();
+    double waits = cpu().isPresent() ? WAITS_IN_A_ROW * recent.longest(measured.getCpuWaits()) : 0;
+    double tail = measured.getDisk().getRecentMillis();
+    return tail > waits ? recent.beyondHost(tail) : 0;
+  }
+
   /// The duration of the fastest recent fsync, or 0 if the host explains it. Waits for a CPU scatter, so the longest ones explain the slowest
   /// fsyncs, but only the usual ones explain the fastest.
   double syncFloorMillis() {

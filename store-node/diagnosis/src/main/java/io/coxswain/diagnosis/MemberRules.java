@@ -65,10 +65,7 @@ final class MemberRules {
   private Optional<Symptom> disk() {
     DiskTelemetry disk = measured.getDisk();
     double floor = host.syncFloorMillis();
-    double usual =
-        Math.max(
-            host.inLastMinute().beyondHost(disk.getRecentMillis()),
-            floor > Fitness.HABIT_MILLIS_MIN ? floor : 0);
+    double usual = Math.max(host.syncTailMillis(), floor > Fitness.HABIT_MILLIS_MIN ? floor : 0);
     double third = limits.electionMillis() / 3.0;
     double stall = Fitness.stallLimitMillis(limits.electionMillis());
     if (limits.exceeds(usual, third)) {
@@ -118,7 +115,7 @@ final class MemberRules {
     if (disk.getRecentMillis() == 0) {
       return host.beyondHost(disk.getSettledMedianMillis());
     }
-    return host.beyondHost(Math.min(disk.getP99Millis(), disk.getRecentMillis()));
+    return host.beyondHost(Math.min(disk.getP99Millis(), host.syncTailMillis()));
   }
 
   private Optional<Symptom> slowDisk(boolean harmful, double size, String what) {

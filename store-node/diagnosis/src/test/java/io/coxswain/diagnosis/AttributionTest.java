@@ -53,6 +53,18 @@ class AttributionTest {
   }
 
   @Test
+  void theLongestWaitsForACpuExplainTheSlowestFsyncs() {
+    onBusyHost(2, 80);
+    patient.member(2).getHostBuilder().setRunQueueShare(0.14);
+    patient.member(2).getCpuWaitsBuilder().setRecentMillis(110);
+    patient.member(2).getDiskBuilder().setP99Millis(185).setRecentMillis(245).setFloorMillis(1);
+    assertThat(named()).containsExactly("CpuStarved b");
+
+    patient.member(2).getDiskBuilder().setRecentMillis(340);
+    assertThat(named()).contains("SlowDisk b");
+  }
+
+  @Test
   void aMemberThatGetsAlmostNoCpuPausesForManyWaitsInARow() {
     onBusyHost(2, 380);
     patient.member(2).setPauses(recurring(1863)).getHostBuilder().setRunQueueShare(0.8);
