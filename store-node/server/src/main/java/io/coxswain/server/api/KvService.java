@@ -1,5 +1,6 @@
 package io.coxswain.server.api;
 
+import com.google.protobuf.Message;
 import io.coxswain.api.error.WireError;
 import io.coxswain.api.etcd.CompactionRequest;
 import io.coxswain.api.etcd.CompactionResponse;
@@ -192,7 +193,7 @@ final class KvService extends KVGrpc.KVImplBase {
           RequestChecks.txn(request, limits.maxTxnOps());
           return ReadOnlyTxn.isSerializable(request)
               ? CompletableFuture.completedFuture(null)
-              : linearizable();
+              : linearizable(request);
         });
     replies.reply(
         client,
@@ -204,19 +205,18 @@ final class KvService extends KVGrpc.KVImplBase {
   }
 
   private CompletableFuture<Void> readable(RangeRequest request) {
-    if (request.getSerializable()) {
-      return CompletableFuture.completedFuture(null);
-    }
-    return request.equals(ReadProbe.REQUEST) ? reads.linearizable() : linearizable();
+    return request.getSerializable()
+        ? CompletableFuture.completedFuture(null)
+        : linearizable(request);
   }
 
   /// An importing cluster lags behind its source. That is checked after the read has caught up, so that every member serves reads as soon as
   /// the switchover is committed.
-  private CompletableFuture<Void> linearizable() {
+  private CompletableFuture<Void> linearizable(Message request) {
     return reads
         .linearizable()
         .thenRun(() -> {
-          if (facts.isImporting()) {
+          if (facts.isImporting() && !ReadProbe.REQUEST.equals(request)) {
             throw RequestFailed.advising(
                 WireError.NOT_CAPABLE,
                 "this cluster is importing and may be behind its source; read from the source, or"
