@@ -56,8 +56,8 @@ final class ConfigParser {
         new NodeConfig.Timing(
             integer(HEARTBEAT_INTERVAL),
             integer(ELECTION_TIMEOUT),
-            oneOf(Flag.TEMPO, List.of("observe", "auto")).equals("auto"),
-            oneOf(Flag.TEMPO_PROFILE, List.of("standard", "fast")).equals("fast")),
+            settings.oneOf(Flag.TEMPO, List.of("observe", "auto")).equals("auto"),
+            settings.oneOf(Flag.TEMPO_PROFILE, List.of("standard", "fast")).equals("fast")),
         limits(),
         new NodeConfig.Grpc(
             numberOrDefault(MAX_CONCURRENT_STREAMS),
@@ -123,7 +123,7 @@ final class ConfigParser {
   }
 
   private NodeConfig.Bootstrap bootstrap(InitialCluster cluster) {
-    String state = oneOf(INITIAL_CLUSTER_STATE, List.of("new", "existing"));
+    String state = settings.oneOf(INITIAL_CLUSTER_STATE, List.of("new", "existing"));
     Optional<DiscoverySettings> discovery =
         DiscoverySettings.read(settings, duration(Flag.DISCOVERY_REQUEST_TIMEOUT));
     return new NodeConfig.Bootstrap(
@@ -187,7 +187,7 @@ final class ConfigParser {
     return new NodeConfig.Features(
         progressInterval(),
         duration(WARNING_APPLY_DURATION),
-        oneOf(METRICS, List.of("basic", "extensive")).equals("extensive"),
+        settings.oneOf(METRICS, List.of("basic", "extensive")).equals("extensive"),
         settings.isTrue(ENABLE_GRPC_GATEWAY),
         new NodeConfig.Checks(
             gates.isOn(FeatureGate.INITIAL_CORRUPT_CHECK),
@@ -198,11 +198,13 @@ final class ConfigParser {
         new BrowserAccess(settings.list(Flag.CORS), settings.list(Flag.HOST_WHITELIST)),
         gates.isOn(FeatureGate.LEASE_CHECKPOINT),
         WarmUpMode.valueOf(
-            oneOf(Flag.WARM_UP, List.of("idle", "off", "training")).toUpperCase(Locale.ROOT)));
+            settings
+                .oneOf(Flag.WARM_UP, List.of("idle", "off", "training"))
+                .toUpperCase(Locale.ROOT)));
   }
 
   private CompactionMode compaction() {
-    String mode = oneOf(AUTO_COMPACTION_MODE, List.of("periodic", "revision"));
+    String mode = settings.oneOf(AUTO_COMPACTION_MODE, List.of("periodic", "revision"));
     return CompactionMode.parse(mode.equals("periodic"), settings.get(AUTO_COMPACTION_RETENTION));
   }
 
@@ -210,7 +212,7 @@ final class ConfigParser {
     List<String> outputs = outputs();
     return new NodeConfig.Logging(
         level(),
-        oneOf(LOG_FORMAT, List.of("json", "console")).equals("json")
+        settings.oneOf(LOG_FORMAT, List.of("json", "console")).equals("json")
             ? NodeConfig.Logging.Format.JSON
             : NodeConfig.Logging.Format.CONSOLE,
         outputs,
@@ -223,8 +225,7 @@ final class ConfigParser {
     return Stream.of(NodeConfig.Logging.Level.values())
         .filter(known -> known.name().equalsIgnoreCase(level))
         .findFirst()
-        .orElseThrow(() ->
-            refused(LOG_LEVEL, "debug, info, warn, error, panic, fatal", settings.get(LOG_LEVEL)));
+        .orElseThrow(() -> settings.notOneOf(LOG_LEVEL, "debug, info, warn, error, panic, fatal"));
   }
 
   private List<String> outputs() {
@@ -241,19 +242,6 @@ final class ConfigParser {
       }
     }
     return outputs.isEmpty() ? List.of(NodeConfig.Logging.STDERR) : List.copyOf(outputs);
-  }
-
-  private String oneOf(Flag flag, List<String> allowed) {
-    String value = settings.get(flag);
-    if (!allowed.contains(value)) {
-      throw refused(flag, String.join(", ", allowed), value);
-    }
-    return value;
-  }
-
-  private static ConfigRefused refused(Flag flag, String allowed, String value) {
-    return new ConfigRefused(
-        "%s must be one of %s, was \"%s\".".formatted(flag.option(), allowed, value));
   }
 
   private int integer(Flag flag) {

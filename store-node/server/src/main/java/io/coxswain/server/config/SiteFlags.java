@@ -4,6 +4,7 @@ import io.coxswain.api.site.Site;
 import io.coxswain.server.world.Endpoint;
 import java.net.URI;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Pattern;
 
 /// Reads `--site` and `--site-role`.
@@ -16,7 +17,7 @@ final class SiteFlags {
   /// Returns the default instance for a member without a site.
   static Site read(Settings settings, List<URI> listenPeerUrls) {
     String name = settings.get(Flag.SITE);
-    Site.Role role = role(settings.get(Flag.SITE_ROLE));
+    Site.Role role = role(settings);
     if (name.isEmpty()) {
       if (role != Site.Role.FULL) {
         throw new ConfigRefused(
@@ -33,16 +34,9 @@ final class SiteFlags {
     return Site.newBuilder().setName(name).setRole(role).build();
   }
 
-  private static Site.Role role(String text) {
-    return switch (text) {
-      case "full" -> Site.Role.FULL;
-      case "preferred" -> Site.Role.PREFERRED;
-      case "tie-breaker" -> Site.Role.TIE_BREAKER;
-      default ->
-          throw new ConfigRefused(
-              "--site-role must be one of full, preferred, tie-breaker, was \"%s\"."
-                  .formatted(text));
-    };
+  private static Site.Role role(Settings settings) {
+    String word = settings.oneOf(Flag.SITE_ROLE, List.of("full", "preferred", "tie-breaker"));
+    return Site.Role.valueOf(word.replace('-', '_').toUpperCase(Locale.ROOT));
   }
 
   /// Other sites reach a loopback address only through a local proxy, which can encrypt.
