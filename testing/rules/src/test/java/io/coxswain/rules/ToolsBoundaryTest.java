@@ -9,6 +9,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import io.coxswain.server.backup.Replica;
+import io.coxswain.server.keys.KeyRange;
 import io.coxswain.server.node.ToolSupport;
 import org.junit.jupiter.api.Test;
 
@@ -49,7 +50,7 @@ class ToolsBoundaryTest {
         .should()
         .dependOnClassesThat(
             resideInAPackage("io.coxswain.server..")
-                .and(not(belongToAnyOf(ToolSupport.class, Replica.class))))
+                .and(not(belongToAnyOf(ToolSupport.class, Replica.class, KeyRange.class))))
         .because("the rest of the server is free to change")
         .check(STORE);
   }

@@ -30,9 +30,14 @@ public record KeyRange(ByteString from, Optional<ByteString> to) {
     return new KeyRange(key, rangeEnd.equals(ZERO_BYTE) ? Optional.empty() : Optional.of(rangeEnd));
   }
 
-  /// The range of exactly one key. The next greater key is that key followed by a zero byte.
+  /// The range of exactly one key.
   public static KeyRange one(ByteString key) {
-    return new KeyRange(key, Optional.of(key.concat(ZERO_BYTE)));
+    return new KeyRange(key, Optional.of(successor(key)));
+  }
+
+  /// The next greater key.
+  public static ByteString successor(ByteString key) {
+    return key.concat(ZERO_BYTE);
   }
 
   /// The range of all keys that start with a prefix.
@@ -55,6 +60,11 @@ public record KeyRange(ByteString from, Optional<ByteString> to) {
   /// The rest of this range from one of its keys on.
   public KeyRange startingAt(byte[] key) {
     return new KeyRange(ByteString.copyFrom(key), to);
+  }
+
+  /// The `range_end` of a request for this range, whose `key` is [#from()].
+  public ByteString rangeEnd() {
+    return isSingleKey() ? ByteString.EMPTY : to.orElse(ZERO_BYTE);
   }
 
   /// A copy of the first key.

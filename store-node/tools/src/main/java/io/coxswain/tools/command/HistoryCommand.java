@@ -2,12 +2,12 @@ package io.coxswain.tools.command;
 
 import static java.util.Objects.requireNonNull;
 
+import io.coxswain.server.keys.KeyRange;
 import io.coxswain.server.node.ToolSupport;
 import io.coxswain.tools.archive.LogScan;
 import io.coxswain.tools.archive.Scratch;
 import io.coxswain.tools.keys.HistoryPrinter;
 import io.coxswain.tools.keys.KeyHistory;
-import io.coxswain.tools.keys.KeyRange;
 import io.coxswain.tools.keys.KeyText;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -73,7 +73,7 @@ final class HistoryCommand implements Callable<Integer> {
       throw new IOException("the key is empty; add --prefix to list the changes of all keys");
     }
     KeyRange range =
-        prefix ? KeyRange.prefix(KeyText.parse(key)) : KeyRange.single(KeyText.parse(key));
+        prefix ? KeyRange.ofPrefix(KeyText.parse(key)) : KeyRange.one(KeyText.parse(key));
     Optional<Instant> end =
         until == null ? Optional.empty() : Optional.of(TimeArguments.timeOrAge("--until", until));
     Instant start =

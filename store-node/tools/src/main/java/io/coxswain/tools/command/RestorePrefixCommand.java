@@ -4,12 +4,12 @@ import static java.util.Objects.requireNonNull;
 
 import io.coxswain.api.backup.Manifest;
 import io.coxswain.api.backup.ReadLogResponse;
+import io.coxswain.server.keys.KeyRange;
 import io.coxswain.server.node.ToolSupport;
 import io.coxswain.tools.archive.Archive;
 import io.coxswain.tools.archive.PointInTimeRestore;
 import io.coxswain.tools.archive.RecoveryTarget;
 import io.coxswain.tools.archive.Scratch;
-import io.coxswain.tools.keys.KeyRange;
 import io.coxswain.tools.keys.KeyText;
 import io.coxswain.tools.keys.LiveCluster;
 import io.coxswain.tools.keys.PrefixRestore;
@@ -87,7 +87,7 @@ final class RestorePrefixCommand implements Callable<Integer> {
       PrefixRestore restore =
           new PrefixRestore(
               cluster,
-              KeyRange.prefix(KeyText.parse(prefix)),
+              KeyRange.ofPrefix(KeyText.parse(prefix)),
               detachExpired,
               new PrefixRestore.Output(line.getOut()::println, err::println, progress));
       ReadLogResponse live = cluster.position();

@@ -8,6 +8,7 @@ import io.coxswain.api.etcd.RequestOp;
 import io.coxswain.api.etcd.TxnRequest;
 import io.coxswain.api.etcd.TxnResponse;
 import io.coxswain.api.mvcc.KeyValue;
+import io.coxswain.server.keys.KeyRange;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,7 +57,7 @@ final class GuardedWriter {
     return TxnRequest.newBuilder()
         .addCompare(
             modified(
-                KeyRange.single(wanted.getKey()),
+                KeyRange.one(wanted.getKey()),
                 Compare.CompareResult.EQUAL,
                 difference.current().getModRevision()))
         .addSuccess(write)
@@ -65,8 +66,8 @@ final class GuardedWriter {
 
   private static Compare modified(KeyRange keys, Compare.CompareResult result, long revision) {
     return Compare.newBuilder()
-        .setKey(keys.key())
-        .setRangeEnd(keys.end())
+        .setKey(keys.from())
+        .setRangeEnd(keys.rangeEnd())
         .setTarget(Compare.CompareTarget.MOD)
         .setResult(result)
         .setModRevision(revision)

@@ -5,6 +5,7 @@ import com.google.protobuf.CodedInputStream;
 import io.coxswain.api.etcd.InternalRaftRequest;
 import io.coxswain.api.mvcc.Event;
 import io.coxswain.server.backup.Replica;
+import io.coxswain.server.keys.KeyRange;
 import io.coxswain.tools.archive.LogScan;
 import java.io.IOException;
 import java.time.Instant;

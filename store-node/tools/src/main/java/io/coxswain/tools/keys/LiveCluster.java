@@ -18,6 +18,7 @@ import io.coxswain.api.etcd.TxnResponse;
 import io.coxswain.api.mvcc.KeyValue;
 import io.coxswain.client.Connection;
 import io.coxswain.client.Endpoints;
+import io.coxswain.server.keys.KeyRange;
 import io.grpc.Channel;
 import io.grpc.Status;
 import java.io.IOException;
@@ -60,8 +61,8 @@ public final class LiveCluster implements AutoCloseable {
         kv(member)
             .range(
                 RangeRequest.newBuilder()
-                    .setKey(range.key())
-                    .setRangeEnd(range.end())
+                    .setKey(range.from())
+                    .setRangeEnd(range.rangeEnd())
                     .setCountOnly(true)
                     .build()));
   }

@@ -3,6 +3,7 @@ package io.coxswain.tools.keys;
 import com.google.protobuf.ByteString;
 import io.coxswain.api.mvcc.KeyValue;
 import io.coxswain.server.backup.Replica;
+import io.coxswain.server.keys.KeyRange;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -38,8 +39,9 @@ record PrefixDiff(KeyRange prefix, Replica past, LiveCluster cluster, boolean de
 
   /// Visits every key that exists in the past state or at this revision of the cluster, in key order.
   void visit(long revision, Visitor visitor) throws IOException {
-    Cursor before = new Cursor(prefix.key(), this::pastPage);
-    Cursor live = new Cursor(prefix.key(), from -> cluster.page(from, prefix.end(), revision));
+    Cursor before = new Cursor(prefix.from(), this::pastPage);
+    Cursor live =
+        new Cursor(prefix.from(), from -> cluster.page(from, prefix.rangeEnd(), revision));
     while (before.hasNext() || live.hasNext()) {
       int order = order(before, live);
       KeyValue current = order < 0 ? KeyValue.getDefaultInstance() : live.next();
@@ -80,7 +82,7 @@ record PrefixDiff(KeyRange prefix, Replica past, LiveCluster cluster, boolean de
     long[] bytes = {0};
     past.visitKeys(
         from,
-        prefix.end(),
+        prefix.rangeEnd(),
         found -> {
           page.add(found);
           bytes[0] += found.getSerializedSize();

@@ -6,6 +6,7 @@ import io.coxswain.api.etcd.RangeResponse;
 import io.coxswain.api.etcd.TxnRequest;
 import io.coxswain.client.Failures;
 import io.coxswain.server.backup.Replica;
+import io.coxswain.server.keys.KeyRange;
 import io.coxswain.tools.archive.Scratch;
 import io.coxswain.tools.keys.PrefixDiff.Action;
 import io.coxswain.tools.keys.PrefixDiff.Difference;

@@ -2,6 +2,7 @@ package io.coxswain.tools.keys;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coxswain.server.keys.KeyRange;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -28,7 +29,8 @@ class KeyTextTest {
 
   @Test
   void aPrefixMayEndWithTheHighestByte() {
-    assertThat(KeyRange.prefix(KeyText.parse("a\\xff")).end()).isEqualTo(KeyText.parse("b"));
-    assertThat(KeyRange.prefix(KeyText.parse("\\xff")).end()).isEqualTo(KeyText.parse("\\x00"));
+    assertThat(KeyRange.ofPrefix(KeyText.parse("a\\xff")).rangeEnd()).isEqualTo(KeyText.parse("b"));
+    assertThat(KeyRange.ofPrefix(KeyText.parse("\\xff")).rangeEnd())
+        .isEqualTo(KeyText.parse("\\x00"));
   }
 }
