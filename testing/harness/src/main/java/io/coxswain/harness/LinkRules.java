@@ -1,7 +1,10 @@
 package io.coxswain.harness;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -19,10 +22,14 @@ public final class LinkRules {
     public static final Rule CUT = new Rule(true, 0, 0);
   }
 
+  /// One in this many chunks with the text is damaged, so that a retry usually gets through.
+  private static final int DAMAGE_ODDS = 10;
+
   private final Map<Way, Rule> rules = new ConcurrentHashMap<>();
   private final Map<Way, AtomicLong> resets = new ConcurrentHashMap<>();
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition changed = lock.newCondition();
+  private volatile String damagedText = "";
 
   public void set(Way way, Rule rule) {
     lock.lock();
@@ -53,6 +60,19 @@ public final class LinkRules {
       changed.signalAll();
     } finally {
       lock.unlock();
+    }
+  }
+
+  /// Flips a bit of this ASCII text in some of the chunks that contain it, in all directions.
+  void damageText(String text) {
+    damagedText = text;
+  }
+
+  void damage(byte[] chunk) {
+    String text = damagedText;
+    int at = text.isEmpty() ? -1 : new String(chunk, ISO_8859_1).indexOf(text);
+    if (at >= 0 && ThreadLocalRandom.current().nextInt(DAMAGE_ODDS) == 0) {
+      chunk[at] ^= 1;
     }
   }
 

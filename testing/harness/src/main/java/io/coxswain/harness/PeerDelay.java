@@ -58,7 +58,7 @@ public final class PeerDelay {
       rules.set(new Way(Dialers.UNKNOWN, member.getName()), late);
       rules.set(new Way(member.getName(), Dialers.UNKNOWN), late);
       int port = URI.create(member.getPeerURLs(0)).getPort();
-      Relay relay = new Relay(member.getName(), port, rules, new Dialers(Map::of));
+      Relay relay = Relay.to(member.getName(), port, rules, new Dialers(Map::of));
       relays.add(relay);
       setPeerUrls(member, List.of("http://127.0.0.1:" + relay.port()));
     }

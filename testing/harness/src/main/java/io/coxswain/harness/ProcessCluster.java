@@ -60,7 +60,7 @@ public final class ProcessCluster implements AutoCloseable {
     Map<String, String> listenUrls = new HashMap<>();
     for (String name : names) {
       int peerPort = FreePorts.one();
-      relays.add(new Relay(name, peerPort, links, dialers));
+      relays.add(Relay.to(name, peerPort, links, dialers));
       listenUrls.put(name, FreePorts.url(peerPort));
       peerUrls.put(name, FreePorts.url(relays.getLast().port()));
     }

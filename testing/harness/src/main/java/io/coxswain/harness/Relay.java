@@ -1,44 +1,62 @@
 package io.coxswain.harness;
 
+import io.coxswain.harness.LinkRules.Way;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
+import java.net.StandardSocketOptions;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// A TCP relay in front of one member's peer port. Each direction of a connection follows its rule in [LinkRules]. [Dialers] tells
-/// which member opened the connection.
+/// A TCP relay for the traffic between members. Each direction of a connection follows its rule in [LinkRules].
 final class Relay implements AutoCloseable {
-  private static final int CONNECT_MILLIS_MAX = 5_000;
+  static final int CONNECT_MILLIS_MAX = 5_000;
 
-  private final String target;
-  private final int targetPort;
-  private final ServerSocket listener;
+  /// Decides where an accepted connection goes.
+  interface Route {
+    /// Connects `onward`, and returns the direction from the dialer to its target.
+    Way connect(SocketChannel dialled, SocketChannel onward)
+        throws IOException, InterruptedException;
+  }
+
+  private final ServerSocketChannel listener;
   private final LinkRules rules;
-  private final Dialers dialers;
+  private final Route route;
   private final Set<RelayedConnection> connections = ConcurrentHashMap.newKeySet();
 
-  Relay(String target, int targetPort, LinkRules rules, Dialers dialers) throws IOException {
-    this.target = target;
-    this.targetPort = targetPort;
+  Relay(InetSocketAddress address, LinkRules rules, Route route) throws IOException {
     this.rules = rules;
-    this.dialers = dialers;
-    listener = new ServerSocket(0, 64, InetAddress.getLoopbackAddress());
-    Thread.ofVirtual().name("relay-" + target).start(this::accept);
+    this.route = route;
+    listener = ServerSocketChannel.open().bind(address, 64);
+    Thread.ofVirtual().name("relay-" + port()).start(this::accept);
+  }
+
+  /// A relay in front of one member's peer port on loopback. [Dialers] tells which member opened a connection.
+  static Relay to(String target, int targetPort, LinkRules rules, Dialers dialers)
+      throws IOException {
+    InetAddress loopback = InetAddress.getLoopbackAddress();
+    return new Relay(
+        new InetSocketAddress(loopback, 0),
+        rules,
+        (dialled, onward) -> {
+          String from = dialers.of(dialled.socket().getPort());
+          onward.socket().connect(new InetSocketAddress(loopback, targetPort), CONNECT_MILLIS_MAX);
+          return new Way(from, target);
+        });
   }
 
   /// Where the other members are told to find the target.
   int port() {
-    return listener.getLocalPort();
+    return listener.socket().getLocalPort();
   }
 
   private void accept() {
-    while (!listener.isClosed()) {
+    while (listener.isOpen()) {
       try {
-        Socket dialled = listener.accept();
+        SocketChannel dialled = listener.accept();
         Thread.ofVirtual().start(() -> relay(dialled));
       } catch (IOException closed) {
         return;
@@ -46,22 +64,16 @@ final class Relay implements AutoCloseable {
     }
   }
 
-  private void relay(Socket dialled) {
+  private void relay(SocketChannel dialled) {
     try (dialled;
-        Socket onward = new Socket()) {
+        SocketChannel onward = SocketChannel.open()) {
       // Nagle's algorithm would add a delay of its own to small messages.
-      dialled.setTcpNoDelay(true);
-      onward.setTcpNoDelay(true);
-      String from = dialers.of(dialled.getPort());
-      onward.connect(
-          new InetSocketAddress(InetAddress.getLoopbackAddress(), targetPort), CONNECT_MILLIS_MAX);
+      dialled.setOption(StandardSocketOptions.TCP_NODELAY, true);
+      onward.setOption(StandardSocketOptions.TCP_NODELAY, true);
+      Way there = route.connect(dialled, onward);
       try (RelayedConnection connection =
           new RelayedConnection(
-              dialled,
-              onward,
-              rules,
-              new LinkRules.Way(from, target),
-              new LinkRules.Way(target, from))) {
+              dialled.socket(), onward.socket(), rules, there, new Way(there.to(), there.from()))) {
         connections.add(connection);
         connection.run();
         connections.remove(connection);

@@ -8,12 +8,14 @@ import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.WritableByteChannel;
+import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.locks.LockSupport;
 
 /// One connection through a [Relay]: two directions, each with a reader that stamps what came and a writer that
 /// lets it go when its time has come. Order is kept.
@@ -21,7 +23,7 @@ final class RelayedConnection implements AutoCloseable {
   private static final int CHUNK_BYTES = 64 << 10;
 
   /// Chunks on their way, per direction; a reader waits while there are more.
-  private static final int CHUNKS_MAX = 1024;
+  private static final int CHUNKS_MAX = 4096;
 
   private final Socket dialled;
   private final Socket onward;
@@ -29,6 +31,7 @@ final class RelayedConnection implements AutoCloseable {
   private final Way there;
   private final Way back;
   private final CountDownLatch ended = new CountDownLatch(1);
+  private final List<Thread> threads = new CopyOnWriteArrayList<>();
 
   RelayedConnection(Socket dialled, Socket onward, LinkRules rules, Way there, Way back) {
     this.dialled = dialled;
@@ -47,19 +50,33 @@ final class RelayedConnection implements AutoCloseable {
 
   private void carry(Socket from, Socket to, Way way) {
     BlockingQueue<Chunk> underWay = new ArrayBlockingQueue<>(CHUNKS_MAX);
-    Thread.ofVirtual().start(() -> guarded(() -> read(from, underWay)));
-    Thread.ofVirtual().start(() -> guarded(() -> write(to, way, underWay)));
+    threads.add(Thread.startVirtualThread(() -> guarded(() -> read(from, way, underWay))));
+    threads.add(
+        Thread.startVirtualThread(() -> {
+          guarded(() -> write(to, way, underWay));
+          ended.countDown();
+        }));
   }
 
-  private void read(Socket from, BlockingQueue<Chunk> underWay)
-      throws IOException, InterruptedException {
+  private void read(Socket from, Way way, BlockingQueue<Chunk> underWay)
+      throws InterruptedException {
     byte[] buffer = new byte[CHUNK_BYTES];
     int length;
     do {
-      length = from.getInputStream().read(buffer);
-      ByteBuffer bytes = ByteBuffer.wrap(Arrays.copyOf(buffer, Math.max(0, length)));
-      underWay.put(new Chunk(bytes, System.nanoTime(), length < 0));
+      length = receive(from, buffer);
+      byte[] bytes = Arrays.copyOf(buffer, Math.max(0, length));
+      rules.damage(bytes);
+      underWay.put(new Chunk(ByteBuffer.wrap(bytes), dueNanos(rules.of(way)), length < 0));
     } while (length >= 0);
+  }
+
+  /// A reset counts as the end of the stream, which travels behind the bytes before it.
+  private static int receive(Socket from, byte[] buffer) {
+    try {
+      return from.getInputStream().read(buffer);
+    } catch (IOException reset) {
+      return -1;
+    }
   }
 
   private void write(Socket to, Way way, BlockingQueue<Chunk> underWay)
@@ -68,7 +85,7 @@ final class RelayedConnection implements AutoCloseable {
     long resets = rules.resets(way);
     while (true) {
       Chunk chunk = underWay.take();
-      awaitDue(chunk, rules.of(way));
+      Thread.sleep(Duration.ofNanos(chunk.dueNanos() - System.nanoTime()));
       if (!rules.awaitOpen(way, resets)) {
         dialled.setSoLinger(true, 0);
         onward.setSoLinger(true, 0);
@@ -81,32 +98,26 @@ final class RelayedConnection implements AutoCloseable {
     }
   }
 
-  private static void awaitDue(Chunk chunk, Rule rule) {
+  private static long dueNanos(Rule rule) {
     long jitter =
         rule.jitterNanos() == 0 ? 0 : ThreadLocalRandom.current().nextLong(rule.jitterNanos());
-    long due = chunk.readNanos() + rule.delayNanos() + jitter;
-    long left = due - System.nanoTime();
-    while (left > 0) {
-      LockSupport.parkNanos(left);
-      left = due - System.nanoTime();
-    }
+    return System.nanoTime() + rule.delayNanos() + jitter;
   }
 
-  private void guarded(Step step) {
+  private static void guarded(Step step) {
     try {
       step.run();
     } catch (IOException broken) {
       // The other side closed it; so do we.
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
-    } finally {
-      ended.countDown();
     }
   }
 
   @Override
   public void close() {
     ended.countDown();
+    threads.forEach(Thread::interrupt);
     try {
       dialled.close();
       onward.close();
@@ -119,5 +130,5 @@ final class RelayedConnection implements AutoCloseable {
     void run() throws IOException, InterruptedException;
   }
 
-  private record Chunk(ByteBuffer bytes, long readNanos, boolean last) {}
+  private record Chunk(ByteBuffer bytes, long dueNanos, boolean last) {}
 }

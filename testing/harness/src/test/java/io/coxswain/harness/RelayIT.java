@@ -9,7 +9,9 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -30,7 +32,7 @@ class RelayIT {
   void connect() throws IOException {
     target = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
     Dialers dialers = new Dialers(() -> Map.of("dialer", ProcessHandle.current().pid()));
-    relay = new Relay("target", target.getLocalPort(), rules, dialers);
+    relay = Relay.to("target", target.getLocalPort(), rules, dialers);
     dialled = new Socket(InetAddress.getLoopbackAddress(), relay.port());
     accepted = target.accept();
   }
@@ -77,6 +79,30 @@ class RelayIT {
 
     assertThat(dialled.getInputStream().read()).isEqualTo(1);
     assertThat(System.nanoTime() - sent).isGreaterThanOrEqualTo(delay.toNanos());
+  }
+
+  @Test
+  void bytesOnTheirWayArriveBeforeTheEndOfTheConnection() throws IOException {
+    Duration delay = Duration.ofMillis(300);
+    rules.set(THERE, new Rule(false, delay.toNanos(), 0));
+    long sent = System.nanoTime();
+    dialled.getOutputStream().write(1);
+    dialled.close();
+
+    assertThat(accepted.getInputStream().readAllBytes()).containsExactly(1);
+    assertThat(System.nanoTime() - sent).isGreaterThanOrEqualTo(delay.toNanos());
+  }
+
+  @Test
+  void onlyChunksWithTheTextAreDamaged() throws IOException {
+    rules.damageText("b");
+    Set<Integer> received = new HashSet<>();
+    for (int i = 0; i < 600; i++) {
+      dialled.getOutputStream().write(i % 2 == 0 ? 'b' : 'x');
+      received.add(accepted.getInputStream().read());
+    }
+
+    assertThat(received).containsExactlyInAnyOrder((int) 'b', 'b' ^ 1, (int) 'x');
   }
 
   @Test
