@@ -15,7 +15,7 @@ bin=$bed/bin                      # links to the binaries that this bed runs
 kubeconfig=$bed/kubeconfig
 
 tools=$repo/e2e-tests/tools/build
-bed_tools=(kubernetes coredns helm etcd pause relay) # the families that a bed needs
+bed_tools=(kubernetes coredns helm etcd pause) # the families that a bed needs
 
 node_count=${COXSWAIN_TESTBED_NODES:-1}
 existing_strict=0

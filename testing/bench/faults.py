@@ -1,16 +1,12 @@
 """What `stress` does to a cluster. Each fault is a generator: it goes by the seconds since its beginning, and yields how hard it was."""
 
-import asyncio
 import contextlib
 import itertools
-import random
 import signal
 import subprocess
-import threading
 import time
 
 from cgroups import Group
-from servers import free_port
 
 
 def ramp(seconds):
@@ -109,10 +105,10 @@ def loss(cluster, clock):
 
 def delay(cluster, clock):
     """Heartbeats that are all late elect nobody, so after 20 s spikes are added."""
-    cluster.relays.jitter = 0.03
     while True:
         spike = ramp(clock() - 20) if clock() > 20 else 0.1
-        for cluster.relays.seconds, lasting in ((spike, 0.3), (0.1, 2 + spike)):
+        for seconds, lasting in ((spike, 0.3), (0.1, 2 + spike)):
+            cluster.relays.delay(seconds, jitter=0.03)
             time.sleep(lasting)
         yield f"100 +- 30 ms, spikes of {spike:.1f} s"
 
@@ -121,41 +117,9 @@ def step(cluster, clock):
     while True:
         far = 0.25 * harder(clock())
         for round_trip, seconds in ((0.005, 2), (far, 5)):
-            cluster.relays.seconds = round_trip / 2
+            cluster.relays.delay(round_trip / 2)
             time.sleep(seconds)
         yield f"5 to {far * 1000:.0f} ms"
-
-
-class Relays:
-    """One before each member's peer port. Every byte arrives `seconds` +- `jitter` later, in order."""
-
-    def __init__(self, members):
-        self.seconds = self.jitter = 0.0
-        self.loop = asyncio.new_event_loop()
-        self.tasks = set()  # The loop holds its tasks only weakly.
-        for member in members:
-            member.relay_port = free_port()
-            self.loop.run_until_complete(
-                asyncio.start_server(lambda *dialled, port=member.peer_port: self.serve(port, *dialled), "127.0.0.1", member.relay_port))
-        threading.Thread(target=self.loop.run_forever, daemon=True).start()
-
-    async def serve(self, port, reader, writer):
-        self.tasks.add(task := asyncio.current_task())
-        task.add_done_callback(self.tasks.discard)
-        try:
-            onward = await asyncio.open_connection("127.0.0.1", port)
-        except OSError:
-            writer.close()
-            return
-        await asyncio.gather(self.carry(reader, onward[1]), self.carry(onward[0], writer))
-
-    async def carry(self, reader, writer):
-        due = 0
-        with contextlib.suppress(OSError):
-            while chunk := await reader.read(1 << 16):
-                due = max(due + 1e-6, self.loop.time() + self.seconds + random.uniform(-self.jitter, self.jitter))
-                self.loop.call_at(due, lambda data=chunk: writer.is_closing() or writer.write(data))
-        self.loop.call_at(due + 1e-6, writer.close)
 
 
 ALL = {fault.__name__.replace("_", "-"): fault for fault in (pauses, stalls, every_second_sync, quota, delay, loss, step, bad_leader)}

@@ -3,11 +3,11 @@
 
 images=$repo/deploy/image/target
 
-# Every file that an image or the plugin depends on. Not asked of git: an unpacked archive has none.
+# Every file that an image, the plugin or the relay depends on. Not asked of git: an unpacked archive has none.
 sources_fingerprint() {
   (
     cd "$repo" || exit
-    find pom.xml mvnw .mvn certificates cli crds store-node operator deploy/image helm/coxswain/Chart.yaml \
+    find pom.xml mvnw .mvn certificates cli crds store-node operator testing/harness deploy/image helm/coxswain/Chart.yaml \
       -type f -not -path '*/target/*' -not -path '*/src/test/*' -print0 | sort -z | xargs -0 sha256sum
   ) | sha256sum | cut -d' ' -f1
 }

@@ -70,13 +70,13 @@ timing: {mode: Fixed, heartbeatMillis: 50, electionMillis: 800}
   @Order(1)
   @ParameterizedTest(name = "{0}")
   @CsvSource({
-    "TimingTooTight, 0, relay -stall 510ms",
-    "UnknownDelay, 1, relay -stall 680ms",
+    "TimingTooTight, 0, relay --stall 510",
+    "UnknownDelay, 1, relay --stall 680",
     "NetworkJitter, 1, congestion",
-    "FlappingMember, 2, relay -stall 1500ms",
-    "DamagedBytes, 1, relay -damage load/",
+    "FlappingMember, 2, relay --stall 1500",
+    "DamagedBytes, 1, relay --damage load/",
     "OneWayPath, 2, one-way",
-    "NetworkSlow, 1, relay -delay 80ms",
+    "NetworkSlow, 1, relay --delay 80",
     "SlowDisk, 0, disk",
     "PacketLoss, 1, loss",
     "LongPauses, 1, pauses",

@@ -24,7 +24,7 @@ class FarVoterTest {
       String leader =
           Objects.requireNonNull(Objects.requireNonNull(store.awaitSettled(3).leader()).name());
       List<String> pods = Stream.of(leader, "far-0", "far-1", "far-2").distinct().toList();
-      try (Affliction _ = Affliction.of(pods.get(2), "relay -delay 2500ms")) {
+      try (Affliction _ = Affliction.of(pods.get(2), "relay --delay 2500")) {
         TimingStatus timing =
             Objects.requireNonNull(
                 store
@@ -37,7 +37,7 @@ class FarVoterTest {
         assertThat(timing.electionMillis()).isLessThan(5000);
         System.out.println(store.awaitReason("HeartbeatHealthy", "NetworkSlow"));
         String good = "--endpoints=" + store.pod(pods.get(1)).getStatus().getPodIP() + ":2379";
-        try (Affliction _ = Affliction.of(leader, "relay -delay 1h")) {
+        try (Affliction _ = Affliction.of(leader, "relay --delay 3600000")) {
           long began = System.nanoTime();
           Await.until(
               "a write",

@@ -7,7 +7,8 @@
 /// - [FreePorts] reserves loopback ports, also against other test processes.
 /// - [Poller] waits for a condition, and fails early when a process exits unexpectedly.
 /// - [Relay] forwards TCP connections to a member's peer port, and cuts, delays or resets them as [LinkRules] says. [PeerDelay]
-///   puts relays into a running cluster for `deploy/local/three`.
+///   puts relays into a running cluster for `deploy/local/three`. [RelayCommand] runs them for the benchmarks, and with [Redirection]
+///   for pods.
 /// - [LoopbackProxy] is an HTTP and SOCKS 5 proxy for clients of S3 and of the Kubernetes API.
 /// - [RealEtcd] runs etcd for comparisons. [Prerequisite] fails a test when such a tool is missing, unless the run excludes the tool
 ///   with `-Dcoxswain.without`.
