@@ -451,6 +451,8 @@
             <includes>
               <include>${coxswain.tests.integration}</include>
             </includes>
+            <!-- In the file system's order, the longest class may start last and leave a core idle. -->
+            <runOrder>alphabetical</runOrder>
             <argLine>${coxswain.test.args} ${coxswain.test.jit}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <redirectTestOutputToFile>${coxswain.tests.silent}</redirectTestOutputToFile>

@@ -73,7 +73,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <forkCount>2</forkCount>
+          <forkCount>4</forkCount>
         </configuration>
       </plugin>
       <plugin>

@@ -174,8 +174,8 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <!-- Members spend much of a test waiting for timeouts, so three classes at a time fit two cores. -->
-          <forkCount>3</forkCount>
+          <!-- Members spend much of a test waiting for timeouts, so four classes at a time fit two cores. -->
+          <forkCount>4</forkCount>
         </configuration>
       </plugin>
       <plugin>

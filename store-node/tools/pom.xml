@@ -123,8 +123,8 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <!-- The import test mostly waits for its processes, so the other classes run beside it. -->
-          <forkCount>2</forkCount>
+          <!-- The import tests are the longest and mostly wait for their processes, so they must start early. -->
+          <forkCount>4</forkCount>
         </configuration>
       </plugin>
       <plugin>
