@@ -117,7 +117,7 @@ class Rust(Suite):
 
     def prepare(self):
         if not shutil.which("protoc"):
-            raise SystemExit("the crate needs protoc: apt-get install protobuf-compiler")
+            raise SystemExit("the crate needs protoc: apt-get install protobuf-compiler libprotobuf-dev")
         if not (self.home / "crate").exists():
             (self.home / "Cargo.toml").write_text(
                 f'[package]\nname = "fetch"\n[lib]\npath = "none.rs"\n[dependencies]\netcd-client = "={self.VERSION}"\n')
