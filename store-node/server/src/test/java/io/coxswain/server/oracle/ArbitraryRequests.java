@@ -6,6 +6,7 @@ import com.google.protobuf.Message;
 import io.coxswain.api.election.CampaignRequest;
 import io.coxswain.api.election.ProclaimRequest;
 import io.coxswain.api.election.ResignRequest;
+import io.coxswain.api.etcd.AuthRoleGrantPermissionRequest;
 import io.coxswain.api.etcd.CompactionRequest;
 import io.coxswain.api.etcd.DowngradeRequest;
 import io.coxswain.api.etcd.HashKVRequest;
@@ -61,6 +62,12 @@ final class ArbitraryRequests {
     return switch (request) {
       case LockRequest lock -> lock.toBuilder().setName(own).setLease(lease).build();
       case CampaignRequest campaign -> campaign.toBuilder().setName(own).setLease(lease).build();
+      // A candidate may write its own key but not read the others'.
+      case AuthRoleGrantPermissionRequest grant
+          when grant.getPerm().getKey().toStringUtf8().startsWith("lock") ->
+          grant.toBuilder()
+              .setPerm(grant.getPerm().toBuilder().setKey(ByteString.copyFromUtf8("lock1")))
+              .build();
       // Without a lease etcd grants one.
       case ProclaimRequest proclaim when proclaim.hasLeader() ->
           proclaim.toBuilder().setLeader(proclaim.getLeader().toBuilder().setLease(lease)).build();
