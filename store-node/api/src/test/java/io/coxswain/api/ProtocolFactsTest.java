@@ -78,6 +78,7 @@ class ProtocolFactsTest {
         .containsExactlyInAnyOrder(
             "etcdserverpb.InternalRaftRequest.coxswain_timing",
             "etcdserverpb.InternalRaftRequest.coxswain_import",
+            "etcdserverpb.InternalRaftRequest.coxswain_standby",
             "etcdserverpb.InternalRaftRequest.coxswain_feature_level",
             "etcdserverpb.InternalRaftRequest.coxswain_tenant",
             "etcdserverpb.RequestHeader.coxswain_member_id",

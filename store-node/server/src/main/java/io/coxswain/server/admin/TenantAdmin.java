@@ -10,6 +10,7 @@ import io.coxswain.api.admin.Tenant;
 import io.coxswain.api.admin.TenantStatus;
 import io.coxswain.api.raftpb.TenantChange;
 import io.coxswain.api.raftpb.TenantChangeResult;
+import io.coxswain.server.contract.ClusterRole;
 import io.coxswain.server.contract.Proposals;
 import io.coxswain.server.contract.Reads;
 import io.coxswain.server.contract.RequestKind;
@@ -19,7 +20,6 @@ import io.coxswain.server.version.FeatureLevel;
 import io.grpc.Status;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /// Puts, deletes and lists tenants for [AdminService].
@@ -29,7 +29,7 @@ public record TenantAdmin(
     Proposals proposals,
     Reads reads,
     Supplier<FeatureLevel> level,
-    BooleanSupplier importing,
+    Supplier<ClusterRole> role,
     Supplier<Tenants> tenants,
     Supplier<List<TenantStatus>> report) {
 
@@ -75,8 +75,9 @@ public record TenantAdmin(
               "tenants need feature level 2, and the cluster is at level 1; upgrade all members,"
                   + " then raise the level (docs/upgrade.md)");
           require(
-              !importing.getAsBoolean(),
+              role.get() != ClusterRole.IMPORTING,
               "tenants cannot be changed during an import; retry after the switchover");
+          role.get().requirePrimary();
           return proposals.propose(RequestKind.TENANT, change);
         })
         .thenApply(applied -> (TenantChangeResult) applied.response());

@@ -82,7 +82,8 @@ public final class ClientApi {
             backend.proposals(),
             access,
             limits.maxRequestBytes(),
-            new RequestTimes(metrics, measuring.clock()));
+            new RequestTimes(metrics, measuring.clock()),
+            backend.facts()::role);
     answers = new AnswerBudget(backend.memory(), measuring.clock());
     Quota quota = new Quota(backend.facts(), backend.reads(), writes, backend.memory(), loops);
     TxnAnswers txns =

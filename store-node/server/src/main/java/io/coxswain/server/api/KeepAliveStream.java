@@ -10,12 +10,12 @@ import io.coxswain.server.api.response.Headers;
 import io.coxswain.server.api.response.Replies;
 import io.coxswain.server.contract.Faults;
 import io.coxswain.server.contract.RequestFailed;
-import io.coxswain.server.lease.LeaseReads;
 import io.coxswain.server.memory.Holder;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.ArrayDeque;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongFunction;
 
 /// One client's renewals, answered in the order they came. Called on the client's loop only.
 ///
@@ -29,7 +29,7 @@ final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
   private final RenewalPool pool;
   private final Holder holder = ChunkedResponses.current().origin().holder();
 
-  private final LeaseReads leases;
+  private final LongFunction<CompletableFuture<Long>> renew;
   private final Access access;
   private final CallerIdentity caller = CallerIdentity.current();
   private final Headers headers;
@@ -49,15 +49,16 @@ final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
   private record Renewal(long leaseId, ResponseHeader header, CompletableFuture<Long> seconds) {}
 
   /// @param pool is shared by all streams of the member
+  /// @param renew takes the ID of a lease, and returns its TTL
   KeepAliveStream(
       RenewalPool pool,
-      LeaseReads leases,
+      LongFunction<CompletableFuture<Long>> renew,
       Access access,
       Headers headers,
       Replies replies,
       ServerCallStreamObserver<LeaseKeepAliveResponse> client) {
     this.pool = pool;
-    this.leases = leases;
+    this.renew = renew;
     this.access = access;
     this.headers = headers;
     this.replies = replies;
@@ -83,7 +84,7 @@ final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
     LeaseKeepAliveRequest known = LeaseKeepAliveRequest.newBuilder().setID(request.getID()).build();
     CompletableFuture<Long> seconds =
         RequestFailed.attempt(
-            () -> access.ifAllowed(caller, known, () -> leases.keepAlive(known.getID())));
+            () -> access.ifAllowed(caller, known, () -> renew.apply(known.getID())));
     renewals.add(new Renewal(request.getID(), header, seconds));
     if (!seconds.isDone()) {
       replies.onLoop(seconds, (_, _) -> proceed());

@@ -27,6 +27,7 @@ import io.coxswain.server.api.response.RangeAnswers;
 import io.coxswain.server.api.response.RangeChunks;
 import io.coxswain.server.api.response.Replies;
 import io.coxswain.server.api.response.TxnAnswers;
+import io.coxswain.server.contract.ClusterRole;
 import io.coxswain.server.contract.MemberFacts;
 import io.coxswain.server.contract.Proposals.Applied;
 import io.coxswain.server.contract.Reads;
@@ -210,17 +211,15 @@ final class KvService extends KVGrpc.KVImplBase {
         : linearizable(request);
   }
 
-  /// An importing cluster lags behind its source. That is checked after the read has caught up, so that every member serves reads as soon as
-  /// the switchover is committed.
+  /// A cluster that follows another one lags behind it. The role is checked after the read has caught up, so that every member serves reads
+  /// as soon as the switchover is committed.
   private CompletableFuture<Void> linearizable(Message request) {
     return reads
         .linearizable()
         .thenRun(() -> {
-          if (facts.isImporting() && !ReadProbe.REQUEST.equals(request)) {
-            throw RequestFailed.advising(
-                WireError.NOT_CAPABLE,
-                "this cluster is importing and may be behind its source; read from the source, or"
-                    + " use a serializable read");
+          ClusterRole role = facts.role();
+          if (!role.isPrimary() && !ReadProbe.REQUEST.equals(request)) {
+            role.requirePrimary();
           }
         });
   }

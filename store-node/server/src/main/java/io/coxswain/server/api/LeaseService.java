@@ -20,6 +20,7 @@ import io.coxswain.server.api.response.ChunkedResponses;
 import io.coxswain.server.api.response.Headers;
 import io.coxswain.server.api.response.LeaseAnswers;
 import io.coxswain.server.api.response.Replies;
+import io.coxswain.server.contract.MemberFacts;
 import io.coxswain.server.contract.Reads;
 import io.coxswain.server.contract.RequestFailed;
 import io.coxswain.server.contract.RequestKind;
@@ -28,11 +29,13 @@ import io.coxswain.server.world.Randomness;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /// Granting, renewing and ending leases.
 final class LeaseService extends LeaseGrpc.LeaseImplBase {
   private final LeaseReads leases;
   private final Reads reads;
+  private final MemberFacts facts;
   private final Access access;
   private final Writes writes;
   private final WritePipeline pipeline;
@@ -52,6 +55,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
       AnswerBudget budget) {
     this.leases = backend.leases();
     this.reads = backend.reads();
+    this.facts = backend.facts();
     this.access = access;
     this.writes = writes;
     this.pipeline = pipeline;
@@ -88,7 +92,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
       StreamObserver<LeaseKeepAliveResponse> client) {
     return new KeepAliveStream(
         renewalPool,
-        leases,
+        id -> asPrimary(() -> leases.keepAlive(id)),
         access,
         headers,
         replies,
@@ -108,7 +112,9 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
     replies.reply(
         client,
         readable,
-        () -> access.reading(caller, request, () -> answers.timeToLive(request, call)));
+        () ->
+            access.reading(
+                caller, request, () -> asPrimary(() -> answers.timeToLive(request, call))));
   }
 
   @Override
@@ -124,6 +130,14 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
             },
             () -> CompletableFuture.completedFuture(null));
     replies.reply(client, allowed, () -> answers.all(call));
+  }
+
+  /// Only a primary keeps the time of leases. A member that has yet to apply a promotion rejects the call, and the client retries.
+  private <T> CompletableFuture<T> asPrimary(Supplier<CompletableFuture<T>> call) {
+    return RequestFailed.attempt(() -> {
+      facts.role().requirePrimary();
+      return call.get();
+    });
   }
 
   /// A positive id: clients of other languages have signed 64-bit ids only. A collision is refused at apply.

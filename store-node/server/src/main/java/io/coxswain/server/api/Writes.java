@@ -1,15 +1,19 @@
 package io.coxswain.server.api;
 
 import com.google.protobuf.MessageLite;
+import io.coxswain.api.error.WireError;
 import io.coxswain.server.api.access.Access;
 import io.coxswain.server.api.access.CallerIdentity;
 import io.coxswain.server.api.metrics.RequestTimes;
+import io.coxswain.server.contract.Causes;
+import io.coxswain.server.contract.ClusterRole;
 import io.coxswain.server.contract.Proposals;
 import io.coxswain.server.contract.Proposals.Applied;
 import io.coxswain.server.contract.RequestFailed;
 import io.coxswain.server.contract.RequestKind;
 import io.coxswain.server.validation.RequestChecks;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /// Proposes requests. Those that need the quota or memory for their response come through [WritePipeline].
 final class Writes {
@@ -17,8 +21,15 @@ final class Writes {
   private final Access access;
   private final int maxRequestBytes;
   private final RequestTimes times;
+  private final Supplier<ClusterRole> role;
 
-  Writes(Proposals proposals, Access access, int maxRequestBytes, RequestTimes times) {
+  Writes(
+      Proposals proposals,
+      Access access,
+      int maxRequestBytes,
+      RequestTimes times,
+      Supplier<ClusterRole> role) {
+    this.role = role;
     this.proposals = proposals;
     this.access = access;
     this.maxRequestBytes = maxRequestBytes;
@@ -49,9 +60,20 @@ final class Writes {
 
   private CompletableFuture<Applied> timed(
       CallerIdentity caller, RequestKind kind, MessageLite request) {
-    return times.of(
-        kind.etcdName(),
-        () -> access.proposing(caller, known -> proposals.propose(known, kind, request)));
+    CompletableFuture<Applied> result =
+        times.of(
+            kind.etcdName(),
+            () -> access.proposing(caller, known -> proposals.propose(known, kind, request)));
+    return role.get().isPrimary() ? result : result.exceptionallyCompose(this::explain);
+  }
+
+  /// The state machine decides whether the role allows a write, because this member may not have applied a promotion yet.
+  private CompletableFuture<Applied> explain(Throwable failure) {
+    if (Causes.of(failure) instanceof RequestFailed failed
+        && failed.error() == WireError.NOT_CAPABLE) {
+      role.get().requirePrimary();
+    }
+    return CompletableFuture.failedFuture(failure);
   }
 
   /// Proposes what this member wants itself.

@@ -14,8 +14,10 @@ import io.coxswain.api.membership.ClusterVersionSetRequest;
 import io.coxswain.api.migration.ImportRequest;
 import io.coxswain.api.raftpb.FeatureLevelChange;
 import io.coxswain.api.raftpb.TenantChange;
+import io.coxswain.api.standby.StandbyChange;
 import io.coxswain.server.contract.RequestKind;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// A command to the state, decoded from an entry. A new kind must be decided wherever this is switched over, and needs
 /// a feature level ([RequestKind#level()]).
@@ -36,6 +38,7 @@ sealed interface Command {
       case PublishMember _ -> RequestKind.CLUSTER_MEMBER_ATTR_SET;
       case ChangeAuth(var kind, _) -> kind;
       case Import _ -> RequestKind.IMPORT;
+      case Standby _ -> RequestKind.STANDBY;
       case RaiseFeatureLevel _ -> RequestKind.FEATURE_LEVEL;
       case ChangeTenants _ -> RequestKind.TENANT;
     };
@@ -78,4 +81,17 @@ sealed interface Command {
   ///
   /// @param changes the requests in it, decoded
   record Import(ImportRequest request, List<Request> changes) implements Command {}
+
+  /// A change of this cluster's role, or entries of its primary.
+  ///
+  /// @param entries those of a replay, decoded
+  record Standby(StandbyChange request, List<PrimaryEntry> entries) implements Command {
+    Stream<Command> replayed() {
+      return entries.stream()
+          .flatMap(entry ->
+              entry instanceof PrimaryEntry.Change(Request change)
+                  ? Stream.of(change.command())
+                  : Stream.empty());
+    }
+  }
 }

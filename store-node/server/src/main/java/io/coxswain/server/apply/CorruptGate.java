@@ -23,6 +23,7 @@ record CorruptGate(Predicate<AlarmType> raised, Executor next) implements Execut
                   true;
               case Command.Import(var request, var changes) ->
                   request.getOpen() || !changes.isEmpty();
+              case Command.Standby(var request, _) -> request.hasReplay();
               case Command.CheckpointLeases _,
                   Command.Alarm _,
                   Command.SetClusterVersion _,

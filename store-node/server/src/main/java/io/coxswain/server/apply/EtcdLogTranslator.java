@@ -151,7 +151,8 @@ public final class EtcdLogTranslator {
           Command.SetClusterVersion _,
           Command.RaiseFeatureLevel _,
           Command.ChangeTenants _,
-          Command.Import _ ->
+          Command.Import _,
+          Command.Standby _ ->
           throw unsupported(index);
     }
     return Optional.of(known);

@@ -96,6 +96,12 @@ final class Group implements AutoCloseable {
     }
   }
 
+  /// The revision has jumped. As after a request in pieces, the group ends, and the watchers continue from the history.
+  void skippedTo(long revision) {
+    lastRevision = revision;
+    inPieces = true;
+  }
+
   /// How many changes there were, those of pieces not counted.
   int changes() {
     return revisions.stream().mapToInt(revision -> revision.changes().size()).sum();

@@ -6,24 +6,18 @@ import com.google.protobuf.UnknownFieldSet;
 import io.coxswain.api.error.WireError;
 import io.coxswain.api.etcd.AlarmMember;
 import io.coxswain.api.etcd.AlarmRequest;
-import io.coxswain.api.etcd.AlarmType;
-import io.coxswain.api.etcd.TxnRequest;
 import io.coxswain.api.migration.ImportRequest;
 import io.coxswain.api.migration.ImportResponse;
 import io.coxswain.api.migration.ImportState;
 import io.coxswain.api.migration.ImportedChange;
-import io.coxswain.server.contract.RequestFailed;
 import io.coxswain.server.fault.StoreFault;
 import io.coxswain.server.lease.LeaseStore;
 import io.coxswain.server.txn.AnswerSpace;
-import io.coxswain.server.validation.RequestChecks;
 import io.coxswain.server.world.StateStore;
 import io.coxswain.server.world.StateStore.Family;
 import java.io.IOException;
-import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /// While the cluster follows an etcd, its data change only as that one's do. The state of it lies in the `META` family under `import` (decision 030).
 public final class ImportGate implements Executor {
@@ -33,14 +27,14 @@ public final class ImportGate implements Executor {
   private final Executor asInEtcd;
   private final LeaseStore leases;
   private final KeyCommands keys;
-  private volatile ImportState state;
+  private ImportState state;
 
   ImportGate(ImportState state, LeaseStore leases, KeyCommands keys, Executor next) {
     this.state = state;
     this.leases = leases;
     this.keys = keys;
     this.next = next;
-    this.asInEtcd = new CorruptGate(this::isRaised, new NoSpaceGate(this::isRaised, next));
+    this.asInEtcd = ForeignRequests.underAlarms(() -> this.state.getAlarmsList(), next);
   }
 
   static ImportState load(StateStore.View view) throws IOException {
@@ -75,7 +69,7 @@ public final class ImportGate implements Executor {
     for (ImportedChange change : request.getChangesList()) {
       Optional<Command> command = decoded(change);
       command.ifPresent(found -> validate(found, change.getIndex()));
-      boolean alone = command.filter(ImportGate::mayDeleteMany).isPresent();
+      boolean alone = command.filter(ForeignRequests::mayDeleteMany).isPresent();
       if (!alone || admitted.getChangesCount() == 0) {
         admitted.addChanges(Request.withoutUnknownFields(change));
       }
@@ -96,72 +90,22 @@ public final class ImportGate implements Executor {
   }
 
   private static void validate(Command command, long index) {
-    try {
-      switch (command) {
-        case Command.Put(var request) -> RequestChecks.put(request);
-        case Command.DeleteRange(var request) -> RequestChecks.deleteRange(request);
-        case Command.Txn(var request) -> RequestChecks.importedTxn(request);
-        default -> {} // a client's request of another kind is checked when it is applied
-      }
-    } catch (RequestFailed invalid) {
-      throw new IllegalArgumentException(
-          "etcd entry %d is not a valid request: %s".formatted(index, invalid.getMessage()),
-          invalid);
+    switch (command.kind()) {
+      case CLUSTER_VERSION_SET, FEATURE_LEVEL, TENANT, CLUSTER_MEMBER_ATTR_SET, IMPORT, STANDBY ->
+          throw new IllegalArgumentException(command.kind() + " can't be imported");
+      default -> ForeignRequests.validate(command, "etcd entry " + index);
     }
   }
 
-  private static boolean mayDeleteMany(Command command) {
-    return switch (command) {
-      case Command.RevokeLease _ -> true;
-      case Command.DeleteRange(var request) -> !request.getRangeEnd().isEmpty();
-      case Command.Txn(var request) -> mayDeleteMany(request);
-      case Command.Put _,
-          Command.Compact _,
-          Command.GrantLease _,
-          Command.CheckpointLeases _,
-          Command.Alarm _,
-          Command.ChangeAuth _ ->
-          false;
-      case Command.SetClusterVersion _,
-          Command.RaiseFeatureLevel _,
-          Command.ChangeTenants _,
-          Command.PublishMember _,
-          Command.Import _ ->
-          throw new IllegalArgumentException(command.kind() + " can't be imported");
-    };
-  }
-
-  private static boolean mayDeleteMany(TxnRequest txn) {
-    return Stream.concat(txn.getSuccessList().stream(), txn.getFailureList().stream())
-        .anyMatch(one ->
-            one.hasRequestTxn()
-                ? mayDeleteMany(one.getRequestTxn())
-                : !one.getRequestDeleteRange().getRangeEnd().isEmpty());
-  }
-
-  /// Any thread.
   boolean isFollowing() {
     return state.getPhase() == ImportState.Phase.FOLLOWING;
   }
 
   @Override
   public Result execute(Command command, Group group) {
-    return isFollowing() && changesData(command)
+    return isFollowing() && ForeignRequests.changesData(command)
         ? new Result.Refused(WireError.NOT_CAPABLE)
         : next.execute(command, group);
-  }
-
-  private static boolean changesData(Command command) {
-    return switch (command.kind()) {
-      case IMPORT,
-          ALARM,
-          AUTHENTICATE,
-          CLUSTER_VERSION_SET,
-          CLUSTER_MEMBER_ATTR_SET,
-          FEATURE_LEVEL ->
-          false;
-      default -> true;
-    };
   }
 
   Result carryOut(Command.Import command, Group group) {
@@ -189,25 +133,11 @@ public final class ImportGate implements Executor {
 
   private void carryOut(Request change, Group group) {
     if (change.command() instanceof Command.Alarm(AlarmRequest request)) {
-      AlarmMember named =
-          AlarmMember.newBuilder()
-              .setMemberID(request.getMemberID())
-              .setAlarmValue(request.getAlarmValue())
-              .build();
-      Set<AlarmMember> alarms = new LinkedHashSet<>(state.getAlarmsList());
-      switch (request.getAction()) {
-        case ACTIVATE -> alarms.add(named);
-        case DEACTIVATE -> alarms.remove(named);
-        case GET, UNRECOGNIZED -> {}
-      }
+      Set<AlarmMember> alarms = ForeignRequests.alarmsAfter(state.getAlarmsList(), request);
       state = state.toBuilder().clearAlarms().addAllAlarms(alarms).build();
     } else {
       group.begin(change.caller(), AnswerSpace.NONE, group.isLarge());
       var _ = asInEtcd.execute(change.command(), group); // refused here, it was refused there
     }
-  }
-
-  private boolean isRaised(AlarmType type) {
-    return state.getAlarmsList().stream().anyMatch(alarm -> alarm.getAlarm() == type);
   }
 }

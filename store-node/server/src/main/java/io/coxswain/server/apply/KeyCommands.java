@@ -71,6 +71,12 @@ final class KeyCommands {
     return new Result.Done(CompactionResponse.getDefaultInstance(), revision(group));
   }
 
+  /// Raises the revision and marks it as compacted, so that every watcher has to list its keys again.
+  void skipRevisions(long count, Group group) {
+    kv.skipRevisions(count);
+    group.skippedTo(revision(group));
+  }
+
   /// Deletes the keys of a lease, all at one revision. That it held them is forgotten with the lease, which is the caller's to remove:
   /// the other way round, a crash between two pieces would leave a lease that has lost keys that live.
   ///

@@ -26,6 +26,7 @@ final class LargeRequests {
       case Command.RevokeLease(var request) -> isLarge(deletionBytes(request.getID()));
       case Command.Import(_, var changes) ->
           changes.stream().anyMatch(change -> contain(change.command()));
+      case Command.Standby standby -> standby.replayed().anyMatch(this::contain);
       case Command.Put _,
           Command.Compact _,
           Command.GrantLease _,

@@ -30,8 +30,8 @@ final class LeaseCommands {
     this.tenants = tenants;
   }
 
-  /// @param timing the replicated timing in force at this entry
-  Result grant(LeaseGrantRequest request, Timing timing, FeatureLevel level, Group group) {
+  /// @param ttlSecondsMin by the timing in force at this entry
+  Result grant(LeaseGrantRequest request, long ttlSecondsMin, FeatureLevel level, Group group) {
     long id = request.getID();
     if (id == 0) {
       return new Result.Refused(WireError.LEASE_NOT_FOUND);
@@ -45,7 +45,7 @@ final class LeaseCommands {
     if (tenants.rejectsLease(group)) {
       return new Result.Refused(WireError.NO_SPACE);
     }
-    long ttlSeconds = Math.max(request.getTTL(), ttlSecondsMin(timing));
+    long ttlSeconds = Math.max(request.getTTL(), ttlSecondsMin);
     leases.grant(group.batch(), id, ttlSeconds, tenants.ownerOfLease(level, group));
     return new Result.Done(
         LeaseGrantResponse.newBuilder().setID(id).setTTL(ttlSeconds).build(), keys.revision(group));
@@ -71,9 +71,11 @@ final class LeaseCommands {
   /// Half as much again as an election takes: a shorter lease could end while there is no leader to
   /// renew it at.
   static long ttlSecondsMin(Timing timing) {
-    return timing.epoch() == 0
-        ? ttlSecondsMinBeforeTiming()
-        : ttlSecondsMin(timing.electionNanos());
+    return ttlSecondsMin(timing.epoch(), timing.electionNanos());
+  }
+
+  static long ttlSecondsMin(long epoch, long electionNanos) {
+    return epoch == 0 ? ttlSecondsMinBeforeTiming() : ttlSecondsMin(electionNanos);
   }
 
   static long ttlSecondsMinBeforeTiming() {

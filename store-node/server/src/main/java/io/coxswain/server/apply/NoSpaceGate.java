@@ -25,6 +25,7 @@ record NoSpaceGate(Predicate<AlarmType> raised, Executor next) implements Execut
       case Command.Txn(TxnRequest request) -> holdsPut(request);
       case Command.Import(_, var changes) ->
           changes.stream().anyMatch(change -> takesSpace(change.command()));
+      case Command.Standby standby -> standby.replayed().anyMatch(NoSpaceGate::takesSpace);
       case Command.DeleteRange _,
           Command.Compact _,
           Command.RevokeLease _,

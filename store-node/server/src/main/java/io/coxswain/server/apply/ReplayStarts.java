@@ -1,6 +1,8 @@
 package io.coxswain.server.apply;
 
 import io.coxswain.api.backup.ReplayStart;
+import io.coxswain.api.migration.ImportState;
+import io.coxswain.api.standby.StandbyState;
 import io.coxswain.raft.Timing;
 import io.coxswain.raft.TimingHistory;
 import io.coxswain.server.mvcc.TenantRecords;
@@ -9,19 +11,23 @@ import io.coxswain.server.version.FeatureLevel;
 import io.coxswain.server.world.StateStore;
 import java.io.IOException;
 
-/// The parts of the state that a restore drops although they decide about later entries: alarms refuse writes, and the timing sets the shortest lease.
+/// The parts of the state that a restore drops although they decide about later entries: alarms and the role reject writes, and the timing sets the shortest lease.
 /// The tenants travel with them, because etcd's file has no other place for them.
 public final class ReplayStarts {
   private ReplayStarts() {}
 
   public static ReplayStart of(StateStore.View view, AppliedMetadata applied) throws IOException {
-    return ReplayStart.newBuilder()
-        .setIndex(applied.index())
-        .addAllAlarms(AlarmStore.load(view).raised())
-        .setTiming(toWire(applied.timing().current()))
-        .setFeatureLevel(applied.features().level().number())
-        .setIncarnation(applied.features().incarnation())
-        .addAllTenants(TenantRecords.load(view))
+    ReplayStart.Builder start =
+        ReplayStart.newBuilder()
+            .setIndex(applied.index())
+            .addAllAlarms(AlarmStore.load(view).raised())
+            .setTiming(toWire(applied.timing().current()))
+            .setFeatureLevel(applied.features().level().number())
+            .setIncarnation(applied.features().incarnation())
+            .addAllTenants(TenantRecords.load(view))
+            .setImporting(ImportGate.load(view).getPhase() == ImportState.Phase.FOLLOWING);
+    StandbyState standby = StandbyGate.load(view);
+    return (standby.equals(StandbyState.getDefaultInstance()) ? start : start.setStandby(standby))
         .build();
   }
 
@@ -40,6 +46,9 @@ public final class ReplayStarts {
     ClusterLevel features = new ClusterLevel(levelOf(start), start.getIncarnation());
     MetadataRecords.put(batch, empty, empty.at(start.getIndex(), 1).with(timing).with(features));
     start.getAlarmsList().forEach(alarm -> AlarmStore.put(batch, alarm));
+    if (start.hasStandby()) {
+      StandbyGate.put(batch, start.getStandby());
+    }
   }
 
   /// The feature level of the cluster that a snapshot is from.

@@ -9,6 +9,8 @@ import io.coxswain.api.membership.ClusterMemberAttrSetRequest;
 import io.coxswain.api.migration.ImportState;
 import io.coxswain.api.raftpb.FeatureLevelChange;
 import io.coxswain.api.raftpb.TenantChange;
+import io.coxswain.api.standby.LogPosition;
+import io.coxswain.api.standby.StandbyState;
 import io.coxswain.raft.Bytes;
 import io.coxswain.raft.ConfChange;
 import io.coxswain.raft.Entry;
@@ -17,6 +19,7 @@ import io.coxswain.raft.Timing;
 import io.coxswain.raft.TimingHistory;
 import io.coxswain.server.auth.AccessRules;
 import io.coxswain.server.auth.AuthStore;
+import io.coxswain.server.contract.ClusterRole;
 import io.coxswain.server.contract.Proposals.Applied;
 import io.coxswain.server.contract.RequestFailed;
 import io.coxswain.server.lease.LeaseStore;
@@ -61,12 +64,16 @@ public final class ReplicatedState implements StateMachine {
   private final AuthStore auth;
   private final Executor executor;
   private final ImportGate imports;
+  private final StandbyGate standby;
   private final KeyCommands keys;
   private final TenantCommands tenants;
   private final LeaseCommands leaseCommands;
   private final LargeRequests largeRequests;
   private volatile AppliedMetadata standing;
   private volatile String clusterVersion;
+
+  /// Changes together with the data that readers see, so that no read combines a promotion with the data before it.
+  private volatile ClusterRole role;
 
   /// The standing of the entry that is being applied; equals [#standing] between groups.
   private AppliedMetadata working;
@@ -85,17 +92,18 @@ public final class ReplicatedState implements StateMachine {
     this.leaseCommands = new LeaseCommands(leases, keys, tenants);
     this.largeRequests = new LargeRequests(kv, leases);
     // The order in which a command is judged.
-    this.imports =
-        new ImportGate(
-            loaded.imports(),
-            leases,
+    this.standby =
+        new StandbyGate(
+            loaded.standby(),
             keys,
-            new AuthGate(
-                new AccessRules(loaded.auth(), neighbours.leases()::sortedKeysOf), this::carryOut));
+            new AccessRules(loaded.auth(), neighbours.leases()::sortedKeysOf),
+            this::carryOut);
+    this.imports = new ImportGate(loaded.imports(), leases, keys, standby);
     this.executor = new CorruptGate(alarms::isRaised, new NoSpaceGate(alarms::isRaised, imports));
     this.standing = loaded.standing();
     this.working = loaded.standing();
     this.clusterVersion = loaded.clusterVersion();
+    this.role = workingRole();
   }
 
   /// Who works beside the state.
@@ -129,6 +137,7 @@ public final class ReplicatedState implements StateMachine {
               AlarmStore.load(view),
               AuthStore.load(view),
               ImportGate.load(view),
+              StandbyGate.load(view),
               MetadataRecords.loadVersion(view));
       neighbours.leases().load(view);
       return new ReplicatedState(store, kv, neighbours, loaded);
@@ -154,9 +163,17 @@ public final class ReplicatedState implements StateMachine {
     return alarms.raised();
   }
 
-  /// Whether it follows an etcd, and takes no writes of its own. Thread-safe.
-  public boolean isImporting() {
-    return imports.isFollowing();
+  /// Thread-safe.
+  public ClusterRole role() {
+    return role;
+  }
+
+  private ClusterRole workingRole() {
+    return switch (standby.role()) {
+      case PRIMARY -> imports.isFollowing() ? ClusterRole.IMPORTING : ClusterRole.PRIMARY;
+      case STANDBY -> ClusterRole.STANDBY;
+      case FENCED, UNRECOGNIZED -> ClusterRole.FENCED;
+    };
   }
 
   /// The users and roles. Thread-safe.
@@ -213,6 +230,7 @@ public final class ReplicatedState implements StateMachine {
     MetadataRecords.put(group.batch(), standing, working);
     group.write();
     kv.publish();
+    role = workingRole();
     standing = working;
     work.compacting(kv.compactionPending());
   }
@@ -288,8 +306,7 @@ public final class ReplicatedState implements StateMachine {
       case Command.Txn(var request) -> keys.txn(request, group);
       case Command.Compact(var request) -> keys.compact(request, group);
       case Command.GrantLease(var request) ->
-          leaseCommands.grant(
-              request, working.timing().current(), working.features().level(), group);
+          leaseCommands.grant(request, ttlSecondsMin(), working.features().level(), group);
       case Command.RevokeLease(var request) -> leaseCommands.revoke(request, group);
       case Command.CheckpointLeases(var request) -> leaseCommands.checkpoint(request, group);
       case Command.Alarm(var request) ->
@@ -304,7 +321,29 @@ public final class ReplicatedState implements StateMachine {
       case Command.PublishMember(var request) -> publish(request, group);
       case Command.ChangeAuth(_, var request) -> changeAuth(request, group);
       case Command.Import changes -> imports.carryOut(changes, group);
+      case Command.Standby change -> standby.carryOut(change, position(group), group);
     };
+  }
+
+  /// A standby grants only its primary's leases.
+  private long ttlSecondsMin() {
+    return standby
+        .primary()
+        .map(at -> LeaseCommands.ttlSecondsMin(at.getTimingEpoch(), at.getElectionNanos()))
+        .orElseGet(() -> LeaseCommands.ttlSecondsMin(working.timing().current()));
+  }
+
+  /// The entry that is being applied.
+  private LogPosition position(Group group) {
+    Timing timing = working.timing().current();
+    // Before the first replicated timing, each member has that of its own flags.
+    return LogPosition.newBuilder()
+        .setIncarnation(working.features().incarnation())
+        .setIndex(group.index())
+        .addAllAlarms(alarms.raised())
+        .setTimingEpoch(timing.epoch())
+        .setElectionNanos(timing.epoch() == 0 ? 0 : timing.electionNanos())
+        .build();
   }
 
   private Result changeTenants(TenantChange request, Group group) {
@@ -372,5 +411,6 @@ public final class ReplicatedState implements StateMachine {
       AlarmStore alarms,
       AuthStore auth,
       ImportState imports,
+      StandbyState standby,
       String clusterVersion) {}
 }

@@ -8,6 +8,7 @@ import io.coxswain.api.etcd.InternalRaftRequest;
 import io.coxswain.api.etcd.RequestHeader;
 import io.coxswain.api.migration.ImportRequest;
 import io.coxswain.api.migration.ImportedChange;
+import io.coxswain.api.standby.StandbyChange;
 import io.coxswain.raft.Bytes;
 import io.coxswain.server.contract.Caller;
 import io.coxswain.server.contract.RequestKind;
@@ -35,7 +36,10 @@ record Request(long proposer, long requestId, Caller caller, Command command) {
   /// @param index where the entry stands, for the message of the fault
   /// @throws StoreFault if this version does not know what they say
   static Request decode(Bytes bytes, long index) {
-    InternalRaftRequest message = parse(bytes, index);
+    return of(parse(bytes, index), index);
+  }
+
+  static Request of(InternalRaftRequest message, long index) {
     return new Request(
         proposerOf(message), requestIdOf(message), callerOf(message), commandOf(message, index));
   }
@@ -126,6 +130,13 @@ record Request(long proposer, long requestId, Caller caller, Command command) {
       return new Command.RaiseFeatureLevel(message.getCoxswainFeatureLevel());
     } else if (message.hasCoxswainTenant()) {
       return new Command.ChangeTenants(message.getCoxswainTenant());
+    } else if (message.hasCoxswainStandby()) {
+      StandbyChange change = message.getCoxswainStandby();
+      return new Command.Standby(
+          change,
+          change.getReplay().getEntriesList().stream()
+              .map(entry -> PrimaryEntry.decode(entry, index))
+              .toList());
     } else if (message.hasCoxswainImport()) {
       ImportRequest request = message.getCoxswainImport();
       return new Command.Import(

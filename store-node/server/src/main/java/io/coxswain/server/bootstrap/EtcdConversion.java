@@ -116,7 +116,7 @@ public final class EtcdConversion {
         database::asSnapshot,
         0,
         RestoreConfig.Users.KEEP,
-        false);
+        RestoreConfig.Follows.NONE);
   }
 
   /// The term of the last entry in the database, which can be ahead of the WAL after a crash.

@@ -1,6 +1,7 @@
 package io.coxswain.server.bootstrap;
 
 import io.coxswain.api.backup.ReplayStart;
+import io.coxswain.api.standby.StandbyState;
 import io.coxswain.raft.ConfChange;
 import io.coxswain.raft.ConfState;
 import io.coxswain.raft.Entry;
@@ -11,12 +12,14 @@ import io.coxswain.server.apply.ImportGate;
 import io.coxswain.server.apply.MetadataRecords;
 import io.coxswain.server.apply.ReplayStarts;
 import io.coxswain.server.apply.ReplicatedState;
+import io.coxswain.server.apply.StandbyGate;
 import io.coxswain.server.auth.StoredAuth;
 import io.coxswain.server.backup.SnapshotFile;
 import io.coxswain.server.backup.SnapshotImport;
 import io.coxswain.server.config.InitialCluster;
 import io.coxswain.server.config.NodeConfig;
 import io.coxswain.server.config.RestoreConfig;
+import io.coxswain.server.config.RestoreConfig.Follows;
 import io.coxswain.server.disk.DataLayout;
 import io.coxswain.server.fault.FaultCode;
 import io.coxswain.server.fault.StoreFault;
@@ -66,7 +69,7 @@ public final class Restore {
       Source source,
       long bumpRevision,
       RestoreConfig.Users users,
-      boolean importing) {
+      Follows follows) {
     public static Request of(Disk.File file, RestoreConfig config) {
       NodeConfig.Bootstrap bootstrap = config.member().bootstrap();
       return new Request(
@@ -76,7 +79,7 @@ public final class Restore {
           () -> SnapshotFile.open(file, config.skipHashCheck()),
           config.bumpRevision(),
           config.users(),
-          config.importing());
+          config.follows());
     }
   }
 
@@ -97,25 +100,30 @@ public final class Restore {
     NewCluster cluster =
         NewCluster.of(
             request.cluster(),
-            "%s/%s/%d/%s/%b"
+            "%s/%s/%d/%s/%s"
                 .formatted(
                     request.token(),
                     file.sha256(),
                     request.bumpRevision(),
                     request.users(),
-                    request.importing()));
+                    request.follows() == Follows.PRIMARY
+                        ? "standby"
+                        : request.follows() == Follows.ETCD));
     LogIdentity identity = new LogIdentity(cluster.idOf(request.name()), cluster.clusterId());
     SnapshotImport.Summary content;
     List<String> locked;
     try (StateStore store = stores.open(new StateDirectory(disk).current(0))) {
       content = SnapshotImport.run(file, store, memory, request.bumpRevision());
       // An import must accept every write that its source has accepted, so it runs without limits.
-      TenantAccounts.restore(store, request.importing() ? List.of() : content.tenants());
+      TenantAccounts.restore(
+          store, request.follows() == Follows.ETCD ? List.of() : content.tenants());
       try (StateStore.View view = store.view();
           StateStore.Batch batch = store.newBatch()) {
         locked = resetUsers(new StoredAuth(view), batch, request.users());
-        if (request.importing()) {
-          ImportGate.close(batch, content.appliedIndex());
+        switch (request.follows()) {
+          case NONE -> {}
+          case ETCD -> ImportGate.close(batch, content.appliedIndex());
+          case PRIMARY -> StandbyGate.follow(batch, requirePrimary(content));
         }
         store.write(batch);
       }
@@ -124,6 +132,25 @@ public final class Restore {
     DirectoryIds.registerFounders(disk, cluster);
     finish(disk, initialLevel(content.start()));
     return new Restored(identity, content, locked);
+  }
+
+  private static ReplayStart requirePrimary(SnapshotImport.Summary content) {
+    ReplayStart start = content.start();
+    if (start.getIndex() != content.appliedIndex() || start.getIncarnation() == 0) {
+      throw new StoreFault(
+          FaultCode.RESTORE_REFUSED,
+          "The snapshot cannot be restored as a standby",
+          "it is from etcd, or from a cluster below feature level 2",
+          "Raise the primary's feature level (docs/upgrade.md), and save a new snapshot.");
+    }
+    if (start.getImporting() || start.getStandby().getRole() != StandbyState.Role.PRIMARY) {
+      throw new StoreFault(
+          FaultCode.RESTORE_REFUSED,
+          "The snapshot cannot be restored as a standby",
+          "it is from a cluster that is importing, a standby or fenced",
+          "Save a snapshot of the cluster that accepts writes.");
+    }
+    return start;
   }
 
   /// A restore keeps the level of the cluster that the snapshot is from, so that it does not rule out a rollback. With a snapshot of

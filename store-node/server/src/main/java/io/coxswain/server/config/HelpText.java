@@ -20,7 +20,7 @@ public final class HelpText {
               coxswain-store restore --from FILE [--bump-revision N --mark-compacted] [--skip-hash-check] [flags]
                 Create the data directory of a new cluster's member from an etcd or Coxswain snapshot.
                 It uses --data-dir, --wal-dir, --name, --initial-cluster and --initial-cluster-token.
-                For --importing, --users and --stage, see docs/backup.md.
+                For --importing, --users and --stage, see docs/backup.md; for --standby, docs/standby.md.
 
               coxswain-store diagnose --endpoints URL
                 Show the timeouts and the problems of a running cluster. See docs/diagnosis.md.
@@ -34,6 +34,9 @@ public final class HelpText {
 
               coxswain-store feature-level --endpoints URLS [--raise]
                 Show the cluster's feature level, or raise it after an upgrade. See docs/upgrade.md.
+
+              coxswain-store standby run | status | promote | lost-writes
+                Replicate a primary into a standby cluster, and switch between them. See docs/standby.md.
 
               coxswain-store import
                 Replicate a running etcd cluster and switch over from it. See import --help.

@@ -18,14 +18,14 @@ import java.util.regex.Pattern;
 /// @param bumpRevision added to its revision, which is then marked compacted; 0: neither
 /// @param skipHashCheck whether a file without a right checksum is taken
 /// @param users what becomes of them
-/// @param importing whether the cluster is to follow the etcd that the file is from, and to take no writes until it is opened
+/// @param follows whether the new cluster follows the one that the file is from, and rejects writes until a switchover
 /// @param stage restores beside the member that is there, under this name; empty: into the data directory itself
 public record RestoreConfig(
     String file,
     long bumpRevision,
     boolean skipHashCheck,
     Users users,
-    boolean importing,
+    Follows follows,
     String stage,
     NodeConfig member) {
   /// Values of `--users`.
@@ -40,8 +40,18 @@ public record RestoreConfig(
     LOCK_AND_OFF
   }
 
+  /// The kind of cluster that the new one follows.
+  public enum Follows {
+    NONE,
+    /// `--importing`.
+    ETCD,
+    /// `--standby`.
+    PRIMARY
+  }
+
   private static final String USERS = "users";
   private static final String IMPORTING = "importing";
+  private static final String STANDBY = "standby";
   private static final String STAGE = "stage";
   private static final String FROM = "from";
   private static final String BUMP = "bump-revision";
@@ -50,7 +60,8 @@ public record RestoreConfig(
   private static final Pattern OWN =
       Pattern.compile(
           "--?(%s)(?:=(.*))?"
-              .formatted(String.join("|", FROM, BUMP, MARK, SKIP, USERS, IMPORTING, STAGE)));
+              .formatted(
+                  String.join("|", FROM, BUMP, MARK, SKIP, USERS, IMPORTING, STANDBY, STAGE)));
 
   /// @param arguments those after `restore`; the first may be the file
   /// @throws ConfigRefused if they make no sense
@@ -72,7 +83,7 @@ public record RestoreConfig(
       } else {
         own.put(
             flag.group(1),
-            Set.of(MARK, SKIP, IMPORTING).contains(flag.group(1))
+            Set.of(MARK, SKIP, IMPORTING, STANDBY).contains(flag.group(1))
                 ? "true"
                 : Objects.requireNonNullElse(rest.pollFirst(), ""));
       }
@@ -98,9 +109,21 @@ public record RestoreConfig(
         bump(own),
         isTrue(own, SKIP),
         users(own),
-        isTrue(own, IMPORTING),
+        follows(own),
         stageName(own.getOrDefault(STAGE, "")),
         member);
+  }
+
+  private static Follows follows(Map<String, String> own) {
+    if (!isTrue(own, STANDBY)) {
+      return isTrue(own, IMPORTING) ? Follows.ETCD : Follows.NONE;
+    }
+    if (isTrue(own, IMPORTING) || bump(own) > 0 || users(own) != Users.KEEP) {
+      throw new ConfigRefused(
+          "--standby keeps the primary's revisions and users; remove --importing and --users, and"
+              + " set --bump-revision to 0.");
+    }
+    return Follows.PRIMARY;
   }
 
   private static Users users(Map<String, String> own) {

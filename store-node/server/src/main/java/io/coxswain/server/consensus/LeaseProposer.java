@@ -6,11 +6,13 @@ import io.coxswain.api.etcd.LeaseCheckpoint;
 import io.coxswain.api.etcd.LeaseCheckpointRequest;
 import io.coxswain.api.etcd.LeaseRevokeRequest;
 import io.coxswain.raft.Payload;
+import io.coxswain.server.contract.ClusterRole;
 import io.coxswain.server.contract.RequestKind;
 import io.coxswain.server.lane.Mailbox;
 import io.coxswain.server.lease.LeaseAuthority;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /// Confirms leadership for the lessor and proposes its revocations and checkpoints.
@@ -20,17 +22,20 @@ public final class LeaseProposer implements LeaseAuthority {
 
   private final RequestProposer requests;
   private final Mailbox<ConsensusEvent> consensus;
+  private final Supplier<ClusterRole> role;
 
-  public LeaseProposer(RequestProposer requests, Mailbox<ConsensusEvent> consensus) {
+  public LeaseProposer(
+      RequestProposer requests, Mailbox<ConsensusEvent> consensus, Supplier<ClusterRole> role) {
+    this.role = role;
     this.requests = requests;
     this.consensus = consensus;
   }
 
   /// A read round. Should leadership be lost before it ends, the lessor has heard so by then: the consensus
-  /// lane tells it before it asks the next leader for the round.
+  /// lane tells it before it asks the next leader for the round. It may not have heard yet that the cluster was demoted.
   @Override
   public CompletableFuture<Void> confirmLead() {
-    return requests.linearizable();
+    return requests.linearizable().thenRun(() -> role.get().requirePrimary());
   }
 
   @Override

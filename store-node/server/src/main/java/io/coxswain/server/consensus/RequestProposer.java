@@ -76,10 +76,11 @@ public final class RequestProposer implements Proposals, Reads {
       return CompletableFuture.failedFuture(refused);
     }
     // A member's word of itself is none of its clients' requests: it can't serve before it is
-    // through. An import wraps requests of the largest size; gRPC bounds it.
+    // through. An import and a replay wrap requests of the largest size; gRPC bounds them.
     if (bytes.size() > requestBytesMax
         && kind != RequestKind.CLUSTER_MEMBER_ATTR_SET
-        && kind != RequestKind.IMPORT) {
+        && kind != RequestKind.IMPORT
+        && kind != RequestKind.STANDBY) {
       return failed(WireError.REQUEST_TOO_LARGE);
     }
     return hand(id, new Payload.Command(bytes));

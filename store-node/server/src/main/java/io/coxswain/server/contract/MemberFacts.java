@@ -27,8 +27,7 @@ public interface MemberFacts {
   /// Whether this member's flags make it a tie-breaker.
   boolean isTieBreaker();
 
-  /// Whether the cluster copies its data from another one.
-  boolean isImporting();
+  ClusterRole role();
 
   FeatureLevel featureLevel();
 

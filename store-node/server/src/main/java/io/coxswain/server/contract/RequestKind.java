@@ -35,7 +35,9 @@ public enum RequestKind {
   /// Ours: raises the feature level.
   FEATURE_LEVEL(20002),
   /// Ours: changes the tenants.
-  TENANT(20003);
+  TENANT(20003),
+  /// Ours: replays entries of a primary, or changes the role of this cluster.
+  STANDBY(20004);
 
   private final int fieldNumber;
 
@@ -46,7 +48,7 @@ public enum RequestKind {
   /// The lowest feature level whose members can apply it.
   public FeatureLevel level() {
     return switch (this) {
-      case FEATURE_LEVEL, TENANT -> FeatureLevel.TWO;
+      case FEATURE_LEVEL, TENANT, STANDBY -> FeatureLevel.TWO;
       default -> FeatureLevel.ONE;
     };
   }

@@ -21,7 +21,7 @@ import java.util.StringTokenizer;
 /// A small Java that replaces itself by the member's. Its class path is the member's jar, in the `lib` of an installation.
 public final class Launcher {
   private static final List<String> TOOLS =
-      List.of("backup", "import", "diagnose", "export", "rebuild", "feature-level");
+      List.of("backup", "import", "diagnose", "export", "rebuild", "feature-level", "standby");
 
   private Launcher() {}
 

@@ -4,10 +4,11 @@ import io.coxswain.raft.MemberId;
 import io.coxswain.raft.RoleKind;
 import io.coxswain.server.apply.AppliedMetadata;
 import io.coxswain.server.consensus.ConsensusView;
+import io.coxswain.server.contract.ClusterRole;
 import io.coxswain.server.lane.Mailbox;
 import io.coxswain.server.lease.Lessor;
 import io.coxswain.server.world.Clock;
-import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /// Tells the lessor and the cluster monitor when this member begins and ceases to act as the leader. It begins
 /// only when everything of earlier terms is applied here: when an entry of its own term is.
@@ -16,21 +17,21 @@ import java.util.function.BooleanSupplier;
 public final class LeadershipNotifier {
   private final Mailbox<Lessor.Event> lessor;
   private final Mailbox<ClusterMonitor.Event> monitor;
-  private final BooleanSupplier importing;
+  private final Supplier<ClusterRole> role;
   private final Clock clock;
   private final TermLengths terms = new TermLengths();
   private long leadingTerm;
   private long actingTerm;
   private long leasingTerm;
 
-  /// @param importing while it holds, leases are those of an etcd, and their time does not run here
+  /// @param role the time of leases runs only in a primary
   public LeadershipNotifier(
       Mailbox<Lessor.Event> lessor,
       Mailbox<ClusterMonitor.Event> monitor,
-      BooleanSupplier importing,
+      Supplier<ClusterRole> role,
       Clock clock) {
     this.clock = clock;
-    this.importing = importing;
+    this.role = role;
     this.lessor = lessor;
     this.monitor = monitor;
   }
@@ -54,7 +55,11 @@ public final class LeadershipNotifier {
       actingTerm = leadingTerm;
       monitor.offerUrgent(new ClusterMonitor.Event.Led(actingTerm));
     }
-    if (actingTerm > leasingTerm && !importing.getAsBoolean()) {
+    boolean primary = role.get().isPrimary();
+    if (!primary && leasingTerm != 0) {
+      leasingTerm = 0;
+      lessor.offerUrgent(new Lessor.Event.Deposed());
+    } else if (primary && actingTerm > leasingTerm) {
       leasingTerm = actingTerm;
       lessor.offerUrgent(
           new Lessor.Event.Led(

@@ -42,6 +42,9 @@ public interface KvWrites {
   /// @throws KvReads.RevisionInFuture if it is above the current one
   void compact(long revision);
 
+  /// Adds to the revision, and compacts at the new one. Like [#compact], it runs between transactions.
+  void skipRevisions(long count);
+
   /// Removes records that compaction has given up, at most so many looked at: part of the next batch, in
   /// idle moments or between groups. What it removes nobody can read any more, so members may be at
   /// different steps.

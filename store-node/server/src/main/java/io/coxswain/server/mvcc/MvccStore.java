@@ -345,6 +345,11 @@ public final class MvccStore implements KvReads, KvWrites {
   }
 
   @Override
+  public void skipRevisions(long count) {
+    working.skipRevisions(count);
+  }
+
+  @Override
   public boolean compactStep(StateStore.Batch batch, int recordsMax) {
     return working.sweep(batch, recordsMax);
   }

@@ -163,6 +163,11 @@ final class Working {
     tenants.compact(revision);
   }
 
+  void skipRevisions(long count) {
+    counters = counters.at(counters.revision() + count);
+    compact(counters.revision());
+  }
+
   private long supersededBytesAt(long revision) {
     if (revision == counters.revision()) {
       return counters.supersededBytes();

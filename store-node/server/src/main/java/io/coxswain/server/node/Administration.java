@@ -12,9 +12,11 @@ import io.coxswain.server.admin.AdminBackend;
 import io.coxswain.server.admin.AdminService;
 import io.coxswain.server.admin.ImportService;
 import io.coxswain.server.admin.LogService;
+import io.coxswain.server.admin.StandbyService;
 import io.coxswain.server.admin.TenantAdmin;
 import io.coxswain.server.admin.Timings;
 import io.coxswain.server.config.Version;
+import io.coxswain.server.contract.ClusterRole;
 import io.coxswain.server.memory.Ledger;
 import io.coxswain.server.state.AppliedState;
 import io.coxswain.server.timing.Meters;
@@ -60,7 +62,12 @@ final class Administration {
     return List.of(
         admin(name, bootId),
         new LogService(this::readLog).bindService(),
-        new ImportService(core.clusterId(), core.requests(), core.state()::isImporting)
+        new ImportService(
+                core.clusterId(),
+                core.requests(),
+                () -> core.state().role() == ClusterRole.IMPORTING)
+            .bindService(),
+        new StandbyService(core.requests(), core.requests(), core.state()::standbyStatus)
             .bindService());
   }
 
@@ -108,7 +115,7 @@ final class Administration {
         core.requests(),
         core.requests(),
         () -> state.standing().features().level(),
-        state::isImporting,
+        state::role,
         () -> state.tenantSpace().tenants(),
         new TenantReport(state)::statuses);
   }

@@ -97,7 +97,7 @@ final class LaneFactory {
     return new Lessor(
         lanes.lessor(),
         found.leases(),
-        new LeaseProposer(requests, lanes.consensus()),
+        new LeaseProposer(requests, lanes.consensus(), state::role),
         world.clock(),
         outside.peers().deadlines()::revocationRetry,
         config.features().leaseCheckpoints(),
@@ -277,7 +277,7 @@ final class LaneFactory {
     return new AutoCompactor(
         lanes.compactor(),
         new AutoCompactor.Context(
-            () -> views.leads() && !state.isImporting(), state::currentRevision, requests),
+            () -> views.leads() && state.role().isPrimary(), state::currentRevision, requests),
         found.limits().current().compaction(),
         world.clock());
   }

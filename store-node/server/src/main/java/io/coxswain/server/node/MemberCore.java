@@ -113,8 +113,7 @@ public final class MemberCore {
     Hashes hashes = StateFlusher.hashes(lanes.flusher());
     LeaderFeed leaders = new LeaderFeed();
     LeadershipNotifier notifier =
-        new LeadershipNotifier(
-            lanes.lessor(), lanes.monitor(), found.state()::isImporting, world.clock());
+        new LeadershipNotifier(lanes.lessor(), lanes.monitor(), found.state()::role, world.clock());
     Pacer pacer = parts.pacer();
     WriteScheduler scheduler = parts.writeScheduler();
     Lessor lessor = parts.lessor(pacer);

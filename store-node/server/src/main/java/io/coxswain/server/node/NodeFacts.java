@@ -3,6 +3,7 @@ package io.coxswain.server.node;
 import io.coxswain.api.admin.Tenant;
 import io.coxswain.api.etcd.AlarmMember;
 import io.coxswain.server.consensus.ConsensusLoop;
+import io.coxswain.server.contract.ClusterRole;
 import io.coxswain.server.contract.MemberFacts;
 import io.coxswain.server.monitor.DiskSpaceMonitor;
 import io.coxswain.server.mvcc.TenantSpace;
@@ -44,8 +45,8 @@ record NodeFacts(
   }
 
   @Override
-  public boolean isImporting() {
-    return state.isImporting();
+  public ClusterRole role() {
+    return state.role();
   }
 
   @Override

@@ -4,15 +4,18 @@ import com.google.protobuf.ByteString;
 import io.coxswain.api.admin.Tenant;
 import io.coxswain.api.etcd.AlarmMember;
 import io.coxswain.api.mvcc.KeyValue;
+import io.coxswain.api.standby.StandbyStatus;
 import io.coxswain.raft.Entry;
 import io.coxswain.raft.Timing;
 import io.coxswain.server.apply.AppliedMetadata;
 import io.coxswain.server.apply.MetadataRecords;
 import io.coxswain.server.apply.Outcome;
 import io.coxswain.server.apply.ReplicatedState;
+import io.coxswain.server.apply.StandbyGate;
 import io.coxswain.server.apply.StateMachine;
 import io.coxswain.server.apply.WorkObserver;
 import io.coxswain.server.auth.AuthReads;
+import io.coxswain.server.contract.ClusterRole;
 import io.coxswain.server.fault.FaultCode;
 import io.coxswain.server.fault.StoreFault;
 import io.coxswain.server.memory.MemoryPlan;
@@ -193,9 +196,21 @@ public final class AppliedState implements StateMachine, KvReads, PastChanges, A
     return ask(now -> now.kv.scanStore(reader));
   }
 
-  /// See [ReplicatedState#isImporting()].
-  public boolean isImporting() {
-    return open.state.isImporting();
+  public ClusterRole role() {
+    return open.state.role();
+  }
+
+  /// The role and the revision at one moment; any thread.
+  public StandbyStatus standbyStatus() throws IOException {
+    return ask(now -> {
+      try (StateStore.View view = now.store.view()) {
+        return StandbyStatus.newBuilder()
+            .setState(StandbyGate.load(view))
+            .setRevision(new HistoryExport(view).revision())
+            .setIncarnation(MetadataRecords.load(view, configured).features().incarnation())
+            .build();
+      }
+    });
   }
 
   /// An applied index, and the revision and feature level after it.

@@ -33,6 +33,7 @@ import io.coxswain.server.apply.ReplayStarts;
 import io.coxswain.server.auth.AuthStore;
 import io.coxswain.server.config.CompactionMode;
 import io.coxswain.server.config.SpaceSettings;
+import io.coxswain.server.contract.ClusterRole;
 import io.coxswain.server.contract.LeaderFeed;
 import io.coxswain.server.contract.Membership;
 import io.coxswain.server.contract.MembershipMoved;
@@ -260,7 +261,7 @@ class AdminServiceTest {
             new FakeMember(),
             new FakeMember(),
             () -> FeatureLevel.LOWEST,
-            () -> false,
+            () -> ClusterRole.PRIMARY,
             () -> Tenants.NONE,
             List::of),
         () -> FeatureLevel.LOWEST,

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coxswain.api.admin.PutTenantRequest;
 import io.coxswain.server.api.FakeMember;
+import io.coxswain.server.contract.ClusterRole;
 import io.coxswain.server.version.FeatureLevel;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,7 +19,13 @@ class TenantAdminTest {
       FeatureLevel level, boolean importing, String words) {
     FakeMember member = new FakeMember();
     TenantAdmin admin =
-        new TenantAdmin(member, member, () -> level, () -> importing, member::tenants, List::of);
+        new TenantAdmin(
+            member,
+            member,
+            () -> level,
+            () -> importing ? ClusterRole.IMPORTING : ClusterRole.PRIMARY,
+            member::tenants,
+            List::of);
 
     assertThatThrownBy(
             admin.put(PutTenantRequest.newBuilder().setTenant(tenant("t", "a/")).build())::join)

@@ -27,6 +27,7 @@ import io.coxswain.server.auth.Authentication;
 import io.coxswain.server.auth.PasswordHasher;
 import io.coxswain.server.auth.SimpleTokenProvider;
 import io.coxswain.server.contract.Caller;
+import io.coxswain.server.contract.ClusterRole;
 import io.coxswain.server.contract.Hashes;
 import io.coxswain.server.contract.Leadership;
 import io.coxswain.server.contract.MemberFacts;
@@ -99,7 +100,7 @@ public final class FakeMember
   public volatile long leaderId = MEMBER_ID;
   public volatile boolean learner;
   public volatile boolean tieBreaker;
-  public volatile boolean importing;
+  public volatile ClusterRole role = ClusterRole.PRIMARY;
   volatile FeatureLevel level = FeatureLevel.HIGHEST;
 
   /// The compacted revision that hashes report and depend on.
@@ -400,8 +401,8 @@ public final class FakeMember
   }
 
   @Override
-  public boolean isImporting() {
-    return importing;
+  public ClusterRole role() {
+    return role;
   }
 
   @Override

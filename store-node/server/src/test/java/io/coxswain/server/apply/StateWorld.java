@@ -2,6 +2,7 @@ package io.coxswain.server.apply;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
+import io.coxswain.api.backup.ReplayStart;
 import io.coxswain.api.error.WireError;
 import io.coxswain.api.etcd.Compare;
 import io.coxswain.api.etcd.DeleteRangeRequest;
@@ -90,6 +91,19 @@ public final class StateWorld implements AutoCloseable {
       store.write(batch);
     }
     restart();
+  }
+
+  /// Makes it a standby, as a restore with `--standby` does.
+  void follow(ReplayStart start) throws IOException {
+    try (StateStore.Batch batch = store.newBatch()) {
+      StandbyGate.follow(batch, start);
+      store.write(batch);
+    }
+    restart();
+  }
+
+  StateStore store() {
+    return store;
   }
 
   /// Loses what was not flushed, and starts again.

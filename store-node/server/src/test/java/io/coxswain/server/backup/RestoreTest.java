@@ -8,9 +8,12 @@ import com.google.protobuf.ByteString;
 import io.coxswain.api.admin.Tenant;
 import io.coxswain.api.auth.User;
 import io.coxswain.api.backup.ReplayStart;
+import io.coxswain.api.standby.LogPosition;
+import io.coxswain.api.standby.StandbyState;
 import io.coxswain.server.apply.AppliedMetadata;
 import io.coxswain.server.apply.ReplayStarts;
 import io.coxswain.server.apply.ReplicatedState;
+import io.coxswain.server.apply.StandbyGate;
 import io.coxswain.server.auth.AuthReads;
 import io.coxswain.server.auth.StoredAuth;
 import io.coxswain.server.bootstrap.Bootstrap;
@@ -176,6 +179,31 @@ class RestoreTest {
     assertThat(ReplicatedState.standingOf(state, ExportedStore.TIMING).features().incarnation())
         .as("its first leader draws another incarnation ID")
         .isZero();
+  }
+
+  @Test
+  void aStandbyStartsAtItsSnapshotsPositionInThePrimarysLog() throws IOException {
+    AppliedMetadata empty = ReplicatedState.standingOf(source.store, ExportedStore.TIMING);
+    assertThatThrownBy(() -> restore(source.snapshot(), "--standby"))
+        .hasMessageContaining("below feature level 2");
+    ReplayStart.Builder start =
+        ReplayStart.newBuilder().setIndex(40).setFeatureLevel(2).setIncarnation(7);
+    start.getStandbyBuilder().setRole(StandbyState.Role.FENCED);
+    source.apply(batch -> ReplayStarts.put(batch, empty, start.build()));
+    assertThatThrownBy(() -> restore(source.snapshot(), "--standby"))
+        .hasMessageContaining("a standby or fenced");
+    start.getStandbyBuilder().clearRole();
+    source.apply(batch -> ReplayStarts.put(batch, empty, start.build()));
+
+    restore(source.snapshot(), "--standby");
+
+    StateStore state = ModelStateStore.on(disk, random).open(new StateDirectory(disk).current(2));
+    try (StateStore.View view = state.view()) {
+      LogPosition primary = StandbyGate.load(view).getPrimary();
+      assertThat(List.of(primary.getIncarnation(), primary.getIndex())).containsExactly(7L, 40L);
+    }
+    assertThatThrownBy(() -> config("--standby", "--bump-revision=5", "--mark-compacted"))
+        .hasMessageContaining("--standby keeps the primary's revisions");
   }
 
   @Test

@@ -89,7 +89,8 @@ class LauncherIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"backup", "import", "diagnose", "export", "rebuild", "feature-level"})
+  @ValueSource(
+      strings = {"backup", "import", "diagnose", "export", "rebuild", "feature-level", "standby"})
   void bothGiveAToolItsOwnClassPath(String tool) throws Exception {
     installTools("1");
 

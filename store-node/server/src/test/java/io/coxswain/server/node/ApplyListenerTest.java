@@ -8,6 +8,7 @@ import io.coxswain.raft.Ready;
 import io.coxswain.raft.Timing;
 import io.coxswain.raft.TimingHistory;
 import io.coxswain.server.apply.AppliedMetadata;
+import io.coxswain.server.contract.ClusterRole;
 import io.coxswain.server.forward.PeerCalls;
 import io.coxswain.server.lane.RecordedMailbox;
 import io.coxswain.server.membership.MemberList;
@@ -36,7 +37,10 @@ class ApplyListenerTest {
           EVERY_ENTRIES,
           flusher,
           new LeadershipNotifier(
-              new RecordedMailbox<>(), new RecordedMailbox<>(), () -> false, new FakeClock()),
+              new RecordedMailbox<>(),
+              new RecordedMailbox<>(),
+              () -> ClusterRole.PRIMARY,
+              new FakeClock()),
           new NoPeers(),
           () -> {});
 

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.coxswain.api.backup.LogGrpc;
 import io.coxswain.api.migration.ImportGrpc;
+import io.coxswain.api.standby.StandbyGrpc;
 import java.util.Base64;
 import java.util.Map;
 import java.util.TreeMap;
@@ -102,6 +103,7 @@ final class RouteBudgets {
     rootOnly("coxswain.admin.v1.Usage/", "SampleTraffic MeasureKeys");
     rootOnly(LogGrpc.SERVICE_NAME + "/", "Read");
     rootOnly(ImportGrpc.SERVICE_NAME + "/", "Apply");
+    rootOnly(StandbyGrpc.SERVICE_NAME + "/", "Describe Change");
   }
 
   private void addPages() {

@@ -26,6 +26,7 @@ import io.coxswain.api.etcd.WatchResponse;
 import io.coxswain.api.header.ReadProbe;
 import io.coxswain.server.api.ApiUnderTest;
 import io.coxswain.server.api.Caught;
+import io.coxswain.server.contract.ClusterRole;
 import io.grpc.Status;
 import io.grpc.health.v1.HealthCheckRequest;
 import io.grpc.health.v1.HealthCheckResponse;
@@ -94,7 +95,7 @@ class CallGateTest {
 
   @Test
   void anImportingClusterServesOnlySerializableReadsAndTheProbe() {
-    server.member.importing = true;
+    server.member.role = ClusterRole.IMPORTING;
     assertThat(range(true).only().getCount()).isZero();
     Caught<RangeRequest, RangeResponse> probe = Caught.all();
     KVGrpc.newStub(server.channel).range(ReadProbe.REQUEST, probe);
@@ -116,10 +117,10 @@ class CallGateTest {
 
   @Test
   void aMemberThatHasYetToApplyTheSwitchoverServesALinearizableRead() {
-    server.member.importing = true;
+    server.member.role = ClusterRole.IMPORTING;
     server.member.readable = new CompletableFuture<>();
     Caught<RangeRequest, RangeResponse> read = range(false);
-    server.member.importing = false;
+    server.member.role = ClusterRole.PRIMARY;
     server.member.readable.complete(null);
     server.runLoop();
     assertThat(read.only().getCount()).isZero();

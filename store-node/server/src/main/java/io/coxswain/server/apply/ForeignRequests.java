@@ -1,0 +1,90 @@
+package io.coxswain.server.apply;
+
+import io.coxswain.api.etcd.AlarmMember;
+import io.coxswain.api.etcd.AlarmRequest;
+import io.coxswain.api.etcd.AlarmType;
+import io.coxswain.api.etcd.TxnRequest;
+import io.coxswain.server.contract.RequestFailed;
+import io.coxswain.server.validation.RequestChecks;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/// Rules for requests from the log of another cluster: an etcd that is imported, or the primary of a standby.
+final class ForeignRequests {
+  private ForeignRequests() {}
+
+  /// @param entry names the entry in the message
+  /// @throws IllegalArgumentException if no client could have sent the request
+  static void validate(Command command, String entry) {
+    try {
+      switch (command) {
+        case Command.Put(var request) -> RequestChecks.put(request);
+        case Command.DeleteRange(var request) -> RequestChecks.deleteRange(request);
+        case Command.Txn(var request) -> RequestChecks.importedTxn(request);
+        default -> {} // a client's request of another kind is checked when it is applied
+      }
+    } catch (RequestFailed invalid) {
+      throw new IllegalArgumentException(
+          "%s is not a valid request: %s".formatted(entry, invalid.getMessage()), invalid);
+    }
+  }
+
+  /// Such a request must be alone in its entry, because it may be written in pieces.
+  static boolean mayDeleteMany(Command command) {
+    return switch (command) {
+      case Command.RevokeLease _ -> true;
+      case Command.DeleteRange(var request) -> !request.getRangeEnd().isEmpty();
+      case Command.Txn(var request) -> mayDeleteMany(request);
+      default -> false;
+    };
+  }
+
+  private static boolean mayDeleteMany(TxnRequest txn) {
+    return Stream.concat(txn.getSuccessList().stream(), txn.getFailureList().stream())
+        .anyMatch(one ->
+            one.hasRequestTxn()
+                ? mayDeleteMany(one.getRequestTxn())
+                : !one.getRequestDeleteRange().getRangeEnd().isEmpty());
+  }
+
+  /// The other cluster's alarms after one of its requests.
+  static Set<AlarmMember> alarmsAfter(List<AlarmMember> before, AlarmRequest request) {
+    AlarmMember named =
+        AlarmMember.newBuilder()
+            .setMemberID(request.getMemberID())
+            .setAlarmValue(request.getAlarmValue())
+            .build();
+    Set<AlarmMember> alarms = new LinkedHashSet<>(before);
+    switch (request.getAction()) {
+      case ACTIVATE -> alarms.add(named);
+      case DEACTIVATE -> alarms.remove(named);
+      case GET, UNRECOGNIZED -> {}
+    }
+    return alarms;
+  }
+
+  /// Rejects the requests that the other cluster's alarms have rejected there.
+  static Executor underAlarms(Supplier<List<AlarmMember>> alarms, Executor next) {
+    Predicate<AlarmType> raised =
+        type -> alarms.get().stream().anyMatch(alarm -> alarm.getAlarm() == type);
+    return new CorruptGate(raised, new NoSpaceGate(raised, next));
+  }
+
+  /// Whether only the other cluster may make such a change, while this one follows it.
+  static boolean changesData(Command command) {
+    return switch (command.kind()) {
+      case IMPORT,
+          ALARM,
+          AUTHENTICATE,
+          CLUSTER_VERSION_SET,
+          CLUSTER_MEMBER_ATTR_SET,
+          FEATURE_LEVEL ->
+          false;
+      default -> true;
+    };
+  }
+}

@@ -1,0 +1,32 @@
+package io.coxswain.server.apply;
+
+import com.google.protobuf.ByteString;
+import io.coxswain.api.etcd.InternalRaftRequest;
+import io.coxswain.api.raftpb.TimingChange;
+import io.coxswain.raft.Bytes;
+
+/// An entry of the primary's log, as a standby replays it.
+sealed interface PrimaryEntry {
+  /// Only advances the position.
+  record Empty() implements PrimaryEntry {}
+
+  record Retiming(TimingChange change) implements PrimaryEntry {}
+
+  record Change(Request request) implements PrimaryEntry {}
+
+  /// @param index for the message of the fault
+  /// @throws io.coxswain.server.fault.StoreFault if this version cannot apply the entry
+  static PrimaryEntry decode(ByteString entry, long index) {
+    return entry.isEmpty() ? new Empty() : of(parse(entry, index), index);
+  }
+
+  static InternalRaftRequest parse(ByteString entry, long index) {
+    return Request.parse(Bytes.wrap(entry.toByteArray()), index);
+  }
+
+  static PrimaryEntry of(InternalRaftRequest message, long index) {
+    return message.hasCoxswainTiming()
+        ? new Retiming(message.getCoxswainTiming())
+        : new Change(Request.of(message, index));
+  }
+}

@@ -1,0 +1,241 @@
+package io.coxswain.server.apply;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import io.coxswain.api.backup.ReplayStart;
+import io.coxswain.api.error.WireError;
+import io.coxswain.api.etcd.EmptyResponse;
+import io.coxswain.api.raftpb.TimingChange;
+import io.coxswain.api.standby.LogPosition;
+import io.coxswain.api.standby.Promotion;
+import io.coxswain.api.standby.StandbyChange;
+import io.coxswain.api.standby.StandbyState;
+import io.coxswain.api.standby.StandbyState.Role;
+import io.coxswain.api.standby.StandbyStatus;
+import io.coxswain.server.auth.AccessRules;
+import io.coxswain.server.txn.AnswerSpace;
+import io.coxswain.server.world.StateStore;
+import io.coxswain.server.world.StateStore.Family;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+
+/// Keeps the cluster's role, and lets the data of a standby change only by its primary's entries (decision 064). The state is in the `META`
+/// family under `standby`. `standby.proto` gives the condition of each change.
+public final class StandbyGate implements Executor {
+  private static final byte[] KEY = "standby".getBytes(US_ASCII);
+
+  private final KeyCommands keys;
+  private final Executor commands;
+  private final Executor ownRequests;
+  private final Executor primarysRequests;
+  private StandbyState state;
+
+  /// @param commands applies a command that is authorized
+  StandbyGate(StandbyState state, KeyCommands keys, AccessRules rules, Executor commands) {
+    this.state = state;
+    this.keys = keys;
+    this.commands = commands;
+    this.ownRequests = new AuthGate(rules, commands);
+    this.primarysRequests =
+        ForeignRequests.underAlarms(
+            () -> this.state.getPrimary().getAlarmsList(), new AuthGate(rules, this::asOnPrimary));
+  }
+
+  public static StandbyState load(StateStore.View view) throws IOException {
+    byte[] stored = view.get(Family.META, KEY);
+    return stored == null ? StandbyState.getDefaultInstance() : StandbyState.parseFrom(stored);
+  }
+
+  static void put(StateStore.Batch batch, StandbyState state) {
+    batch.put(Family.META, KEY, state.toByteArray());
+  }
+
+  /// Makes a state that was just restored the standby of the cluster that the snapshot is from.
+  public static void follow(StateStore.Batch batch, ReplayStart start) {
+    put(
+        batch,
+        standbyAt(
+                LogPosition.newBuilder()
+                    .setIncarnation(start.getIncarnation())
+                    .setIndex(start.getIndex())
+                    .addAllAlarms(start.getAlarmsList())
+                    .setTimingEpoch(start.getTiming().getEpoch())
+                    .setElectionNanos(start.getTiming().getElectionNanos()))
+            .build());
+  }
+
+  private static StandbyState.Builder standbyAt(LogPosition.Builder primary) {
+    return StandbyState.newBuilder().setRole(Role.STANDBY).setPrimary(primary);
+  }
+
+  Role role() {
+    return state.getRole();
+  }
+
+  /// A standby's position in its primary's log.
+  Optional<LogPosition> primary() {
+    return role() == Role.STANDBY ? Optional.of(state.getPrimary()) : Optional.empty();
+  }
+
+  @Override
+  public Result execute(Command command, Group group) {
+    boolean allowed =
+        role() == Role.PRIMARY
+            || command instanceof Command.Standby
+            || !ForeignRequests.changesData(command);
+    return allowed
+        ? ownRequests.execute(command, group)
+        : new Result.Refused(WireError.NOT_CAPABLE);
+  }
+
+  /// @param own the entry with this command, in this cluster's log
+  Result carryOut(Command.Standby command, LogPosition own, Group group) {
+    StandbyChange change = command.request();
+    switch (change.getChangeCase()) {
+      case REPLAY -> replay(change.getReplay(), command.entries(), group);
+      case DEMOTE -> demote(change.getDemote(), own);
+      case PROMOTE -> promote(own, group);
+      case FORCE -> force(change.getForce(), own, group);
+      case ATTACH -> attach(change.getAttach());
+      case FENCE -> fence(change.getFence(), own);
+      case FENCED -> fenced(change.getFenced());
+      case CHANGE_NOT_SET -> {}
+    }
+    put(group.batch(), state);
+    long revision = keys.revision(group);
+    return new Result.Done(
+        StandbyStatus.newBuilder()
+            .setState(state)
+            .setRevision(revision)
+            .setIncarnation(own.getIncarnation())
+            .build(),
+        revision);
+  }
+
+  private void demote(StandbyChange.Demote demote, LogPosition own) {
+    if (role() == Role.PRIMARY && demote.getSuccessor() != own.getIncarnation()) {
+      state =
+          standbyAt(LogPosition.newBuilder().setIncarnation(demote.getSuccessor()))
+              .setDemotedIndex(own.getIndex())
+              .build();
+    }
+  }
+
+  private void promote(LogPosition own, Group group) {
+    if (role() == Role.STANDBY && state.getSuccessor() == own.getIncarnation()) {
+      state = StandbyState.newBuilder().setPromotion(promotion(own, group)).build();
+    }
+  }
+
+  private void force(StandbyChange.Force force, LogPosition own, Group group) {
+    if (role() != Role.PRIMARY) {
+      state =
+          StandbyState.newBuilder()
+              .setPromotion(promotion(own, group).setForced(true).setMustFence(true))
+              .build();
+      keys.skipRevisions(force.getBumpRevision(), group);
+    }
+  }
+
+  private Promotion.Builder promotion(LogPosition own, Group group) {
+    return Promotion.newBuilder()
+        .setPredecessor(
+            role() == Role.FENCED
+                ? LogPosition.newBuilder().setIncarnation(state.getSuccessor()).build()
+                : state.getPrimary())
+        .setRevision(keys.revision(group))
+        .setStart(own);
+  }
+
+  private void attach(StandbyChange.Attach attach) {
+    if (role() == Role.STANDBY
+        && state.getPrimary().getIndex() == 0
+        && attach.getDemotedIndex() == state.getDemotedIndex()
+        && attach.getStart().getIncarnation() == state.getPrimary().getIncarnation()) {
+      state = state.toBuilder().setPrimary(attach.getStart()).build();
+    }
+  }
+
+  private void fence(StandbyChange.Fence fence, LogPosition own) {
+    if (fence.getTarget() == own.getIncarnation()) {
+      state =
+          StandbyState.newBuilder().setRole(Role.FENCED).setSuccessor(fence.getSuccessor()).build();
+    }
+  }
+
+  private void fenced(StandbyChange.Fenced fenced) {
+    Promotion promotion = state.getPromotion();
+    if (promotion.getMustFence() && promotion.getStart().getIndex() == fenced.getStartIndex()) {
+      state = state.toBuilder().setPromotion(promotion.toBuilder().setMustFence(false)).build();
+    }
+  }
+
+  private void replay(StandbyChange.Replay replay, List<PrimaryEntry> entries, Group group) {
+    long index = state.getPrimary().getIndex();
+    if (role() != Role.STANDBY
+        || index == 0
+        || replay.getIncarnation() != state.getPrimary().getIncarnation()
+        || replay.getFirstIndex() != index + 1) {
+      return;
+    }
+    for (PrimaryEntry entry : entries) {
+      // The primary has rejected the writes that follow its demotion.
+      if (state.getSuccessor() != 0) {
+        break;
+      }
+      switch (entry) {
+        case PrimaryEntry.Empty _ -> {}
+        case PrimaryEntry.Retiming(TimingChange change) -> retime(change);
+        case PrimaryEntry.Change(Request request) -> {
+          group.begin(request.caller(), AnswerSpace.NONE, group.isLarge());
+          // A request that is rejected here was rejected on the primary too.
+          var _ = primarysRequests.execute(request.command(), group);
+        }
+      }
+      index++;
+    }
+    update(state.getPrimary().toBuilder().setIndex(index));
+  }
+
+  private void retime(TimingChange change) {
+    if (change.getExpectedEpoch() == state.getPrimary().getTimingEpoch()) {
+      update(
+          state.getPrimary().toBuilder()
+              .setTimingEpoch(change.getExpectedEpoch() + 1)
+              .setElectionNanos(change.getElectionNanos()));
+    }
+  }
+
+  /// The primary's alarms and role are not this cluster's.
+  private Result asOnPrimary(Command command, Group group) {
+    LogPosition primary = state.getPrimary();
+    switch (command) {
+      case Command.Alarm(var request) ->
+          update(
+              primary.toBuilder()
+                  .clearAlarms()
+                  .addAllAlarms(ForeignRequests.alarmsAfter(primary.getAlarmsList(), request)));
+      case Command.Standby(var change, _) ->
+          state = state.toBuilder().setSuccessor(successor(change, primary)).build();
+      default -> {
+        return commands.execute(command, group);
+      }
+    }
+    return new Result.Done(EmptyResponse.getDefaultInstance(), keys.revision(group));
+  }
+
+  /// The cluster that a change has stopped the primary in favor of; 0 if it had no such effect.
+  private static long successor(StandbyChange change, LogPosition primary) {
+    if (change.hasDemote() && change.getDemote().getSuccessor() != primary.getIncarnation()) {
+      return change.getDemote().getSuccessor();
+    }
+    return change.getFence().getTarget() == primary.getIncarnation()
+        ? change.getFence().getSuccessor()
+        : 0;
+  }
+
+  private void update(LogPosition.Builder primary) {
+    state = state.toBuilder().setPrimary(primary).build();
+  }
+}
