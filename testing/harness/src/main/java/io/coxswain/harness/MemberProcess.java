@@ -121,8 +121,8 @@ public final class MemberProcess extends StoreProcess {
   }
 
   /// Runs `coxswain-store restore` with this member's flags, and returns the exit code.
-  public int restore(Path snapshot) throws IOException, InterruptedException {
-    launch(List.of("restore", "--from=" + snapshot), List.of());
+  public int restore(Path snapshot, String... flags) throws IOException, InterruptedException {
+    launch(List.of("restore", "--from=" + snapshot), List.of(flags));
     return awaitExit();
   }
 

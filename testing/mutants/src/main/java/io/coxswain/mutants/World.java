@@ -30,6 +30,8 @@ enum World {
   RETENTION("io.coxswain.tools.archive.RetentionHistories"),
   /// Two histories of one cluster ID in one storage, with objects that are swapped or edited.
   ARCHIVE("io.coxswain.tools.agent.ArchiveHistories"),
+  /// A primary and its standby that switch back and forth under faults.
+  SWITCHOVER("io.coxswain.tools.standby.SwitchoverWorld"),
 
   /// The operator's planners, in a Kubernetes where anything may happen.
   OPERATOR("io.coxswain.operator.model.HostileKubernetes"),

@@ -12,7 +12,7 @@ import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
-/// The program behind `coxswain-store backup`, `import`, `diagnose`, `export`, `rebuild` and `feature-level`.
+/// The program behind `coxswain-store backup`, `import`, `diagnose`, `export`, `rebuild`, `feature-level` and `standby`.
 public final class Commands {
   private Commands() {}
 
@@ -46,6 +46,16 @@ public final class Commands {
             .addSubcommand(new HistoryCommand())
             .addSubcommand(new RestorePrefixCommand())
             .addSubcommand(new IdleCommand());
+    CommandSpec standbySpec = CommandSpec.create();
+    standbySpec
+        .usageMessage()
+        .description("Replicate a primary into a standby cluster, and switch between them.");
+    CommandLine standby =
+        new CommandLine(standbySpec)
+            .addSubcommand(new StandbyRunCommand())
+            .addSubcommand(new StandbyStatusCommand())
+            .addSubcommand(new PromoteCommand())
+            .addSubcommand(new LostWritesCommand());
     CommandSpec program =
         CommandSpec.create()
             .name("coxswain-store")
@@ -54,6 +64,7 @@ public final class Commands {
             .mixinStandardHelpOptions(true);
     return new CommandLine(program)
         .addSubcommand("backup", backup)
+        .addSubcommand("standby", standby)
         .addSubcommand(new ImportCommand())
         .addSubcommand(new DiagnoseCommand())
         .addSubcommand(new ExportDataDirectoryCommand())

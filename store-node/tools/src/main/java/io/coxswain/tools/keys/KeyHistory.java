@@ -56,6 +56,8 @@ public record KeyHistory(KeyRange range, Consumer<Change> changes) implements Lo
       return request.getDeleteRange().getRangeEnd().isEmpty() ? "delete" : "delete-range";
     } else if (request.hasLeaseRevoke()) {
       return request.getHeader().getCoxswainOwn() ? "lease-expiry" : "lease-revoke";
+    } else if (request.hasCoxswainStandby()) {
+      return "replay";
     }
     return request.hasCoxswainImport() ? "import" : "other";
   }

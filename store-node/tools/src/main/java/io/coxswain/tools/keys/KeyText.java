@@ -38,14 +38,14 @@ public final class KeyText {
   }
 
   /// A key or user name of bounded length. Spaces are escaped, so that it cannot imitate further columns.
-  static String name(ByteString bytes) {
+  public static String name(ByteString bytes) {
     return bytes.size() > NAME_BYTES_MAX
         ? "%s...(%d-bytes)".formatted(name(bytes.substring(0, NAME_BYTES_MAX)), bytes.size())
         : value(bytes).replace(" ", "\\x20");
   }
 
   /// Keeps the visible characters of valid UTF-8, and otherwise those of ASCII.
-  static String value(ByteString bytes) {
+  public static String value(ByteString bytes) {
     boolean unicode = bytes.isValidUtf8();
     Charset charset = unicode ? UTF_8 : ISO_8859_1;
     StringBuilder text = new StringBuilder();

@@ -29,7 +29,9 @@ class CommandsTest {
         "diagnose",
         "export",
         "rebuild",
-        "feature-level"
+        "feature-level",
+        "standby",
+        "standby run"
       })
   void everyCommandPrintsTheVersion(String command) {
     StringWriter out = new StringWriter();

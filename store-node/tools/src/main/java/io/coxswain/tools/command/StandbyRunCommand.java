@@ -1,0 +1,68 @@
+package io.coxswain.tools.command;
+
+import io.coxswain.tools.archive.ArchivedLog;
+import io.coxswain.tools.archive.Archives;
+import io.coxswain.tools.process.StatusServer;
+import io.coxswain.tools.standby.Replicator;
+import io.coxswain.tools.standby.ReplicatorLoop;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.IDefaultValueProvider;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Option;
+
+/// The replicator.
+@Command(
+    name = "run",
+    defaultValueProvider = StandbyRunCommand.OptionalStorage.class,
+    description = {
+      "Run the replicator of the local cluster. In a standby it replays the primary's Raft log, and"
+          + " after a forced promotion it fences the previous primary. Run one in each site.",
+      "With --storage, it reads entries that the primary has released from the primary's backups."
+    })
+final class StandbyRunCommand implements Callable<Integer> {
+  @Mixin PairOptions pair = new PairOptions();
+  @Mixin StorageOptions backups = new StorageOptions();
+
+  @Option(
+      names = "--port",
+      description = "HTTP port for /status and /metrics. Default: ${DEFAULT-VALUE}.")
+  int port = StatusServer.PORT + 1;
+
+  @Mixin ListenAddress listen = new ListenAddress();
+
+  /// An option with a default is not required.
+  static final class OptionalStorage implements IDefaultValueProvider {
+    @Override
+    public @Nullable String defaultValue(ArgSpec argument) {
+      return argument instanceof OptionSpec option && option.longestName().equals("--storage")
+          ? ""
+          : null;
+    }
+  }
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    ReplicatorLoop loop =
+        new ReplicatorLoop(new Replicator(pair.local(), pair.remote(), archive()));
+    try (StatusServer server = new StatusServer(listen.at(port), loop::report)) {
+      server.show("/metrics", loop::metrics);
+      loop.start(Commands::die);
+      Thread.currentThread().join();
+    }
+    return 0;
+  }
+
+  private Optional<ArchivedLog> archive() throws IOException {
+    return backups.storage.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new ArchivedLog(
+                new Archives(backups.store(), backups.codec(), backups.scratch.openUntilExit())));
+  }
+}

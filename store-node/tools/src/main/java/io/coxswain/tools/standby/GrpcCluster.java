@@ -1,0 +1,105 @@
+package io.coxswain.tools.standby;
+
+import io.coxswain.api.backup.LogGrpc;
+import io.coxswain.api.backup.ReadLogRequest;
+import io.coxswain.api.backup.ReadLogResponse;
+import io.coxswain.api.error.WireError;
+import io.coxswain.api.etcd.HashKVRequest;
+import io.coxswain.api.etcd.HashKVResponse;
+import io.coxswain.api.etcd.MaintenanceGrpc;
+import io.coxswain.api.header.FreshHash;
+import io.coxswain.api.standby.DescribeStandbyRequest;
+import io.coxswain.api.standby.StandbyChange;
+import io.coxswain.api.standby.StandbyGrpc;
+import io.coxswain.api.standby.StandbyStatus;
+import io.coxswain.client.Connection;
+import io.coxswain.client.Endpoints;
+import io.grpc.Channel;
+import io.grpc.StatusRuntimeException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+
+/// A cluster behind its client URLs. A failed call is repeated at each other URL. For one thread.
+public final class GrpcCluster implements Cluster, AutoCloseable {
+  private static final Duration CALL_MAX = Duration.ofSeconds(10);
+  private static final Duration HASH_MAX = Duration.ofMinutes(30);
+
+  private final Connection connection;
+  private final int urls;
+
+  /// @param name the cluster, as errors call it
+  public GrpcCluster(String name, Endpoints endpoints) {
+    this.connection = new Connection(name, endpoints);
+    this.urls = endpoints.urls().size();
+  }
+
+  @Override
+  public StandbyStatus describe() throws IOException {
+    return call(GrpcCluster::describe);
+  }
+
+  private static StandbyStatus describe(Channel member) {
+    return standby(member).describe(DescribeStandbyRequest.getDefaultInstance());
+  }
+
+  @Override
+  public StandbyStatus change(StandbyChange.Builder change) throws IOException {
+    return call(member -> standby(member).change(change.build()));
+  }
+
+  private static StandbyGrpc.StandbyBlockingStub standby(Channel member) {
+    return StandbyGrpc.newBlockingStub(member).withDeadlineAfter(CALL_MAX);
+  }
+
+  @Override
+  public Optional<ReadLogResponse> readLog(long fromIndex) throws IOException {
+    ReadLogRequest request = ReadLogRequest.newBuilder().setFromIndex(fromIndex).build();
+    for (int i = 0; i < urls; i++) {
+      ReadLogResponse log =
+          call(member -> LogGrpc.newBlockingStub(member).withDeadlineAfter(CALL_MAX).read(request));
+      if (log.getEntriesCount() > 0 || log.getAppliedIndex() < fromIndex) {
+        return Optional.of(log);
+      }
+      connection.close();
+    }
+    return Optional.empty();
+  }
+
+  @Override
+  public Optional<HashKVResponse> hash(long revision) throws IOException {
+    return call(member -> {
+      // A hash is local to a member, which must first have applied the revision.
+      var _ = describe(member);
+      try {
+        return Optional.of(
+            MaintenanceGrpc.newBlockingStub(member)
+                .withInterceptors(FreshHash.interceptor())
+                .withDeadlineAfter(HASH_MAX)
+                .hashKV(HashKVRequest.newBuilder().setRevision(revision).build()));
+      } catch (StatusRuntimeException failed) {
+        if (WireError.COMPACTED.text().equals(failed.getStatus().getDescription())) {
+          return Optional.empty();
+        }
+        throw failed;
+      }
+    });
+  }
+
+  <T> T call(Connection.Calls<T> calls) throws IOException {
+    for (int attempt = 1; ; attempt++) {
+      try {
+        return connection.call(calls);
+      } catch (IOException failed) {
+        if (attempt >= urls) {
+          throw failed;
+        }
+      }
+    }
+  }
+
+  @Override
+  public void close() {
+    connection.close();
+  }
+}

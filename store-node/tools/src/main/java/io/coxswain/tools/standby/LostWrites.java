@@ -1,0 +1,135 @@
+package io.coxswain.tools.standby;
+
+import com.google.protobuf.ByteString;
+import io.coxswain.api.etcd.WatchCreateRequest;
+import io.coxswain.api.etcd.WatchGrpc;
+import io.coxswain.api.etcd.WatchProgressRequest;
+import io.coxswain.api.etcd.WatchRequest;
+import io.coxswain.api.etcd.WatchResponse;
+import io.coxswain.api.mvcc.Event;
+import io.coxswain.api.standby.Promotion;
+import io.coxswain.api.standby.StandbyState.Role;
+import io.coxswain.api.standby.StandbyStatus;
+import io.grpc.Channel;
+import io.grpc.StatusException;
+import io.grpc.stub.BlockingClientCall;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+
+/// Reads from a fenced cluster the changes of keys that its successor lacks.
+public final class LostWrites {
+  private static final ByteString ALL = ByteString.copyFrom(new byte[1]);
+  private static final Duration WATCH_MAX = Duration.ofMinutes(30);
+
+  /// A member ignores a progress request while the watcher is catching up, so it is repeated.
+  private static final Duration PROGRESS_EVERY = Duration.ofMillis(200);
+
+  private final Consumer<Event> events;
+  private final long last;
+  private long next;
+  private long compactedBefore;
+
+  /// The revisions from `first` to `last` are lost.
+  ///
+  /// @param compactedBefore the changes below this revision could not be listed; 0 if all were
+  public record Range(long first, long last, long compactedBefore) {}
+
+  private LostWrites(long first, long last, Consumer<Event> events) {
+    this.next = first;
+    this.last = last;
+    this.events = events;
+  }
+
+  public static Range list(Cluster promoted, GrpcCluster fenced, Consumer<Event> events)
+      throws IOException {
+    Promotion promotion = promoted.describe().getState().getPromotion();
+    if (!promotion.getForced()) {
+      throw new Conflict(
+          "the local cluster was not promoted by force; pass the new primary as --endpoints, and"
+              + " the fenced cluster as --remote-endpoints");
+    }
+    StandbyStatus old = fenced.describe();
+    if (old.getIncarnation() != promotion.getPredecessor().getIncarnation()) {
+      throw new Conflict(
+          "the remote endpoints do not belong to the previous primary; if it was restored, its"
+              + " extra writes are gone");
+    }
+    if (old.getState().getRole() != Role.FENCED) {
+      throw new Conflict(
+          "the previous primary is not fenced yet; start standby run for the new primary");
+    }
+    long first = promotion.getRevision() + 1;
+    LostWrites lost = new LostWrites(first, old.getRevision(), events);
+    while (lost.next <= lost.last) {
+      var _ = fenced.call(lost::watch);
+    }
+    return new Range(first, lost.last, lost.compactedBefore);
+  }
+
+  /// Advances to the end, or to the compacted revision.
+  private long watch(Channel member) throws IOException {
+    BlockingClientCall<WatchRequest, WatchResponse> call =
+        WatchGrpc.newBlockingV2Stub(member).withDeadlineAfter(WATCH_MAX).watch();
+    try {
+      call.write(
+          WatchRequest.newBuilder()
+              .setCreateRequest(
+                  WatchCreateRequest.newBuilder()
+                      .setKey(ALL)
+                      .setRangeEnd(ALL)
+                      .setStartRevision(next))
+              .build());
+      while (next <= last) {
+        WatchResponse response = read(call);
+        if (response.getCompactRevision() != 0) {
+          compactedBefore = response.getCompactRevision();
+          next = compactedBefore;
+          break;
+        }
+        take(response);
+      }
+      return next;
+    } catch (StatusException failed) {
+      throw failed.getStatus().asRuntimeException();
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException("the command was interrupted");
+    } finally {
+      call.cancel("done", null);
+    }
+  }
+
+  private void take(WatchResponse response) throws IOException {
+    if (response.getCanceled()) {
+      throw new IOException("the watch was canceled: " + response.getCancelReason());
+    }
+    if (response.getEventsCount() > 0) {
+      response.getEventsList().forEach(events);
+      next = response.getEventsList().getLast().getKv().getModRevision() + 1;
+    } else if (!response.getCreated()) {
+      next = Math.max(next, response.getHeader().getRevision() + 1);
+    }
+  }
+
+  private static WatchResponse read(BlockingClientCall<WatchRequest, WatchResponse> call)
+      throws IOException, InterruptedException, StatusException {
+    while (true) {
+      try {
+        WatchResponse response = call.read(PROGRESS_EVERY.toMillis(), TimeUnit.MILLISECONDS);
+        if (response == null) {
+          throw new IOException("the member has closed the watch");
+        }
+        return response;
+      } catch (TimeoutException _) {
+        call.write(
+            WatchRequest.newBuilder()
+                .setProgressRequest(WatchProgressRequest.getDefaultInstance())
+                .build());
+      }
+    }
+  }
+}

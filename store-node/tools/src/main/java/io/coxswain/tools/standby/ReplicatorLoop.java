@@ -1,0 +1,88 @@
+package io.coxswain.tools.standby;
+
+import io.coxswain.api.standby.ReplicatorReport;
+import io.coxswain.api.standby.StandbyState;
+import io.coxswain.api.standby.StandbyStatus;
+import io.coxswain.tools.process.Worker;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
+import java.util.function.ToDoubleFunction;
+
+/// Runs a [Replicator] continuously, and reports its lag.
+public final class ReplicatorLoop {
+  /// Each poll is a linearizable read in both clusters.
+  private static final Duration STANDBY_POLL = Duration.ofMillis(100);
+
+  private static final Duration PRIMARY_POLL = Duration.ofMillis(500);
+  private static final Duration RETRY_MAX = Duration.ofSeconds(5);
+
+  private final Replicator replicator;
+  private final Worker worker = new Worker(this::step, RETRY_MAX);
+  private final PrometheusMeterRegistry registry =
+      new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+
+  /// When the last step began that found the local cluster current.
+  private volatile long currentNanos = System.nanoTime();
+
+  public ReplicatorLoop(Replicator replicator) {
+    this.replicator = replicator;
+    gauge(
+        "lag_seconds",
+        "Age of the newest moment for which the standby is known to have all of its primary's"
+            + " writes.",
+        ReplicatorReport::getLagSeconds);
+    gauge(
+        "must_fence",
+        "1 if this cluster was promoted by force, and the previous primary is not fenced yet.",
+        report -> report.getLocal().getState().getPromotion().getMustFence() ? 1 : 0);
+  }
+
+  private void gauge(String name, String help, ToDoubleFunction<ReplicatorReport> value) {
+    Gauge.builder("coxswain_standby_" + name, () -> value.applyAsDouble(report()))
+        .description(help)
+        .register(registry);
+  }
+
+  /// @param fatal told of an error that has ended the loop
+  public void start(Thread.UncaughtExceptionHandler fatal) {
+    worker.start(new CountDownLatch(1), fatal);
+  }
+
+  private Duration step() throws IOException {
+    long began = System.nanoTime();
+    Replicator.Progress progress = replicator.step();
+    if (progress == Replicator.Progress.CURRENT) {
+      currentNanos = began;
+    }
+    if (progress == Replicator.Progress.BEHIND) {
+      return Duration.ZERO;
+    }
+    return isPrimary(replicator.status()) ? PRIMARY_POLL : STANDBY_POLL;
+  }
+
+  private static boolean isPrimary(StandbyStatus status) {
+    return status.getIncarnation() != 0 && status.getState().getRole() == StandbyState.Role.PRIMARY;
+  }
+
+  public ReplicatorReport report() {
+    StandbyStatus status = replicator.status();
+    ReplicatorReport.Builder report = ReplicatorReport.newBuilder();
+    if (status.getRevision() != 0) {
+      report.setLocal(status);
+    }
+    if (!isPrimary(status)) {
+      report.setLagSeconds((System.nanoTime() - currentNanos) / 1e9);
+    }
+    worker.problem().ifPresent(problem -> report.setProblem(problem.getMessage()));
+    return report.build();
+  }
+
+  /// The page for Prometheus.
+  public String metrics() {
+    return registry.scrape();
+  }
+}

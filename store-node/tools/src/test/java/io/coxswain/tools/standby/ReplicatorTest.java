@@ -1,0 +1,173 @@
+package io.coxswain.tools.standby;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.coxswain.api.backup.LogBatch;
+import io.coxswain.api.backup.Manifest;
+import io.coxswain.server.apply.LoggedState;
+import io.coxswain.tools.archive.Archive;
+import io.coxswain.tools.archive.ArchivedLog;
+import io.coxswain.tools.archive.Archives;
+import io.coxswain.tools.archive.Codec;
+import io.coxswain.tools.archive.Scratch;
+import io.coxswain.tools.storage.DirectoryStore;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ReplicatorTest {
+  private static final long EAST = 0xea;
+  private static final UnreliableCluster.Disturbance DOWN =
+      () -> {
+        throw new IOException("connection refused");
+      };
+
+  @TempDir Path directory;
+  private final List<LoggedState> opened = new ArrayList<>();
+  private final List<String> printed = new ArrayList<>();
+  private UnreliableCluster east;
+  private UnreliableCluster west;
+
+  @BeforeEach
+  void pair() throws IOException {
+    east = cluster(EAST);
+    west = cluster(0x3e);
+    west.state.follow(east.state);
+  }
+
+  private UnreliableCluster cluster(long incarnation) throws IOException {
+    opened.add(new LoggedState(Files.createTempDirectory(directory, "cluster"), incarnation));
+    return new UnreliableCluster(opened.getLast());
+  }
+
+  @AfterEach
+  void close() throws IOException {
+    for (LoggedState state : opened) {
+      state.close();
+    }
+  }
+
+  @Test
+  void aForcedPromotionFencesThePrimaryWhenItReturns() throws IOException {
+    east.disturbance = DOWN;
+    Promoter promoter = new Promoter(west, east, printed::add);
+    assertThatThrownBy(promoter::switchOver)
+        .hasMessageContainingAll("Nothing was changed", "--force");
+
+    promoter.force(1000);
+
+    assertThat(printed.getLast()).startsWith("WARNING: the other cluster is not fenced");
+    assertThat(west.state.put("a", "west")).isTrue();
+    east.disturbance = () -> {};
+    replicator(west, east).step();
+    assertThat(east.state.put("a", "east")).isFalse();
+    assertThat(west.describe().getState().getPromotion().getMustFence()).isFalse();
+    assertThatThrownBy(new Promoter(east, west, printed::add)::switchOver)
+        .hasMessageContaining("this cluster is fenced");
+  }
+
+  @Test
+  void aDemotedClusterTakesOverAgainIfItsSuccessorIsLost() throws IOException {
+    east.state.put("a", "1");
+    west.disturbance =
+        () -> {
+          if (!east.state.role().isPrimary()) {
+            DOWN.happen();
+          }
+        };
+    assertThatThrownBy(new Promoter(west, east, printed::add)::switchOver)
+        .hasMessageContaining("the switchover is incomplete");
+
+    west.disturbance = DOWN;
+    new Promoter(east, west, printed::add).force(1000);
+
+    assertThat(east.state.content()).contains("a=1");
+    west.disturbance = () -> {};
+    assertThatThrownBy(new Promoter(west, east, printed::add)::switchOver)
+        .hasMessageContaining("a forced promotion has separated the clusters");
+    replicator(east, west).step();
+    assertThatThrownBy(new Promoter(west, east, printed::add)::switchOver)
+        .hasMessageContaining("this cluster is fenced");
+  }
+
+  @Test
+  void wrongRemoteEndpointsChangeNothing() throws IOException {
+    UnreliableCluster stranger = cluster(7);
+    stranger.state.put("a", "1");
+
+    assertThatThrownBy(replicator(west, stranger)::step).hasMessageContaining("--remote-endpoints");
+    assertThatThrownBy(new Promoter(west, stranger, printed::add)::switchOver)
+        .hasMessageContaining("--remote-endpoints");
+    new Promoter(west, stranger, printed::add).force(1000);
+
+    assertThat(printed.getLast()).contains("is not fenced", "--remote-endpoints");
+    assertThat(stranger.state.put("a", "2")).isTrue();
+  }
+
+  @Test
+  void aPrimaryThatHasLostWritesIsNoticed() throws IOException {
+    east.state.put("a", "1");
+    replicator(west, east).step();
+    UnreliableCluster recovered = cluster(EAST);
+
+    assertThatThrownBy(replicator(west, recovered)::step)
+        .hasMessageContaining("differs from its primary");
+    recovered.state.put("a", "other");
+    assertThatThrownBy(new Promoter(west, recovered, printed::add)::switchOver)
+        .hasMessageContaining("the clusters differ at revision 2");
+    assertThat(recovered.state.role().isPrimary()).isTrue();
+  }
+
+  @Test
+  void releasedEntriesAreReadFromTheBackups() throws IOException {
+    Archives archives =
+        new Archives(
+            new DirectoryStore(directory.resolve("backups")), Codec.PLAIN, Scratch.in(directory));
+    Archive archive = archives.get("c0", 1);
+    archive.putSnapshot(
+        Archive.idAt(Instant.EPOCH), Files.createFile(directory.resolve("snapshot")));
+    archive.putManifest(
+        Manifest.newBuilder().setId(Archive.idAt(Instant.EPOCH)).setIncarnation(EAST).build());
+    for (int i = 0; i < 30; i++) {
+      east.state.put("key" + i, "value");
+    }
+    east.firstIndex = 25;
+    Replicator replicator = new Replicator(west, east, Optional.of(new ArchivedLog(archives)));
+    assertThatThrownBy(replicator(west, east)::step).hasMessageContaining("--storage");
+    assertThatThrownBy(replicator::step).hasMessageContaining("its backups do not have it");
+    ship(archive, 1, 10);
+    ship(archive, 8, 26);
+
+    assertThat(replicator.step()).isEqualTo(Replicator.Progress.BEHIND);
+    assertThat(replicator.step()).isEqualTo(Replicator.Progress.CURRENT);
+
+    assertThat(west.state.content()).isEqualTo(east.state.content());
+  }
+
+  private void ship(Archive archive, int first, int last) throws IOException {
+    Path batches = directory.resolve("batches");
+    try (OutputStream out = Files.newOutputStream(batches)) {
+      LogBatch.newBuilder()
+          .setFirstIndex(first)
+          .setIncarnation(EAST)
+          .addAllEntries(east.state.readLog(first, last - first + 1).getEntriesList())
+          .build()
+          .writeDelimitedTo(out);
+    }
+    archive.putSegment(first, last, batches);
+  }
+
+  private static Replicator replicator(Cluster local, Cluster remote) {
+    return new Replicator(local, remote, Optional.empty());
+  }
+}
