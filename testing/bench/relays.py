@@ -1,4 +1,4 @@
-"""Delays the peer traffic of members on loopback, with the harness's relay."""
+"""Delays traffic on loopback, with the harness's relay."""
 
 import subprocess
 from collections.abc import Sequence
@@ -7,13 +7,20 @@ from servers import ROOT, Member
 
 
 class Relays:
-    """One relay before each member's peer port. Create them before the members start; they exit with this process."""
+    """One relay before each of the target ports. They exit with this process."""
 
-    def __init__(self, members: Sequence[Member]) -> None:
-        command = [str(ROOT / "testing/bin/relay"), "forward", *(str(member.peer_port) for member in members)]
+    def __init__(self, targets: Sequence[int]) -> None:
+        command = [str(ROOT / "testing/bin/relay"), "forward", *map(str, targets)]
         self.process = subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
-        for member, port in zip(members, self._response().split(), strict=True):
-            member.relay_port = int(port)
+        self.ports = [int(port) for port in self._response().split()]
+
+    @classmethod
+    def between(cls, members: Sequence[Member]) -> "Relays":
+        """Relays for the peer traffic of members that have not started yet."""
+        relays = cls([member.peer_port for member in members])
+        for member, port in zip(members, relays.ports, strict=True):
+            member.relay_port = port
+        return relays
 
     def delay(self, seconds: float, jitter: float = 0) -> None:
         """Makes every byte arrive `seconds` +- `jitter` later, in each direction."""
