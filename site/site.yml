@@ -40,6 +40,7 @@ nav:
       - Migrate from etcd: docs/migrate-from-etcd.md
       - Timeout tuning: docs/timing.md
       - Several sites: docs/sites.md
+      - A standby cluster: docs/standby.md
       - Run with systemd: deploy/systemd/README.md
       - Run in containers: docs/containers.md
   - Troubleshoot:
