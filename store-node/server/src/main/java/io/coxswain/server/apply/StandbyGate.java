@@ -115,9 +115,11 @@ public final class StandbyGate implements Executor {
 
   private void demote(StandbyChange.Demote demote, LogPosition own) {
     if (role() == Role.PRIMARY && demote.getSuccessor() != own.getIncarnation()) {
+      // The successor may still need the last promotion to attach itself.
       state =
           standbyAt(LogPosition.newBuilder().setIncarnation(demote.getSuccessor()))
               .setDemotedIndex(own.getIndex())
+              .setPromotion(state.getPromotion().toBuilder().setMustFence(false))
               .build();
     }
   }

@@ -135,7 +135,10 @@ public final class LoggedState implements AutoCloseable {
         .build();
   }
 
-  public Optional<HashKVResponse> hash(long revision) {
+  public Optional<HashKVResponse> hash(long revision) throws IOException {
+    if (revision > revision()) {
+      throw new IOException("revision %d is in the future".formatted(revision));
+    }
     return Optional.of(revision)
         .filter(_ -> revision >= world.kv().compactedRevision())
         .map(world.kv()::hash)

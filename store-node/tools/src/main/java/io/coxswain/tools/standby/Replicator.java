@@ -58,20 +58,18 @@ public final class Replicator {
               + " members have started");
     }
     StandbyState state = status.getState();
-    switch (state.getRole()) {
+    return switch (state.getRole()) {
       case PRIMARY -> {
         if (state.getPromotion().getMustFence()) {
           fence(state.getPromotion());
         }
-        return Progress.CURRENT;
+        yield Progress.CURRENT;
       }
-      case STANDBY -> {
-        return state.getPrimary().getIndex() == 0 ? attach() : follow();
-      }
-      default ->
+      case STANDBY -> state.getPrimary().getIndex() == 0 ? attach() : follow();
+      case FENCED, UNRECOGNIZED ->
           throw new Conflict(
               "the local cluster is fenced; list its lost writes, and then " + Conflict.SEED_AGAIN);
-    }
+    };
   }
 
   private void fence(Promotion promotion) throws IOException {

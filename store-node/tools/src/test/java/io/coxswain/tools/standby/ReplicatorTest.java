@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coxswain.api.backup.LogBatch;
 import io.coxswain.api.backup.Manifest;
+import io.coxswain.api.standby.StandbyChange;
 import io.coxswain.server.apply.LoggedState;
 import io.coxswain.tools.archive.Archive;
 import io.coxswain.tools.archive.ArchivedLog;
@@ -98,6 +99,19 @@ class ReplicatorTest {
     replicator(east, west).step();
     assertThatThrownBy(new Promoter(west, east, printed::add)::switchOver)
         .hasMessageContaining("this cluster is fenced");
+  }
+
+  @Test
+  void aPrimaryThatIsDemotedBeforeItsStandbyHasAttachedCanStillBeFollowed() throws IOException {
+    new Promoter(west, east, printed::add).switchOver();
+    west.state.put("a", "1");
+    west.change(
+        StandbyChange.newBuilder().setDemote(StandbyChange.Demote.newBuilder().setSuccessor(EAST)));
+
+    new Promoter(east, west, printed::add).switchOver();
+
+    assertThat(east.state.role().isPrimary()).isTrue();
+    assertThat(east.state.content()).contains("a=1");
   }
 
   @Test
