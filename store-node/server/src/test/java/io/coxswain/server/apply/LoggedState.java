@@ -5,6 +5,7 @@ import io.coxswain.api.backup.ReadLogResponse;
 import io.coxswain.api.etcd.HashKVResponse;
 import io.coxswain.api.etcd.InternalRaftRequest;
 import io.coxswain.api.raftpb.FeatureLevelChange;
+import io.coxswain.api.raftpb.StoredTenant;
 import io.coxswain.api.standby.StandbyChange;
 import io.coxswain.api.standby.StandbyStatus;
 import io.coxswain.raft.Bytes;
@@ -154,7 +155,9 @@ public final class LoggedState implements AutoCloseable {
     try (StateStore.View view = world.store().view()) {
       List<String> content = new ArrayList<>(world.contents());
       content.add(world.kv().hash(0).toString());
-      TenantRecords.load(view).forEach(tenant -> content.add(tenant.toString()));
+      for (StoredTenant stored : TenantRecords.load(view)) {
+        content.add(stored + " " + world.kv().tenantSpace().usageOf(stored.getTenant()));
+      }
       for (Family family : List.of(Family.LEASE, Family.AUTH)) {
         try (StateStore.Cursor cursor = view.scan(family, new byte[0], Optional.empty())) {
           while (cursor.next()) {
