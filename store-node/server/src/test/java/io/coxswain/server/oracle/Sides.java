@@ -133,6 +133,11 @@ final class Sides implements AutoCloseable, RandomRequests.Asked {
     Conversation<R> us = Conversation.open(ours, method, requests);
     List<R> expected = them.untilSilent();
     List<R> said = us.atLeast(expected.size());
+    // On a busy machine etcd may only have paused, so a difference counts after a longer silence.
+    while (!canonical.apply(expected).equals(canonical.apply(said))
+        && expected.addAll(them.untilSilent())) {
+      said.addAll(us.atLeast(expected.size() - said.size()));
+    }
     compare(
         title,
         canonical.apply(expected) + " " + them.end(),
