@@ -27,4 +27,17 @@
       <artifactId>guava</artifactId>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <!-- The JVM reads this property once, so a test cannot set it. -->
+          <argLine>${coxswain.test.args} "-Djdk.net.hosts.file=${project.build.testOutputDirectory}/hosts"</argLine>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
 </project>

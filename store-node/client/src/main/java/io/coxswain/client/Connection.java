@@ -22,6 +22,7 @@ public final class Connection implements AutoCloseable {
   private final Endpoints endpoints;
   private volatile @Nullable ManagedChannel channel;
   private int turn;
+  private int members = 1;
 
   /// Calls that go to the same member.
   public interface Calls<T> {
@@ -39,7 +40,8 @@ public final class Connection implements AutoCloseable {
       ManagedChannel member = channel;
       if (member == null) {
         List<ManagedChannel> all = endpoints.connect();
-        member = all.remove(Math.floorMod(turn++, all.size()));
+        members = all.size();
+        member = all.remove(Math.floorMod(turn++, members));
         all.forEach(ManagedChannel::shutdownNow);
         channel = member;
       }
@@ -48,6 +50,24 @@ public final class Connection implements AutoCloseable {
       close();
       throw new IOException(name + ": " + Failures.words(failed), failed);
     }
+  }
+
+  /// Repeats a failed call at each other member, and throws the last failure. The call must be safe to repeat.
+  public <T> T callAnyMember(Calls<T> calls) throws IOException {
+    for (int attempt = 1; ; attempt++) {
+      try {
+        return call(calls);
+      } catch (IOException failed) {
+        if (attempt >= members) {
+          throw failed;
+        }
+      }
+    }
+  }
+
+  /// How many addresses the URLs resolved to when the latest connection was made.
+  public int members() {
+    return members;
   }
 
   /// The answer of a call, or its failure as a blocking one would throw it.

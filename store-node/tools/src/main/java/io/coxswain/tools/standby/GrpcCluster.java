@@ -20,18 +20,16 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 
-/// A cluster behind its client URLs. A failed call is repeated at each other URL. For one thread.
+/// A cluster behind its client URLs. A failed call is repeated at each other member. For one thread.
 public final class GrpcCluster implements Cluster, AutoCloseable {
   private static final Duration CALL_MAX = Duration.ofSeconds(10);
   private static final Duration HASH_MAX = Duration.ofMinutes(30);
 
   private final Connection connection;
-  private final int urls;
 
   /// @param name the cluster, as errors call it
   public GrpcCluster(String name, Endpoints endpoints) {
     this.connection = new Connection(name, endpoints);
-    this.urls = endpoints.urls().size();
   }
 
   @Override
@@ -55,7 +53,7 @@ public final class GrpcCluster implements Cluster, AutoCloseable {
   @Override
   public Optional<ReadLogResponse> readLog(long fromIndex) throws IOException {
     ReadLogRequest request = ReadLogRequest.newBuilder().setFromIndex(fromIndex).build();
-    for (int i = 0; i < urls; i++) {
+    for (int i = 0; i < connection.members(); i++) {
       ReadLogResponse log =
           call(member -> LogGrpc.newBlockingStub(member).withDeadlineAfter(CALL_MAX).read(request));
       if (log.getEntriesCount() > 0 || log.getAppliedIndex() < fromIndex) {
@@ -87,15 +85,7 @@ public final class GrpcCluster implements Cluster, AutoCloseable {
   }
 
   <T> T call(Connection.Calls<T> calls) throws IOException {
-    for (int attempt = 1; ; attempt++) {
-      try {
-        return connection.call(calls);
-      } catch (IOException failed) {
-        if (attempt >= urls) {
-          throw failed;
-        }
-      }
-    }
+    return connection.callAnyMember(calls);
   }
 
   @Override

@@ -1,0 +1,78 @@
+package io.coxswain.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+
+import io.coxswain.api.etcd.MaintenanceGrpc;
+import io.coxswain.api.etcd.StatusRequest;
+import io.coxswain.api.etcd.StatusResponse;
+import io.grpc.Channel;
+import io.grpc.Server;
+import io.grpc.netty.NettyServerBuilder;
+import io.grpc.stub.StreamObserver;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/// One URL whose host name has three addresses in the test's `hosts` file, as a headless Service has. Only the last member runs.
+class ConnectionTest {
+  private Server member;
+  private Connection connection;
+  private int calls;
+
+  @BeforeEach
+  void startTheLastMember() throws IOException {
+    member =
+        NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.3", 0))
+            .addService(
+                new MaintenanceGrpc.MaintenanceImplBase() {
+                  @Override
+                  public void status(StatusRequest request, StreamObserver<StatusResponse> client) {
+                    client.onNext(StatusResponse.newBuilder().setLeader(3).build());
+                    client.onCompleted();
+                  }
+                })
+            .build()
+            .start();
+    URI url = URI.create("http://members.test:" + member.getPort());
+    connection =
+        new Connection("config", new Endpoints(List.of(url), ClientCredentials.in(null), null));
+  }
+
+  @AfterEach
+  void stop() {
+    connection.close();
+    member.shutdownNow();
+  }
+
+  private long leader(Channel channel) {
+    calls++;
+    return MaintenanceGrpc.newBlockingStub(channel)
+        .withDeadlineAfter(Duration.ofSeconds(30))
+        .status(StatusRequest.getDefaultInstance())
+        .getLeader();
+  }
+
+  @Test
+  void aCallReachesTheOnlyRunningMemberAndStaysThere() throws IOException {
+    assertThat(connection.callAnyMember(this::leader)).isEqualTo(3);
+    assertThat(connection.callAnyMember(this::leader)).isEqualTo(3);
+
+    assertThat(calls).isEqualTo(4);
+  }
+
+  @Test
+  void aCallFailsAfterOneAttemptAtEachMember() throws InterruptedException {
+    member.shutdownNow().awaitTermination();
+
+    assertThatIOException()
+        .isThrownBy(() -> connection.callAnyMember(this::leader))
+        .withMessageStartingWith("config: ");
+    assertThat(calls).isEqualTo(3);
+  }
+}
