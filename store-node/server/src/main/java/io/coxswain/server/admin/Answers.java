@@ -7,6 +7,7 @@ import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /// Ends calls with the results of futures.
 final class Answers {
@@ -31,6 +32,16 @@ final class Answers {
             call.onCompleted();
           }
         });
+  }
+
+  /// Responds with `INVALID_ARGUMENT` if `start` throws an [IllegalArgumentException].
+  static <T> void sendIfValid(StreamObserver<T> client, Supplier<CompletableFuture<T>> start) {
+    try {
+      send(client, start.get());
+    } catch (IllegalArgumentException invalid) {
+      client.onError(
+          Status.INVALID_ARGUMENT.withDescription(invalid.getMessage()).asRuntimeException());
+    }
   }
 
   private static Status toStatus(Throwable failure) {

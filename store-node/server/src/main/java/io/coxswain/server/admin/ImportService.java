@@ -32,17 +32,13 @@ public final class ImportService extends ImportGrpc.ImportImplBase {
               .asRuntimeException());
       return;
     }
-    try {
-      Answers.send(
-          client,
-          proposals
-              .propose(RequestKind.IMPORT, ImportGate.admit(request))
-              .thenApply(applied ->
-                  ((ImportResponse) applied.response())
-                      .toBuilder().setClusterId(clusterId).build()));
-    } catch (IllegalArgumentException unfit) {
-      client.onError(
-          Status.INVALID_ARGUMENT.withDescription(unfit.getMessage()).asRuntimeException());
-    }
+    Answers.sendIfValid(
+        client,
+        () ->
+            proposals
+                .propose(RequestKind.IMPORT, ImportGate.admit(request))
+                .thenApply(applied ->
+                    ((ImportResponse) applied.response())
+                        .toBuilder().setClusterId(clusterId).build()));
   }
 }

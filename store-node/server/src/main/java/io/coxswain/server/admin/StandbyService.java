@@ -8,7 +8,6 @@ import io.coxswain.server.apply.StandbyChanges;
 import io.coxswain.server.contract.Proposals;
 import io.coxswain.server.contract.Reads;
 import io.coxswain.server.contract.RequestKind;
-import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -45,15 +44,11 @@ public final class StandbyService extends StandbyGrpc.StandbyImplBase {
 
   @Override
   public void change(StandbyChange request, StreamObserver<StandbyStatus> client) {
-    try {
-      Answers.send(
-          client,
-          proposals
-              .propose(RequestKind.STANDBY, StandbyChanges.admit(request))
-              .thenApply(applied -> (StandbyStatus) applied.response()));
-    } catch (IllegalArgumentException invalid) {
-      client.onError(
-          Status.INVALID_ARGUMENT.withDescription(invalid.getMessage()).asRuntimeException());
-    }
+    Answers.sendIfValid(
+        client,
+        () ->
+            proposals
+                .propose(RequestKind.STANDBY, StandbyChanges.admit(request))
+                .thenApply(applied -> (StandbyStatus) applied.response()));
   }
 }

@@ -9,6 +9,7 @@ import io.coxswain.api.etcd.MaintenanceGrpc;
 import io.coxswain.api.header.FreshHash;
 import io.coxswain.client.Connection;
 import io.coxswain.client.Endpoints;
+import io.coxswain.client.LogResponses;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -54,7 +55,7 @@ public final class GrpcSource implements Source, AutoCloseable {
       if (member != null) {
         try {
           ReadLogResponse answer = ask(member, fromIndex);
-          if (!LogShipper.isReleased(fromIndex, answer)
+          if (!LogResponses.isReleased(fromIndex, answer)
               && (!answer.getLeads() || ++readsAtLeader < READS_AT_LEADER_MAX)) {
             return answer;
           }
@@ -139,7 +140,7 @@ public final class GrpcSource implements Source, AutoCloseable {
   }
 
   private static int rank(long fromIndex, Choice choice) {
-    return (LogShipper.isReleased(fromIndex, choice.answer()) ? 2 : 0)
+    return (LogResponses.isReleased(fromIndex, choice.answer()) ? 2 : 0)
         + (choice.answer().getLeads() ? 1 : 0);
   }
 

@@ -3,6 +3,7 @@ package io.coxswain.tools.agent;
 import io.coxswain.api.backup.LogBatch;
 import io.coxswain.api.backup.Manifest;
 import io.coxswain.api.backup.ReadLogResponse;
+import io.coxswain.client.LogResponses;
 import io.coxswain.tools.archive.Archive;
 import io.coxswain.tools.archive.ArchiveEnd;
 import io.coxswain.tools.archive.LogDigest;
@@ -86,11 +87,6 @@ final class LogShipper {
     this.clock = clock;
   }
 
-  /// Whether a member's log no longer has the entry that it was asked for.
-  static boolean isReleased(long fromIndex, ReadLogResponse answer) {
-    return fromIndex > 0 && fromIndex <= answer.getAppliedIndex() && answer.getEntriesCount() == 0;
-  }
-
   /// The least index of a snapshot that the log joins which is being read; empty: none is yet.
   synchronized Optional<Long> start() {
     return Optional.ofNullable(read).map(Coverage::afterIndex);
@@ -124,7 +120,7 @@ final class LogShipper {
     }
     Instant asked = clock.instant();
     ReadLogResponse answer = guard.read(lastIndex + 1);
-    if (isReleased(lastIndex + 1, answer)) {
+    if (LogResponses.isReleased(lastIndex + 1, answer)) {
       LOG.atWarn()
           .addKeyValue("index", lastIndex + 1)
           .log(

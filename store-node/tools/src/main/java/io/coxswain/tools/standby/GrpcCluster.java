@@ -14,6 +14,7 @@ import io.coxswain.api.standby.StandbyGrpc;
 import io.coxswain.api.standby.StandbyStatus;
 import io.coxswain.client.Connection;
 import io.coxswain.client.Endpoints;
+import io.coxswain.client.LogResponses;
 import io.grpc.Channel;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
@@ -56,7 +57,7 @@ public final class GrpcCluster implements Cluster, AutoCloseable {
     for (int i = 0; i < connection.members(); i++) {
       ReadLogResponse log =
           call(member -> LogGrpc.newBlockingStub(member).withDeadlineAfter(CALL_MAX).read(request));
-      if (log.getEntriesCount() > 0 || log.getAppliedIndex() < fromIndex) {
+      if (!LogResponses.isReleased(fromIndex, log)) {
         return Optional.of(log);
       }
       connection.close();
