@@ -55,22 +55,29 @@ public final class StandbyChanges {
     if (bytes.isEmpty()) {
       return new PrimaryEntry.Empty();
     }
-    String name = "entry %d of the primary".formatted(index);
-    String tooNew = name + " is not supported by this version; upgrade the standby";
     try {
       InternalRaftRequest message = PrimaryEntry.parse(bytes, index);
-      require(!UnknownFields.areIn(message), tooNew);
-      require(
-          message.getCoxswainFeatureLevel().getLevel() <= FeatureLevel.HIGHEST.number(), tooNew);
+      if (UnknownFields.areIn(message)
+          || message.getCoxswainFeatureLevel().getLevel() > FeatureLevel.HIGHEST.number()) {
+        throw new IllegalArgumentException(tooNew(index));
+      }
       PrimaryEntry entry = PrimaryEntry.of(message, index);
       if (entry instanceof PrimaryEntry.Change(Request request)) {
-        validate(request.command(), name);
+        validate(request.command(), nameOf(index));
         return affectsStandby(request.command()) ? entry : new PrimaryEntry.Empty();
       }
       return entry;
     } catch (StoreFault unknown) {
-      throw new IllegalArgumentException(tooNew, unknown);
+      throw new IllegalArgumentException(tooNew(index), unknown);
     }
+  }
+
+  private static String nameOf(long index) {
+    return "entry " + index + " of the primary";
+  }
+
+  private static String tooNew(long index) {
+    return nameOf(index) + " is not supported by this version; upgrade the standby";
   }
 
   private static void validate(Command command, String name) {

@@ -97,6 +97,12 @@ public final class Restore {
   public Restored run(Request request) throws IOException {
     begin(disk);
     SnapshotFile file = request.source().open();
+    // The IDs derive from this text, which must stay as released: members of two versions may
+    // restore the same cluster.
+    String follows =
+        request.follows() == Follows.PRIMARY
+            ? "standby"
+            : Boolean.toString(request.follows() == Follows.ETCD);
     NewCluster cluster =
         NewCluster.of(
             request.cluster(),
@@ -106,9 +112,7 @@ public final class Restore {
                     file.sha256(),
                     request.bumpRevision(),
                     request.users(),
-                    request.follows() == Follows.PRIMARY
-                        ? "standby"
-                        : request.follows() == Follows.ETCD));
+                    follows));
     LogIdentity identity = new LogIdentity(cluster.idOf(request.name()), cluster.clusterId());
     SnapshotImport.Summary content;
     List<String> locked;
