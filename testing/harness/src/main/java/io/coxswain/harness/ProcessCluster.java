@@ -75,11 +75,9 @@ public final class ProcessCluster implements AutoCloseable {
   private List<String> withUrls(
       List<String> flags, String name, List<String> names, int clientPort, String listenPeerUrl) {
     List<String> all = new ArrayList<>(flags);
-    all.add("--listen-client-urls=" + FreePorts.url(clientPort));
-    all.add("--advertise-client-urls=" + FreePorts.url(clientPort));
-    all.add("--listen-peer-urls=" + listenPeerUrl);
-    all.add("--initial-advertise-peer-urls=" + peerUrl(name));
-    all.add("--initial-cluster=" + listOf(names));
+    all.addAll(
+        new MemberUrls(FreePorts.url(clientPort), listenPeerUrl, peerUrl(name))
+            .flags(listOf(names)));
     return all;
   }
 

@@ -39,15 +39,7 @@ public final class RealEtcd implements AutoCloseable {
     Path log = directory.resolve("etcd.log");
     StoreProcess process =
         new StoreProcess(
-            "etcd",
-            log,
-            List.of(
-                "--data-dir=" + directory.resolve("etcd"),
-                "--listen-client-urls=" + client,
-                "--advertise-client-urls=" + client,
-                "--listen-peer-urls=" + peer,
-                "--initial-advertise-peer-urls=" + peer,
-                "--initial-cluster=default=" + peer));
+            "etcd", log, new MemberUrls(client, peer).flagsAlone(directory.resolve("etcd")));
     process.useProgram(List.of(program().toString()));
     Files.deleteIfExists(log); // An earlier run in this directory has logged that it is ready.
     process.start(flags);

@@ -1,6 +1,6 @@
 package io.coxswain.server.process;
 
-import io.coxswain.harness.FreePorts;
+import io.coxswain.harness.MemberUrls;
 import io.coxswain.harness.Poller;
 import io.coxswain.server.config.NodeConfig;
 import io.coxswain.server.metrics.MetricText;
@@ -31,17 +31,8 @@ public final class RealMember implements AutoCloseable {
 
   /// Starts it and waits until it serves.
   public static RealMember start(Path directory, String... flags) throws Exception {
-    String client = FreePorts.url();
-    String peer = FreePorts.url();
-    List<String> arguments =
-        new ArrayList<>(
-            List.of(
-                "--data-dir=" + directory.resolve("m1"),
-                "--listen-client-urls=" + client,
-                "--advertise-client-urls=" + client,
-                "--listen-peer-urls=" + peer,
-                "--initial-advertise-peer-urls=" + peer,
-                "--initial-cluster=default=" + peer));
+    MemberUrls urls = MemberUrls.free();
+    List<String> arguments = new ArrayList<>(urls.flagsAlone(directory.resolve("m1")));
     arguments.addAll(List.of(flags));
     NodeConfig config =
         NodeConfig.read(
@@ -61,7 +52,7 @@ public final class RealMember implements AutoCloseable {
             });
     member.awaitReady();
     member.bindProcess();
-    return new RealMember(member, client, peer);
+    return new RealMember(member, urls.client(), urls.listenPeer());
   }
 
   public String clientUrl() {
