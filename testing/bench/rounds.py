@@ -18,8 +18,17 @@ def parse(arguments: argparse.ArgumentParser, rounds: int | None, memory: int = 
     arguments.add_argument("--memory", type=int, default=memory, metavar="MIB", help="the limit that Coxswain plans for; default: %(default)s")
     options = arguments.parse_args()
     options.against = options.against.resolve() if options.against else "etcd"
+    if lacks_aot_cache(options.against):
+        arguments.error(f"{options.against} has no AOT cache, so its JIT compiles at other times and the figures would not compare."
+                        " Check out its commit, and run ./mvnw -DskipTests package there.")
     os.environ["COXSWAIN_STORE_MEMORY_MIB"] = str(options.memory)
     return options
+
+
+def lacks_aot_cache(system: System) -> bool:
+    """Whether it is the launcher of a Coxswain package without a cache, such as the releases that the upgrade tests build."""
+    lib = pathlib.Path(system).parent.parent / "lib"
+    return any(lib.glob("coxswain-store-server-*.jar")) and not (lib / "coxswain-store.aot").exists()
 
 
 def alternate(other: System, rounds: int, measure: Callable[[System], Figures]) -> tuple[list[Figures], list[Figures]]:
