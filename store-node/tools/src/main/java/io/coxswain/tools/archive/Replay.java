@@ -98,15 +98,13 @@ final class Replay {
     }
     while (replica.index() < last && !isFinished()) {
       int from = (int) (replica.index() + 1 - batch.getFirstIndex());
-      // An entry makes one revision at most.
-      long count =
-          Math.min(
-              Math.min(last, indexMax) - replica.index(),
-              target.revisionMax() - replica.revision());
-      List<ByteString> entries = batch.getEntriesList().subList(from, from + (int) count);
+      int to = (int) (Math.min(last, indexMax) + 1 - batch.getFirstIndex());
+      List<ByteString> entries = nextStep(batch.getEntriesList().subList(from, to));
+      long before = replica.revision();
       digest = digest.append(replica.index() + 1, entries);
       applier.apply(replica, entries, Times.instant(batch.getReadAt()));
       moment = Times.instant(batch.getReadAt());
+      requireNotPastTarget(before);
     }
     if (replica.index() == last
         && batch.getRevision() != 0
@@ -114,6 +112,27 @@ final class Replay {
       throw new IOException(
           "the archived Raft log in %s does not match its snapshot: after entry %d the cluster was at revision %d, but the replay is at %d; restore the backup without a time or revision"
               .formatted(archive.location(), last, batch.getRevision(), replica.revision()));
+    }
+  }
+
+  /// The first entry, and as many more as cannot write past the target revision. An entry of a standby or an import holds many writes,
+  /// but never more than it has bytes.
+  private List<ByteString> nextStep(List<ByteString> entries) {
+    long room = target.revisionMax() - replica.revision();
+    for (int i = 0; i < entries.size(); i++) {
+      room -= entries.get(i).size();
+      if (room < 0) {
+        return entries.subList(0, Math.max(i, 1));
+      }
+    }
+    return entries;
+  }
+
+  private void requireNotPastTarget(long before) throws IOException {
+    if (replica.revision() > target.revisionMax()) {
+      throw new IOException(
+          "revision %d cannot be restored from %s, because the cluster passed it within one Raft log entry, as a standby or an import does; restore revision %d or %d"
+              .formatted(target.revisionMax(), archive.location(), before, replica.revision()));
     }
   }
 
