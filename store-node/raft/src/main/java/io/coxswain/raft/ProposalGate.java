@@ -3,6 +3,7 @@ package io.coxswain.raft;
 import io.coxswain.raft.ProposalResult.Reason;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// Decides what a leader may append.
 ///
@@ -15,12 +16,20 @@ final class ProposalGate {
   private long timingChangeIndex;
   private long uncommittedBytes;
 
+  /// The entry that removes one of two voters, or 0.
+  private long pairRemovalIndex;
+
   /// @param ownTermIndex index of the leader's first own entry
   /// @param uncommittedBytes of all entries not yet committed
   ProposalGate(Core core, long ownTermIndex, long uncommittedBytes) {
     this.core = core;
     this.ownTermIndex = ownTermIndex;
     this.uncommittedBytes = uncommittedBytes;
+    for (long index = core.log.commit() + 1; index < ownTermIndex; index++) {
+      if (removesOneOfTwoVoters(core.log.changeAt(index))) {
+        pairRemovalIndex = index;
+      }
+    }
   }
 
   boolean ownTermCommitted() {
@@ -39,7 +48,7 @@ final class ProposalGate {
         switch (payloads.getFirst()) {
           case Payload.Membership(ConfChange change) -> confRefusal(change);
           case Payload.Retiming retiming -> timingRefusal(retiming.timing());
-          case Payload.Empty _, Payload.Command _ -> Optional.empty();
+          case Payload.Empty _, Payload.Command _ -> commandRefusal();
         };
     // The first batch always passes, else a batch larger than the bound could never be stored.
     boolean full =
@@ -50,11 +59,27 @@ final class ProposalGate {
   /// The leader has appended `entry` after it passed.
   void appended(Entry entry) {
     uncommittedBytes += entry.sizeBytes();
+    if (removesOneOfTwoVoters(entry.payload())) {
+      pairRemovalIndex = entry.index();
+    }
     switch (entry.payload()) {
       case Payload.Membership _ -> confChangeIndex = entry.index();
       case Payload.Retiming _ -> timingChangeIndex = entry.index();
       case Payload.Empty _, Payload.Command _ -> {}
     }
+  }
+
+  /// If the remaining voter of two misses the commit of the other's removal, it still needs that member's vote. A removed member with a
+  /// longer log would refuse it, and never start an election itself. So nothing is appended until the removal has committed.
+  private Optional<Reason> commandRefusal() {
+    return pairRemovalIndex > core.log.commit() ? Optional.of(Reason.NOT_READY) : Optional.empty();
+  }
+
+  private boolean removesOneOfTwoVoters(@Nullable Payload payload) {
+    return payload instanceof Payload.Membership(ConfChange change)
+        && change.kind() == ConfChange.Kind.REMOVE
+        && core.conf().voters().size() == 2
+        && core.conf().isVoter(change.memberId());
   }
 
   private Optional<Reason> confRefusal(ConfChange change) {

@@ -26,7 +26,7 @@ public sealed interface ProposalResult {
     TRANSFERRING,
     /// Too many bytes wait for the quorum; try again later.
     FULL,
-    /// The leader hasn't committed an entry of its own term yet; try again in a moment.
+    /// The leader hasn't committed an entry of its own term yet, or the removal of one of two voters; try again in a moment.
     NOT_READY,
     /// A membership change is under way; only one at a time.
     PENDING_CONF_CHANGE,

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// One test for each section that the core implements of chapter 4 of Ongaro's thesis: changes of the membership. The founders' log of
 /// three members ends at `(1, 3)`, that of five at `(1, 5)`.
@@ -79,6 +81,34 @@ class ThesisChapter4Test {
         .contains(2L);
     leader.pass(100 * ELECTION);
     assertThat(leader.role()).isEqualTo(RoleKind.FOLLOWER);
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2})
+  @DisplayName("4.2.2: nothing follows the removal of one of two voters until it commits")
+  void theRemovedVoterOfTwoNeverHasTheLongerLog(long removed) {
+    LoneMember leader = LoneMember.of(2).elected();
+    leader.step(new Input.ProposeConfChange(change(ConfChange.Kind.REMOVE, removed)));
+    long removal = leader.lastIndex();
+
+    leader.propose("a");
+
+    assertThat(leader.proposals().getLast())
+        .isEqualTo(new ProposalResult.Refused(ProposalResult.Reason.NOT_READY));
+    assertThat(leader.lastIndex()).isEqualTo(removal);
+  }
+
+  @Test
+  @DisplayName("4.2.2: the remaining voter of two accepts commands once it is alone")
+  void theRemainingVoterAcceptsCommands() {
+    LoneMember leader = LoneMember.of(2).elected();
+    leader.step(new Input.ProposeConfChange(change(ConfChange.Kind.REMOVE, 2)));
+    long removal = leader.lastIndex();
+    leader.acknowledge(2, removal);
+
+    leader.propose("a");
+
+    assertThat(leader.commit()).isEqualTo(removal + 1);
   }
 
   @Test

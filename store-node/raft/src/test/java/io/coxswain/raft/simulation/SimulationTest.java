@@ -22,8 +22,9 @@ class SimulationTest {
   /// 1795313210: a candidate grants a pre-vote, leads, and is asked again before the grant has left (the check was
   /// wrong).
   /// 1795299727: a heartbeat leaves together with the removal that takes its quorum (the check was wrong).
+  /// 1798748066: the leader of two voters removes itself, and then refuses the other its vote because its own log is longer.
   private static final long[] SEEDS_SAVED = {
-    1795287146, 1795295113, 1795299476, 1795299694, 1795299727, 1795313210
+    1795287146, 1795295113, 1795299476, 1795299694, 1795299727, 1795313210, 1798748066
   };
 
   @Test
