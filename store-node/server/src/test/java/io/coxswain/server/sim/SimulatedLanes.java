@@ -242,7 +242,11 @@ public final class SimulatedLanes implements Lanes {
           onEnd.accept(end);
         }
       } catch (StoreFault fault) {
-        if (!closed && !onFault.test(fault)) {
+        // The applier reports whatever an entry throws as a fault, but a real process ends without
+        // an exception.
+        if (!closed && fault.getCause() instanceof ProcessEnd end) {
+          onEnd.accept(end);
+        } else if (!closed && !onFault.test(fault)) {
           throw new AssertionError("the lane '%s' failed".formatted(name), fault);
         }
       } catch (RuntimeException | AssertionError failure) {
