@@ -23,6 +23,7 @@ class TiersTest {
   private static final Pattern END_TO_END =
       Pattern.compile("(?m)^(@EndToEnd\\b|@Tag\\(\"e2e\"\\))");
   private static final String END_TO_END_RUNNER = ".*(e2e-tests|testing/containers)/run ";
+  private static final String STRESS_TEST = "store-node/server/src/test/java/.*Stress\\.java";
   private static final Pattern OWN_TAG =
       Pattern.compile("(?m)^import org.junit.jupiter.api.Tags?;");
   private static final Pattern SKIPS =
@@ -76,7 +77,16 @@ class TiersTest {
     assertThat(testClasses().map(Source::path))
         .isNotEmpty()
         .allMatch(
-            path -> path.matches(".*/src/test/java/.*(Test|IT)\\.java"), "is named *Test or *IT");
+            path ->
+                path.matches(".*/src/test/java/.*(Test|IT)\\.java") || path.matches(STRESS_TEST),
+            "is named *Test or *IT, or *Stress in the server");
+  }
+
+  @Test
+  void theStressTestsAreInAShard() {
+    assertThat(testClasses().map(Source::path)).anyMatch(path -> path.matches(STRESS_TEST));
+    assertThat(CHECKS.stream().filter(Check::isInAShard).map(Check::command))
+        .contains("testing/bin/stress-tests");
   }
 
   @Test

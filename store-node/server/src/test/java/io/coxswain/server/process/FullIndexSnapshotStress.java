@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// A member that holds all the keys it has memory for, and is sent a snapshot of just as many.
 @Timeout(600)
-class FullIndexSnapshotIT {
+class FullIndexSnapshotStress {
   private static final int KEYS_AT_ONCE = 128;
   private static final String KEY_TAIL = "k".repeat(1000);
 

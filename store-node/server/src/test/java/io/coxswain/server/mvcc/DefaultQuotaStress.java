@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// The example's volume of 1Gi under an ordinary load: 100 puts a second of 1 KiB over 1000 keys, for three hours by the clock of the
 /// compactor, on the real store: by its own count, which the quota bounds, and by its files, which have to fit beside the log.
-class DefaultQuotaIT {
+class DefaultQuotaStress {
   private static final long VOLUME_BYTES = 1L << 30;
   private static final long QUOTA_BYTES = VOLUME_BYTES / 100 * 40;
 

@@ -44,7 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// A member with little memory and clients that ask for much of it. It holds or it dies; nothing is measured in between. The data are
 /// more than heap and direct memory can take beside each other, and each request wants all of them.
-class SmallMemoryIT {
+class SmallMemoryStress {
   private static final int VALUES = 60;
   private static final ByteString VALUE = UnsafeByteOperations.unsafeWrap(new byte[1_000_000]);
   private static final ByteString FIRST = ByteString.copyFromUtf8("v");

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// One request that deletes more keys than a member with little memory could hold as changes at once.
-class DeletedAtOnceIT {
+class DeletedAtOnceStress {
   private static final int KEYS_AT_ONCE = 2000;
   private static final String FIRST = "k";
   private static final String BEYOND = "l";

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// What a member has to hold in its heap for as long as its clients like, keys and leases: it refuses more of them before its memory
 /// ends, and goes on with those it has, also after a restart.
-class FullIndexIT {
+class FullIndexStress {
   @TempDir private Path directory;
   private ProcessCluster cluster;
   private MemberProcess member;
