@@ -6,6 +6,7 @@ import com.google.common.base.Suppliers;
 import com.sun.source.tree.LiteralTree;
 import com.sun.source.util.JavacTask;
 import com.sun.source.util.TreeScanner;
+import io.coxswain.operator.event.Reason;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -20,7 +21,7 @@ import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 import org.jspecify.annotations.Nullable;
 
-/// The string literals of the operator and the CLI. They include the messages that no test provokes, so no remedy is overlooked.
+/// The string literals of the operator and the CLI, and the texts of the reasons. They include the messages that no test provokes, so no remedy is overlooked.
 final class MessageTexts {
   static final Path ROOT = Path.of(System.getProperty("coxswain.root"));
 
@@ -53,6 +54,9 @@ final class MessageTexts {
   /// The compiler's parser joins literals that are concatenated.
   private static List<String> read() {
     List<String> texts = new ArrayList<>();
+    for (Reason reason : Reason.values()) {
+      texts.addAll(List.of(reason.meaning(), reason.nextAction()));
+    }
     JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
     try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, UTF_8);
         Stream<Path> operator = Files.walk(ROOT.resolve("operator/src/main/java"));
