@@ -3,6 +3,7 @@ package io.coxswain.server.admin;
 import io.coxswain.api.admin.Link;
 import io.coxswain.raft.RaftStatus;
 import io.coxswain.server.auth.AuthReads;
+import io.coxswain.server.contract.ClusterRole;
 import io.coxswain.server.contract.LeaderFeed;
 import io.coxswain.server.contract.Leadership;
 import io.coxswain.server.contract.Membership;
@@ -38,6 +39,7 @@ public record AdminBackend(
     TenantAdmin tenants,
     Supplier<FeatureLevel> featureLevel,
     Function<FeatureLevel, CompletableFuture<FeatureLevel>> raiseFeatureLevel,
+    Supplier<ClusterRole> role,
     Supplier<AuthReads> auth,
     Supplier<List<String>> plaintextClients,
     Clock clock) {

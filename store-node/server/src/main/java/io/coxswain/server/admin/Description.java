@@ -12,6 +12,7 @@ import io.coxswain.api.admin.ProgressState;
 import io.coxswain.api.admin.RaftRole;
 import io.coxswain.api.admin.TimingStatus;
 import io.coxswain.api.etcd.Member;
+import io.coxswain.api.standby.StandbyState;
 import io.coxswain.raft.RaftStatus;
 import io.coxswain.server.apply.ReplayStarts;
 import io.coxswain.server.config.ApiVersion;
@@ -42,7 +43,16 @@ final class Description {
         .setAuth(AuthDescription.summary(backend.auth().get()))
         .setTenants(backend.tenants().tenants().get().all().size())
         .addAllPlaintextClients(backend.plaintextClients().get())
+        .setRole(role())
         .build();
+  }
+
+  private StandbyState.Role role() {
+    return switch (backend.role().get()) {
+      case PRIMARY, IMPORTING -> StandbyState.Role.PRIMARY;
+      case STANDBY -> StandbyState.Role.STANDBY;
+      case FENCED -> StandbyState.Role.FENCED;
+    };
   }
 
   private Identity identity() {

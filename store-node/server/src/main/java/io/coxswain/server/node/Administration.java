@@ -103,6 +103,7 @@ final class Administration {
                 tenants(),
                 () -> core.state().standing().features().level(),
                 core.levels()::raise,
+                core.state()::role,
                 core.state()::auth,
                 plaintextClients::recent,
                 clock))

@@ -266,6 +266,7 @@ class AdminServiceTest {
             List::of),
         () -> FeatureLevel.LOWEST,
         CompletableFuture::completedFuture,
+        () -> ClusterRole.PRIMARY,
         AuthStore::new,
         List::of,
         clock);

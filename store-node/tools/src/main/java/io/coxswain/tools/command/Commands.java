@@ -52,6 +52,7 @@ public final class Commands {
         .description("Replicate a primary into a standby cluster, and switch between them.");
     CommandLine standby =
         new CommandLine(standbySpec)
+            .addSubcommand(new SeedCommand())
             .addSubcommand(new StandbyRunCommand())
             .addSubcommand(new StandbyStatusCommand())
             .addSubcommand(new PromoteCommand())

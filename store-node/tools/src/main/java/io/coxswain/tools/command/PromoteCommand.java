@@ -1,7 +1,6 @@
 package io.coxswain.tools.command;
 
 import io.coxswain.api.text.SafeText;
-import io.coxswain.tools.standby.GrpcCluster;
 import io.coxswain.tools.standby.Promoter;
 import java.io.IOException;
 import java.util.concurrent.Callable;
@@ -30,20 +29,11 @@ final class PromoteCommand implements Callable<Integer> {
       description =
           "With --force, add this number to the revision and mark the history as compacted. It must"
               + " exceed the number of lost revisions. Default: ${DEFAULT-VALUE}.")
-  long bump = 1_000_000_000;
+  long bump = Promoter.BUMP_REVISION;
 
   @Override
   public Integer call() throws IOException {
-    try (GrpcCluster local = pair.local();
-        GrpcCluster remote = pair.remote()) {
-      Promoter promoter =
-          new Promoter(local, remote, step -> System.out.println(SafeText.document(step)));
-      if (force) {
-        promoter.force(bump);
-      } else {
-        promoter.switchOver();
-      }
-    }
+    pair.promote(force, bump, step -> System.out.println(SafeText.document(step)));
     return 0;
   }
 }

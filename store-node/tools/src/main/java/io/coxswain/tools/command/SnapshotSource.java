@@ -4,7 +4,7 @@ import io.coxswain.tools.archive.Scratch;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/// Where a command gets its snapshot file from: the backups, or a data directory.
+/// Where a command gets its snapshot file from: the backups, a data directory or a primary.
 interface SnapshotSource {
   /// @param words what the file holds
   /// @param revisionsBehind how much later the newest backup of the same name is, under whichever cluster ID

@@ -1,13 +1,17 @@
 package io.coxswain.tools.command;
 
+import io.coxswain.api.standby.ReplicatorReport;
 import io.coxswain.tools.archive.ArchivedLog;
 import io.coxswain.tools.archive.Archives;
 import io.coxswain.tools.process.StatusServer;
+import io.coxswain.tools.standby.Promoter;
+import io.coxswain.tools.standby.PromotionRequests;
 import io.coxswain.tools.standby.Replicator;
 import io.coxswain.tools.standby.ReplicatorLoop;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IDefaultValueProvider;
@@ -23,15 +27,18 @@ import picocli.CommandLine.Option;
     description = {
       "Run the replicator of the local cluster. In a standby it replays the primary's Raft log, and"
           + " after a forced promotion it fences the previous primary. Run one in each site.",
-      "With --storage, it reads entries that the primary has released from the primary's backups."
+      "With --storage, it reads entries that the primary has released from the primary's backups.",
+      "With a request token, POST /requests/NAME promotes the local cluster, by force if NAME"
+          + " starts with force-."
     })
 final class StandbyRunCommand implements Callable<Integer> {
   @Mixin PairOptions pair = new PairOptions();
   @Mixin StorageOptions backups = new StorageOptions();
+  @Mixin TokenOptions tokens = new TokenOptions();
 
   @Option(
       names = "--port",
-      description = "HTTP port for /status and /metrics. Default: ${DEFAULT-VALUE}.")
+      description = "HTTP port for /status, /metrics and /requests. Default: ${DEFAULT-VALUE}.")
   int port = StatusServer.PORT + 1;
 
   @Mixin ListenAddress listen = new ListenAddress();
@@ -50,12 +57,24 @@ final class StandbyRunCommand implements Callable<Integer> {
   public Integer call() throws IOException, InterruptedException {
     ReplicatorLoop loop =
         new ReplicatorLoop(new Replicator(pair.local(), pair.remote(), archive()));
-    try (StatusServer server = new StatusServer(listen.at(port), loop::report)) {
+    PromotionRequests requests = new PromotionRequests(this::promote, Thread::startVirtualThread);
+    try (StatusServer server = new StatusServer(listen.at(port), () -> report(loop, requests))) {
+      tokens.token().ifPresent(token -> server.takeRequests(token, requests::accept));
       server.show("/metrics", loop::metrics);
       loop.start(Commands::die);
       Thread.currentThread().join();
     }
     return 0;
+  }
+
+  private static ReplicatorReport report(ReplicatorLoop loop, PromotionRequests requests) {
+    ReplicatorReport.Builder report = loop.report().toBuilder();
+    requests.last().ifPresent(report::setLastRequest);
+    return report.build();
+  }
+
+  private void promote(boolean force, Consumer<String> progress) throws IOException {
+    pair.promote(force, Promoter.BUMP_REVISION, progress);
   }
 
   private Optional<ArchivedLog> archive() throws IOException {

@@ -11,7 +11,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/// The secret that authorizes requests to a backup agent or an importer.
+/// The secret that authorizes requests to a backup agent, an importer or a replicator.
 final class TokenOptions {
   private static final String VARIABLE = "COXSWAIN_REQUEST_TOKEN";
 

@@ -11,6 +11,9 @@ import java.util.function.Consumer;
 
 /// Makes the local cluster the primary. A promotion that was interrupted continues when it is run again.
 public final class Promoter {
+  /// The default increase of the revision in a forced promotion.
+  public static final long BUMP_REVISION = 1_000_000_000;
+
   /// A step replays up to 256 KiB.
   private static final int CATCH_UP_STEPS_MAX = 1000;
 
@@ -46,7 +49,7 @@ public final class Promoter {
       demoteAndPromote(standby);
     } catch (IOException failed) {
       throw new IOException(
-          "the switchover is incomplete, and both clusters may reject writes: %s. Run this command again. If one cluster stays down, run it with --force for the other."
+          "the switchover is incomplete, and both clusters may reject writes: %s. Promote this cluster again. If one cluster stays down, promote the other with --force."
               .formatted(Failures.words(failed)),
           failed);
     }
@@ -154,11 +157,12 @@ public final class Promoter {
     try {
       var _ = replicator.step();
       if (replicator.status().getState().getPromotion().getForced()) {
-        progress.accept("The other cluster is fenced. standby lost-writes lists its extra writes.");
+        progress.accept(
+            "The other cluster is fenced. The command lost-writes lists its extra writes.");
       }
     } catch (IOException unreachable) {
       progress.accept(
-          "WARNING: the other cluster is not fenced and may still accept writes: %s. Keep clients away from it. standby run fences it when it can be reached."
+          "WARNING: the other cluster is not fenced and may still accept writes: %s. Keep clients away from it. The replicator fences it when it can be reached."
               .formatted(Failures.words(unreachable)));
     }
   }

@@ -28,6 +28,8 @@ public final class ReplicatorLoop {
   /// When the last step began that found the local cluster current.
   private volatile long currentNanos = System.nanoTime();
 
+  private volatile boolean caughtUp;
+
   public ReplicatorLoop(Replicator replicator) {
     this.replicator = replicator;
     gauge(
@@ -57,6 +59,7 @@ public final class ReplicatorLoop {
     Replicator.Progress progress = replicator.step();
     if (progress == Replicator.Progress.CURRENT) {
       currentNanos = began;
+      caughtUp = true;
     }
     if (progress == Replicator.Progress.BEHIND) {
       return Duration.ZERO;
@@ -70,7 +73,7 @@ public final class ReplicatorLoop {
 
   public ReplicatorReport report() {
     StandbyStatus status = replicator.status();
-    ReplicatorReport.Builder report = ReplicatorReport.newBuilder();
+    ReplicatorReport.Builder report = ReplicatorReport.newBuilder().setCaughtUp(caughtUp);
     if (status.getRevision() != 0) {
       report.setLocal(status);
     }

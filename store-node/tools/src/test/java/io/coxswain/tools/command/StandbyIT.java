@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.coxswain.api.admin.DescribeRequest;
 import io.coxswain.api.etcd.AuthEnableRequest;
 import io.coxswain.api.etcd.AuthRoleAddRequest;
 import io.coxswain.api.etcd.AuthUserAddRequest;
@@ -73,6 +74,8 @@ class StandbyIT {
     assertThat(west.content().hash(revision).getHash())
         .isEqualTo(east.content().hash(revision).getHash());
     assertThat(replicator.page("/metrics")).contains("coxswain_standby_lag_seconds ");
+    assertThat(role(west)).isEqualTo(StandbyState.Role.STANDBY);
+    assertThat(replicator.request("force-1", "wrong")).isEqualTo(403);
     assertThatThrownBy(() -> west.put("a", "1")).hasMessageContaining("this cluster is a standby");
     assertThatThrownBy(west::readIndex).hasMessageContaining("this cluster is a standby");
     assertThatThrownBy(() -> keepAlive(west)).hasMessageContaining("this cluster is a standby");
@@ -138,6 +141,7 @@ class StandbyIT {
             && !report.getLocal().getState().getPromotion().getMustFence());
     east.await("a login", () -> logIn(east));
     assertThatThrownBy(() -> east.put("a", "1")).hasMessageContaining("this cluster is fenced");
+    assertThat(role(east)).isEqualTo(StandbyState.Role.FENCED);
     standby("lost-writes", west, east, "--values").succeedsWith(lost + " put lost secret\n");
 
     east.kill();
@@ -180,6 +184,10 @@ class StandbyIT {
     Files.writeString(directory.resolve("username"), "root");
     Files.writeString(directory.resolve("password"), "pw");
     var _ = logIn(member);
+  }
+
+  private static StandbyState.Role role(MemberProcess member) {
+    return member.admin().describe(DescribeRequest.getDefaultInstance()).getRole();
   }
 
   private static boolean logIn(MemberProcess member) {

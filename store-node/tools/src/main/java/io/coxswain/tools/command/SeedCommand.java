@@ -1,0 +1,52 @@
+package io.coxswain.tools.command;
+
+import io.coxswain.client.Connection;
+import io.coxswain.tools.archive.Scratch;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/// A snapshot of the primary and `restore --standby` in one, as the operator runs them.
+@Command(
+    name = "seed",
+    description =
+        "Create the data directory for the first member of a standby from a new snapshot of the"
+            + " primary. Add the other members after it has started.")
+final class SeedCommand implements Callable<Integer>, SnapshotSource {
+  @Mixin RemoteOptions remote = new RemoteOptions();
+  @Mixin ScratchOptions scratch = new ScratchOptions();
+  @Mixin RestoreOptions target = new RestoreOptions();
+
+  SeedCommand() {
+    target.bump = 0;
+  }
+
+  @Override
+  public Integer call() throws IOException {
+    target.flags.add("--standby");
+    return target.run(this);
+  }
+
+  @Override
+  public Scratch scratch() throws IOException {
+    return scratch.open();
+  }
+
+  @Override
+  public Fetched fetch(Scratch space, Path file, Progress progress) throws IOException {
+    progress.tell("saving a snapshot of the primary");
+    try (Connection primary = new Connection("the primary", remote.endpoints(null))) {
+      return primary.callAnyMember(member -> {
+        try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(file))) {
+          Connection.saveSnapshot(member, out);
+        }
+        return new Fetched("a snapshot of the primary", 0);
+      });
+    }
+  }
+}

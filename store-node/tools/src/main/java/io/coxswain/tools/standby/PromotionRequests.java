@@ -1,0 +1,77 @@
+package io.coxswain.tools.standby;
+
+import io.coxswain.api.standby.PromotionRequest;
+import io.coxswain.api.standby.PromotionRequest.State;
+import io.coxswain.client.Failures;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Runs the promotions that are requested from the replicator, once for each name. Thread-safe.
+public final class PromotionRequests {
+  private static final Logger LOG = LoggerFactory.getLogger(PromotionRequests.class);
+  private static final String FORCE_PREFIX = "force-";
+
+  private final Promotion promotion;
+  private final Executor executor;
+  private final Set<String> seen = new HashSet<>();
+  private Optional<PromotionRequest> last = Optional.empty();
+
+  /// Promotes the local cluster over connections of its own.
+  public interface Promotion {
+    void run(boolean force, Consumer<String> progress) throws IOException;
+  }
+
+  /// @param executor must not queue: a forced promotion cannot wait for a switchover that hangs
+  public PromotionRequests(Promotion promotion, Executor executor) {
+    this.promotion = promotion;
+    this.executor = executor;
+  }
+
+  /// @param name one that starts with `force-` requests a forced promotion
+  public synchronized void accept(String name) {
+    if (seen.add(name)) {
+      last = Optional.of(PromotionRequest.newBuilder().setName(name).build());
+      executor.execute(() -> run(name));
+    }
+  }
+
+  public synchronized Optional<PromotionRequest> last() {
+    return last;
+  }
+
+  private void run(String name) {
+    boolean force = name.startsWith(FORCE_PREFIX);
+    List<String> steps = new ArrayList<>();
+    try {
+      promotion.run(
+          force,
+          step -> {
+            steps.add(step);
+            update(name, State.RUNNING, step);
+          });
+      update(name, State.SUCCEEDED, force ? String.join(" ", steps) : steps.getLast());
+    } catch (IOException | RuntimeException failed) {
+      update(name, State.FAILED, Failures.words(failed));
+    }
+  }
+
+  private synchronized void update(String name, State state, String message) {
+    LOG.atInfo()
+        .addKeyValue("request", name)
+        .addKeyValue("reason", message)
+        .log(state == State.FAILED ? "the promotion failed" : "the promotion made progress");
+    last =
+        last.map(latest ->
+            latest.getName().equals(name)
+                ? latest.toBuilder().setState(state).setMessage(message).build()
+                : latest);
+  }
+}

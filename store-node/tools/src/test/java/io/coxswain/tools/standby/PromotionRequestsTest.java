@@ -1,0 +1,49 @@
+package io.coxswain.tools.standby;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coxswain.api.standby.PromotionRequest;
+import io.coxswain.api.standby.PromotionRequest.State;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class PromotionRequestsTest {
+  private final List<Runnable> started = new ArrayList<>();
+  private final PromotionRequests requests =
+      new PromotionRequests(
+          (force, progress) -> {
+            progress.accept("First.");
+            if (!force) {
+              throw new IOException("the primary is unreachable");
+            }
+            progress.accept("Second.");
+          },
+          started::add);
+
+  @Test
+  void aRepeatedRequestRunsOnceAndKeepsItsResult() {
+    requests.accept("planned");
+    started.getFirst().run();
+    requests.accept("planned");
+
+    assertThat(started).hasSize(1);
+    assertThat(requests.last())
+        .contains(request("planned", State.FAILED, "the primary is unreachable"));
+  }
+
+  @Test
+  void aForcedPromotionOvertakesASwitchoverThatHangs() {
+    requests.accept("planned");
+    requests.accept("force-1");
+    assertThat(requests.last()).contains(request("force-1", State.RUNNING, ""));
+
+    started.reversed().forEach(Runnable::run);
+    assertThat(requests.last()).contains(request("force-1", State.SUCCEEDED, "First. Second."));
+  }
+
+  private static PromotionRequest request(String name, State state, String message) {
+    return PromotionRequest.newBuilder().setName(name).setState(state).setMessage(message).build();
+  }
+}
