@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import io.coxswain.api.etcd.KVGrpc;
 import io.coxswain.api.etcd.TxnRequest;
+import io.coxswain.crd.v1alpha1.LeaderStatus;
 import io.coxswain.crd.v1alpha1.StoreClusterStatus;
 import io.coxswain.crd.v1alpha1.TimingStatus;
 import io.coxswain.operator.view.OwnContainer;
@@ -83,14 +84,20 @@ timing: {mode: Fixed, heartbeatMillis: 50, electionMillis: 800}
     "CpuStarved, 2, cpu"
   })
   void aFaultOfOneMember(String reason, int place, String fault) throws IOException {
-    String leader = leader();
+    LeaderStatus leader = leader();
     String pod =
-        Stream.of(leader, "culprit-0", "culprit-1", "culprit-2").distinct().toList().get(place);
+        Stream.of(leader.name(), "culprit-0", "culprit-1", "culprit-2")
+            .distinct()
+            .toList()
+            .get(place);
     try (Load load = Load.start(1, store::endpoints)) {
       try (Affliction _ = Affliction.of(pod, fault)) {
+        if (place == 0 && fault.startsWith("relay")) {
+          keepLeading(leader, load);
+        }
         assertThat(named(reason).culprit()).contains(pod);
         if (fault.equals("disk")) {
-          assertThat(leader()).as("the lead has left it").isNotEqualTo(pod);
+          assertThat(leader().name()).as("the lead has left it").isNotEqualTo(pod);
         }
       }
       clears(reason, load);
@@ -153,10 +160,19 @@ timing: {mode: Fixed, heartbeatMillis: 50, electionMillis: 800}
     }
   }
 
-  private String leader() {
+  private LeaderStatus leader() {
     return Objects.requireNonNull(
-        Objects.requireNonNull(store.await("a leader", status -> status.leader() != null).leader())
-            .name());
+        store.await("a leader", status -> status.leader() != null).leader());
+  }
+
+  /// Inserting a relay resets the member's connections, which can take longer than the election timeout.
+  private void keepLeading(LeaderStatus leader, Load load) {
+    load.awaitMoreWrites(100);
+    Await.until(
+        "a leader transfer to " + leader.name(),
+        NAMED_WITHIN,
+        () -> store.etcdctl("move-leader", leader.memberId()),
+        answer -> answer.exitCode() == 0);
   }
 
   private TimingStatus.Finding named(String reason) {
