@@ -916,6 +916,129 @@ spec:
                       rule: "!has(self.failedEntry) || !(has(self.backup) || has(self.storage)\
                         \ || has(self.clusterId) || has(self.file))"
                 type: "object"
+              standby:
+                description: "Pairs this cluster with one in another site, as primary\
+                  \ and standby. Set it in both. Requires tls and version 0.3. See\
+                  \ docs/standby.md."
+                properties:
+                  credentialsSecretName:
+                    description: "A Secret with the credentials for root access to\
+                      \ the other cluster: ca.crt, tls.crt and tls.key, and username\
+                      \ and password if needed."
+                    maxLength: 253
+                    pattern: "^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$"
+                    type: "string"
+                  initialRole:
+                    default: "Standby"
+                    description: "Standby: a new cluster bootstraps from a snapshot\
+                      \ of the other one. Primary: it keeps its own data. Immutable;\
+                      \ a promotion changes only status.standby.role."
+                    enum:
+                    - "Primary"
+                    - "Standby"
+                    type: "string"
+                  remoteBackups:
+                    description: "The other cluster's spec.backup.storage. A standby\
+                      \ catches up from it after a long outage. Without it, such a\
+                      \ standby must be created again."
+                    properties:
+                      claimName:
+                        description: "An existing PersistentVolumeClaim in this namespace.\
+                          \ Set either s3 or claimName."
+                        maxLength: 253
+                        pattern: "^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$"
+                        type: "string"
+                      encryptionSecretName:
+                        description: "A Secret whose entry named key holds at least\
+                          \ 32 random bytes. Backups are encrypted with this key and\
+                          \ cannot be restored without it, so keep a copy outside\
+                          \ Kubernetes."
+                        maxLength: 253
+                        pattern: "^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$"
+                        type: "string"
+                      s3:
+                        description: "A bucket in AWS S3 or an S3-compatible service.\
+                          \ Set either s3 or claimName."
+                        properties:
+                          bucket:
+                            description: "Name of an existing bucket, without s3://."
+                            maxLength: 63
+                            minLength: 3
+                            pattern: "^[-_.A-Za-z0-9]+$"
+                            type: "string"
+                          caSecretName:
+                            description: "A Secret whose ca.crt is the CA of the endpoint's\
+                              \ certificate. Default: the public CAs."
+                            maxLength: 253
+                            pattern: "^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$"
+                            type: "string"
+                          credentialsSecretName:
+                            description: "A Secret with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.\
+                              \ Default: the pod's workload identity."
+                            maxLength: 253
+                            pattern: "^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$"
+                            type: "string"
+                          endpoint:
+                            description: "URL of the S3 service, such as https://minio.storage.svc:9000.\
+                              \ Default: AWS S3."
+                            maxLength: 253
+                            pattern: "^https?://[^\\s,$]+$"
+                            type: "string"
+                          kmsKeyId:
+                            description: "ID of the KMS key to use with aws:kms."
+                            maxLength: 2048
+                            type: "string"
+                          pathStyle:
+                            description: "Whether to use path-style addressing, with\
+                              \ the bucket in the path instead of the host name. Default:\
+                              \ true if endpoint is set."
+                            type: "boolean"
+                          prefix:
+                            description: "Key prefix in the bucket. Each cluster writes\
+                              \ under PREFIX/CLUSTER_ID, so clusters can share a prefix."
+                            maxLength: 253
+                            pattern: "^[-_./:=+A-Za-z0-9]*$"
+                            type: "string"
+                          region:
+                            description: "Region. Default: AWS_REGION or us-east-1."
+                            maxLength: 63
+                            type: "string"
+                          serverSideEncryption:
+                            description: "Server-side encryption: AES256 or aws:kms.\
+                              \ Default: the bucket's setting."
+                            maxLength: 16
+                            pattern: "^(AES256|aws:kms)$"
+                            type: "string"
+                          serviceAccountName:
+                            description: "An existing ServiceAccount whose workload\
+                              \ identity has access to the bucket."
+                            maxLength: 253
+                            pattern: "^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$"
+                            type: "string"
+                        type: "object"
+                    type: "object"
+                    x-kubernetes-validations:
+                    - message: "set exactly one of s3.bucket and claimName"
+                      rule: "has(self.s3) ? has(self.s3.bucket) && !has(self.claimName)\
+                        \ : has(self.claimName)"
+                  remoteEndpoints:
+                    description: "Client URLs of the cluster in the other site. They\
+                      \ must use https."
+                    items:
+                      maxLength: 253
+                      pattern: "^https://[^\\s,$]+$"
+                      type: "string"
+                    maxItems: 16
+                    minItems: 1
+                    type: "array"
+                required:
+                - "credentialsSecretName"
+                - "remoteEndpoints"
+                type: "object"
+                x-kubernetes-validations:
+                - message: "standby.initialRole is immutable: to switch roles, run\
+                    \ kubectl coxswain promote in the standby's site"
+                  rule: "self.initialRole == oldSelf.initialRole"
               storage:
                 description: "The persistent volume of each member."
                 properties:
@@ -1388,6 +1511,19 @@ spec:
                 \ have removed import"
               rule: "!has(self.__import__) || !has(self.store) || !has(self.store.maxRequestBytes)\
                 \ || self.store.maxRequestBytes >= 1572864"
+            - fieldPath: ".standby"
+              message: "standby requires tls, because all data travels between the\
+                \ sites: set tls first"
+              rule: "!has(self.standby) || has(self.tls)"
+            - fieldPath: ".standby"
+              message: "an existing cluster cannot become a standby: set standby.initialRole\
+                \ to Primary, or create a new StoreCluster"
+              rule: "!has(self.standby) || has(oldSelf.standby) || self.standby.initialRole\
+                \ == 'Primary'"
+            - message: "a standby bootstraps from its primary: remove restore and\
+                \ import, or set standby.initialRole to Primary"
+              rule: "!has(self.standby) || self.standby.initialRole == 'Primary' ||\
+                \ !(has(self.restore) || has(self.__import__))"
           status:
             default:
               observedGeneration: -1
@@ -1455,7 +1591,7 @@ spec:
                   required:
                   - "type"
                   type: "object"
-                maxItems: 16
+                maxItems: 24
                 type: "array"
                 x-kubernetes-list-map-keys:
                 - "type"
@@ -1741,6 +1877,24 @@ spec:
                 description: "Label selector of the member pods, for the scale subresource."
                 maxLength: 512
                 type: "string"
+              standby:
+                description: "Role and replication lag. Absent without spec.standby."
+                properties:
+                  lagSeconds:
+                    description: "In a standby, a forced promotion would lose at most\
+                      \ the writes of this many seconds. Absent if unknown. It is\
+                      \ updated less often than the metric."
+                    type: "integer"
+                  role:
+                    description: "Primary: the cluster accepts writes. Standby: it\
+                      \ follows the other cluster. Fenced: the other cluster was promoted\
+                      \ by force, and this one must be created again."
+                    enum:
+                    - "Fenced"
+                    - "Primary"
+                    - "Standby"
+                    type: "string"
+                type: "object"
               timing:
                 description: "The current heartbeat interval and election timeout,\
                   \ and the measurements behind them."
@@ -1936,6 +2090,11 @@ spec:
           rule: "has(self.spec.__import__) == has(oldSelf.spec.__import__) || (has(oldSelf.status)\
             \ && has(oldSelf.status.__import__) && has(oldSelf.status.__import__.phase)\
             \ && oldSelf.status.__import__.phase == 'Open')"
+        - message: "standby cannot be removed while the cluster is the standby: promote\
+            \ or delete the cluster first"
+          rule: "has(self.spec.standby) || !has(oldSelf.spec.standby) || (has(oldSelf.status)\
+            \ && has(oldSelf.status.standby) && has(oldSelf.status.standby.role) ?\
+            \ oldSelf.status.standby.role : oldSelf.spec.standby.initialRole) != 'Standby'"
     served: true
     storage: true
     subresources:

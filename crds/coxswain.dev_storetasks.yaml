@@ -76,6 +76,15 @@ spec:
                     minLength: 1
                     type: "string"
                 type: "object"
+              promote:
+                description: "Makes this standby the primary, and the primary its\
+                  \ standby. No write is lost unless force is set."
+                properties:
+                  force:
+                    description: "Whether to promote without the primary. Its writes\
+                      \ that were not replicated are lost. Default: false."
+                    type: "boolean"
+                type: "object"
               recoverQuorum:
                 description: "Recovers from permanent quorum loss by restarting one\
                   \ survivor as a single-member cluster. Writes that only the other\
@@ -294,11 +303,11 @@ spec:
             type: "object"
             x-kubernetes-validations:
             - message: "set exactly one of moveLeader, restart, replaceMember, recoverQuorum,\
-                \ restore and finishImport; use {} if it needs no settings, such as\
-                \ restart: {}"
+                \ restore, finishImport and promote; use {} if it needs no settings,\
+                \ such as restart: {}"
               rule: "[has(self.moveLeader), has(self.restart), has(self.replaceMember),\
-                \ has(self.recoverQuorum), has(self.restore), has(self.finishImport)].exists_one(named,\
-                \ named)"
+                \ has(self.recoverQuorum), has(self.restore), has(self.finishImport),\
+                \ has(self.promote)].exists_one(named, named)"
             - message: "the spec of a StoreTask is immutable: delete the task and\
                 \ create a new one"
               rule: "self == oldSelf"
@@ -326,6 +335,10 @@ spec:
                       type: "string"
                     description: "Names and UIDs of the pods to recreate."
                     type: "object"
+                  promotionIndex:
+                    description: "Raft index of the cluster's previous promotion,\
+                      \ or 0."
+                    type: "integer"
                   term:
                     description: "The Raft term in which the leader transfer started."
                     type: "integer"

@@ -38,6 +38,9 @@ calm:
     coxswain_backup_next_snapshot_timestamp_seconds: 1800+0x32 23400+0x87
     coxswain_backup_shipping: 1+0x120
     coxswain_backup_paused: 0+0x120
+  replicator:
+    coxswain_standby_lag_seconds: 0.2+0x120
+    coxswain_standby_must_fence: 0+0x120
   operator:
     up: 1+0x120
     coxswain_operator_leader: 1+0x120
@@ -247,6 +250,32 @@ stories:
     quiet until: 90
     by: 91
     fires: {CoxswainSnapshotOverdue: *agent}
+
+  - story: The link to the primary fails for a minute
+    replicator:
+      coxswain_standby_lag_seconds: 0.2+0x9 60 0.2+0x109
+
+  - story: The primary is unreachable
+    replicator:
+      coxswain_standby_lag_seconds: 0.2+0x9 60+60x110
+    quiet until: 11
+    by: 12
+    fires: {CoxswainStandbyLagging: {namespace: shop, storecluster: config}}
+
+  - story: The previous primary cannot be fenced
+    replicator:
+      coxswain_standby_must_fence: 0+0x9 1+0x110
+    quiet until: 11
+    by: 12
+    fires: {CoxswainPrimaryNotFenced: {namespace: shop, storecluster: config}}
+
+  - story: The replicator does not run
+    without: [replicator]
+    operator:
+      coxswain_operator_clusters{condition="ReplicationHealthy", status="False"}: 1+0x120
+    quiet until: 14
+    by: 15
+    fires: {CoxswainReplicationFailing: {namespace: ops, release: coxswain}}
 
   - story: The agent does not run
     without: [agent]

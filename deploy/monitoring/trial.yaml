@@ -26,3 +26,5 @@ spec:
     env: [{name: ETCD_METRICS, value: extensive}]
   backup:
     storage: {claimName: backups}
+  # A primary's replicator does not call the other cluster.
+  standby: {initialRole: Primary, remoteEndpoints: ["https://localhost"], credentialsSecretName: full-client-tls}

@@ -77,7 +77,7 @@ podSecurityContext:
 # the StoreCluster that a line is about.
 logFormat: text
 
-# Prometheus Operator scrape configuration for the operator, and for the members and backup agents
+# Prometheus Operator scrape configuration for the operator, and for the members, backup agents and replicators
 # in the watched namespaces. Add any labels that your podMonitorSelector requires, such as
 # release: prometheus. Without the Prometheus Operator, use monitoring/scrape.yaml.
 podMonitor:

@@ -189,6 +189,35 @@ groups:
           description: A backup agent may be down. Check the condition BackupReady in `kubectl describe stc -A`.
           runbook: docs/monitoring.md#coxswainbackupnotready
 
+  - name: coxswain-standbys
+    rules:
+      - alert: CoxswainStandbyLagging
+        expr: max by (namespace, storecluster) (coxswain_standby_lag_seconds) > 30
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: The standby {{ $labels.namespace }}/{{ $labels.storecluster }} is {{ $value | humanizeDuration }} behind its primary.
+          description: A forced promotion would lose the writes of that time. The condition ReplicationHealthy in `kubectl describe stc {{ $labels.storecluster }} -n {{ $labels.namespace }}` gives the cause.
+          runbook: docs/monitoring.md#coxswainstandbylagging
+
+      - alert: CoxswainPrimaryNotFenced
+        expr: max by (namespace, storecluster) (coxswain_standby_must_fence) == 1
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: StoreCluster {{ $labels.namespace }}/{{ $labels.storecluster }} was promoted by force, and the previous primary may still accept writes.
+          description: Keep clients away from the previous primary. It is fenced as soon as it can be reached.
+          runbook: docs/monitoring.md#coxswainprimarynotfenced
+
+      - alert: CoxswainReplicationFailing
+        expr: max by (namespace, release) (coxswain_operator_clusters{condition="ReplicationHealthy", status="False"}) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $value }} of the StoreClusters of operator {{ $labels.namespace }}/{{ $labels.release }} have failing replication."
+          description: A replicator may be down. Check the condition ReplicationHealthy in `kubectl describe stc -A`.
+          runbook: docs/monitoring.md#coxswainreplicationfailing
+
   - name: coxswain-operator
     rules:
       - alert: CoxswainOperatorDown

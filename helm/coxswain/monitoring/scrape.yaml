@@ -29,6 +29,19 @@ scrape_configs:
       - {source_labels: [__meta_kubernetes_pod_name], target_label: instance}
       - {target_label: job, replacement: coxswain-backup}
 
+  - job_name: coxswain-replicator
+    kubernetes_sd_configs:
+      - role: pod
+        selectors: [{role: pod, label: app.kubernetes.io/component=replicator}]
+    relabel_configs:
+      - action: keep
+        source_labels: [__meta_kubernetes_pod_label_coxswain_dev_helper_of, __meta_kubernetes_pod_container_port_name]
+        regex: .+;metrics
+      - {source_labels: [__meta_kubernetes_namespace], target_label: namespace}
+      - {source_labels: [__meta_kubernetes_pod_label_coxswain_dev_helper_of], target_label: storecluster}
+      - {source_labels: [__meta_kubernetes_pod_name], target_label: instance}
+      - {target_label: job, replacement: coxswain-replicator}
+
   - job_name: coxswain-operator
     kubernetes_sd_configs:
       - role: pod

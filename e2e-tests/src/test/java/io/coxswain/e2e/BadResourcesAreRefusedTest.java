@@ -41,18 +41,21 @@ class BadResourcesAreRefusedTest {
   private static KubernetesClient kubernetes;
   private static StoreUnderTest full;
   private static StoreUnderTest bare;
+  private static StoreUnderTest standby;
 
   @BeforeAll
   static void create() {
     kubernetes = TestBed.connect();
     full = StoreUnderTest.create(kubernetes, TestBed.NAMESPACE, "full", ChangeRows.FULL);
     bare = StoreUnderTest.create(kubernetes, TestBed.NAMESPACE, "bare", ChangeRows.BARE);
+    standby = StoreUnderTest.create(kubernetes, TestBed.NAMESPACE, "standby", ChangeRows.STANDBY);
   }
 
   @AfterAll
   static void delete() {
     full.close();
     bare.close();
+    standby.close();
     kubernetes.close();
   }
 
@@ -63,6 +66,7 @@ class BadResourcesAreRefusedTest {
             PodRows.pods(),
             SecurityRows.users(),
             ClusterRows.backups(),
+            ClusterRows.standbys(),
             SettingRows.all())
         .flatMap(rows -> rows);
   }
@@ -91,6 +95,12 @@ class BadResourcesAreRefusedTest {
     judge(row, () -> bare.resource().patch(DRY_MERGE, row.body()));
   }
 
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("io.coxswain.e2e.ChangeRows#changesOfStandby")
+  void aChangeOfAStandby(SchemaRow row) {
+    judge(row, () -> standby.resource().patch(DRY_MERGE, row.body()));
+  }
+
   @Test
   void anEvenNumberThroughTheScaleSubresource() {
     assertThatThrownBy(() -> bare.resource().scale(2)).hasMessageContaining(Messages.REPLICAS_ODD);
@@ -106,6 +116,7 @@ class BadResourcesAreRefusedTest {
                 specs(),
                 ChangeRows.changesOfFull(),
                 ChangeRows.changesOfBare(),
+                ChangeRows.changesOfStandby(),
                 ClusterRows.names())
             .flatMap(rows -> rows)
             .map(SchemaRow::refusal)

@@ -27,7 +27,20 @@ final class ChangeRows {
       paused: true
       """;
 
+  static final String STANDBY =
+      BARE + "tls: {}\nstandby: {remoteEndpoints: ['https://a'], credentialsSecretName: a}\n";
+
   private ChangeRows() {}
+
+  static Stream<SchemaRow> changesOfStandby() {
+    return Stream.of(
+        accepted("other endpoints", spec("\"standby\":{\"remoteEndpoints\":[\"https://b\"]}")),
+        refused(
+            "another initial role",
+            spec("\"standby\":{\"initialRole\":\"Primary\"}"),
+            Messages.STANDBY_ROLE_FIXED),
+        refused("no standby any more", spec("\"standby\":null"), Messages.STANDBY_STAYS));
+  }
 
   static Stream<SchemaRow> changesOfFull() {
     return Stream.of(
@@ -89,6 +102,8 @@ final class ChangeRows {
 
   static Stream<SchemaRow> changesOfBare() {
     return Stream.of(
+        refused("a late standby", paired("Standby"), Messages.STANDBY_AT_CREATION),
+        accepted("a late primary", paired("Primary")),
         refused("a late restore", spec("\"restore\":{}"), Messages.RESTORE_AT_BIRTH),
         accepted("a version", spec("\"version\":\"1.0.0\"")),
         accepted("an image", spec("\"image\":{\"tag\":\"1.0.0\"}")),
@@ -100,6 +115,15 @@ final class ChangeRows {
 
   private static String spec(String fields) {
     return "{\"spec\":{%s}}".formatted(fields);
+  }
+
+  private static String paired(String initialRole) {
+    return spec(
+        """
+        "tls": {"allowPlaintext": true},
+        "standby": {"initialRole": "%s", "remoteEndpoints": ["https://a"], "credentialsSecretName": "a"}
+        """
+            .formatted(initialRole));
   }
 
   private static String storage(String fields) {

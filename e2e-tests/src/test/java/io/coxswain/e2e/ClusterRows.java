@@ -131,6 +131,22 @@ final class ClusterRows {
             Messages.RESTORE_OR_IMPORT));
   }
 
+  static Stream<SchemaRow> standbys() {
+    String standby =
+        """
+        storage: {size: 1Gi}
+        standby: {remoteEndpoints: ['https://a'], credentialsSecretName: a}
+        """;
+    return Stream.of(
+        accepted("a standby", standby + "tls: {}"),
+        refused("a standby without TLS", standby, Messages.STANDBY_NEEDS_TLS),
+        refused("a plaintext primary", standby.replace("https", "http") + "tls: {}", SCHEMA),
+        refused(
+            "a restored standby",
+            standby + "tls: {}\nrestore: {}",
+            Messages.STANDBY_OR_OTHER_DATA));
+  }
+
   private static String timing(String fields) {
     return "storage: {size: 1Gi}\ntiming: {%s}".formatted(fields);
   }

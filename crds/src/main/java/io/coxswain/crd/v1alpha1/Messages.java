@@ -92,8 +92,8 @@ public final class Messages {
       "each of update.windows must be a time range in UTC, optionally after a day or a range of"
           + " days, such as 22:00-04:00, Sat 01:00-05:00 or Mon-Fri 02:00-03:00";
   public static final String TASK_ACT =
-      "set exactly one of moveLeader, restart, replaceMember, recoverQuorum, restore and"
-          + " finishImport; use {} if it needs no settings, such as restart: {}";
+      "set exactly one of moveLeader, restart, replaceMember, recoverQuorum, restore,"
+          + " finishImport and promote; use {} if it needs no settings, such as restart: {}";
   public static final String TASK_FIXED =
       "the spec of a StoreTask is immutable: delete the task and create a new one";
 
@@ -131,6 +131,20 @@ public final class Messages {
   public static final String IMPORT_AT_BIRTH =
       "import can be set only when a StoreCluster is created, and removed only after the"
           + " switchover; to cancel the import, delete the StoreCluster";
+  public static final String STANDBY_NEEDS_TLS =
+      "standby requires tls, because all data travels between the sites: set tls first";
+  public static final String STANDBY_AT_CREATION =
+      "an existing cluster cannot become a standby: set standby.initialRole to Primary, or create a"
+          + " new StoreCluster";
+  public static final String STANDBY_OR_OTHER_DATA =
+      "a standby bootstraps from its primary: remove restore and import, or set standby.initialRole"
+          + " to Primary";
+  public static final String STANDBY_ROLE_FIXED =
+      "standby.initialRole is immutable: to switch roles, run kubectl coxswain promote in the"
+          + " standby's site";
+  public static final String STANDBY_STAYS =
+      "standby cannot be removed while the cluster is the standby: promote or delete the cluster"
+          + " first";
 
   private Messages() {}
 }

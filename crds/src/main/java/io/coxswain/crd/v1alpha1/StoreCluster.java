@@ -80,6 +80,12 @@ import io.fabric8.kubernetes.model.annotation.Version;
             + " has(oldSelf.status.__import__) && has(oldSelf.status.__import__.phase) &&"
             + " oldSelf.status.__import__.phase == 'Open')",
     message = Messages.IMPORT_AT_BIRTH)
+@ValidationRule(
+    value =
+        "has(self.spec.standby) || !has(oldSelf.spec.standby) || (has(oldSelf.status) &&"
+            + " has(oldSelf.status.standby) && has(oldSelf.status.standby.role) ?"
+            + " oldSelf.status.standby.role : oldSelf.spec.standby.initialRole) != 'Standby'",
+    message = Messages.STANDBY_STAYS)
 @SchemaCustomizer(NotObservedYet.class)
 @SchemaCustomizer(DistinctRules.class)
 public final class StoreCluster extends CustomResource<StoreClusterSpec, StoreClusterStatus>

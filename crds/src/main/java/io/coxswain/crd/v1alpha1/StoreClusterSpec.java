@@ -63,6 +63,19 @@ import org.jspecify.annotations.Nullable;
         "!has(self.__import__) || !has(self.store) || !has(self.store.maxRequestBytes)"
             + " || self.store.maxRequestBytes >= 1572864",
     message = Messages.IMPORT_REQUEST_BYTES)
+@ValidationRule(
+    value = "!has(self.standby) || has(self.tls)",
+    message = Messages.STANDBY_NEEDS_TLS,
+    fieldPath = ".standby")
+@ValidationRule(
+    value = "!has(self.standby) || has(oldSelf.standby) || self.standby.initialRole == 'Primary'",
+    message = Messages.STANDBY_AT_CREATION,
+    fieldPath = ".standby")
+@ValidationRule(
+    value =
+        "!has(self.standby) || self.standby.initialRole == 'Primary'"
+            + " || !(has(self.restore) || has(self.__import__))",
+    message = Messages.STANDBY_OR_OTHER_DATA)
 public record StoreClusterSpec(
     @JsonPropertyDescription(
             "Number of voting members: 1, 3, 5, 7 or 9. The operator scales one member at a time; a"
@@ -125,10 +138,54 @@ public record StoreClusterSpec(
             "A running etcd to migrate from. The new cluster replicates it until a StoreTask with"
                 + " finishImport switches over.")
         @JsonProperty("import")
-        @Nullable ImportSpec importFrom) {
+        @Nullable ImportSpec importFrom,
+    @JsonPropertyDescription(
+            "Pairs this cluster with one in another site, as primary and standby. Set it in both."
+                + " Requires tls and version 0.3. See docs/standby.md.")
+        @Nullable StandbySpec standby) {
 
   /// The replicas of a spec that names none, as in the schema's default.
   public static final int DEFAULT_REPLICAS = 3;
+
+  /// A spec without a standby.
+  public StoreClusterSpec(
+      @Nullable Integer replicas,
+      @Nullable String version,
+      @Nullable ImageSpec image,
+      StorageSpec storage,
+      @Nullable TimingSpec timing,
+      @Nullable StoreSpec store,
+      @Nullable PodSpec pod,
+      @Nullable UpdateSpec update,
+      @Nullable ClientServiceSpec clientService,
+      @Nullable LeadershipSpec leadership,
+      @Nullable NetworkPolicySpec networkPolicy,
+      @Nullable TlsSpec tls,
+      @Nullable AuthSpec auth,
+      @Nullable Boolean paused,
+      @Nullable BackupSpec backup,
+      @Nullable RestoreSpec restore,
+      @Nullable ImportSpec importFrom) {
+    this(
+        replicas,
+        version,
+        image,
+        storage,
+        timing,
+        store,
+        pod,
+        update,
+        clientService,
+        leadership,
+        networkPolicy,
+        tls,
+        auth,
+        paused,
+        backup,
+        restore,
+        importFrom,
+        null);
+  }
 
   /// The wanted number of voters, with the schema's default filled in.
   public int wantedReplicas() {
@@ -172,7 +229,12 @@ public record StoreClusterSpec(
 
   /// Whether the cluster is born with data from elsewhere.
   public boolean bringsData() {
-    return restore != null || importFrom != null;
+    return restore != null || importFrom != null || startsAsStandby();
+  }
+
+  /// Whether a new cluster bootstraps from a snapshot of its primary.
+  public boolean startsAsStandby() {
+    return standby != null && standby.initialRole() != StandbySpec.InitialRole.PRIMARY;
   }
 
   /// Whether all members are to stop, and to keep their volumes.

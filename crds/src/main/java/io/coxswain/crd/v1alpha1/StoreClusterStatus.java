@@ -24,7 +24,7 @@ public record StoreClusterStatus(
     @JsonPropertyDescription("The metadata.generation that this status is based on.")
         @Nullable Long observedGeneration,
     @JsonPropertyDescription("The cluster's conditions. docs/conditions.md lists every reason.")
-        @Size(max = 16) @Nullable List<Condition> conditions,
+        @Size(max = 24) @Nullable List<Condition> conditions,
     @JsonPropertyDescription("Label selector of the member pods, for the scale subresource.")
         @LabelSelector
         @Size(max = 512) @Nullable String selector,
@@ -67,12 +67,62 @@ public record StoreClusterStatus(
             "Progress of the import from etcd. Absent unless the cluster was created with"
                 + " spec.import.")
         @JsonProperty("import")
-        @Nullable ImportStatus imported) {
+        @Nullable ImportStatus imported,
+    @JsonPropertyDescription("Role and replication lag. Absent without spec.standby.")
+        @Nullable StandbyStatus standby) {
   /// Nothing was written yet.
   public static final StoreClusterStatus UNWRITTEN =
       new StoreClusterStatus(
           null, null, null, null, null, null, null, null, null, null, null, null, null, null, null,
           null, null, null, null, null, null);
+
+  /// A status without a standby.
+  public StoreClusterStatus(
+      @Nullable Long observedGeneration,
+      @Nullable List<Condition> conditions,
+      @Nullable String selector,
+      @Nullable String clusterId,
+      @Nullable Boolean bootstrapped,
+      @Nullable String ready,
+      @Nullable Integer replicas,
+      @Nullable Integer readyReplicas,
+      @Nullable Integer votingMembers,
+      @Nullable Integer learners,
+      @Nullable List<String> genesis,
+      @Nullable LeaderStatus leader,
+      @Nullable VersionStatus version,
+      @Nullable List<MemberStatus> members,
+      @Nullable OperationStatus operation,
+      @Nullable TimingStatus timing,
+      @Nullable ReplacementStatus lastReplacement,
+      @Nullable List<RecoveryStatus> recoveries,
+      @Nullable BackupStatus backup,
+      @Nullable RestoreStatus restore,
+      @Nullable ImportStatus imported) {
+    this(
+        observedGeneration,
+        conditions,
+        selector,
+        clusterId,
+        bootstrapped,
+        ready,
+        replicas,
+        readyReplicas,
+        votingMembers,
+        learners,
+        genesis,
+        leader,
+        version,
+        members,
+        operation,
+        timing,
+        lastReplacement,
+        recoveries,
+        backup,
+        restore,
+        imported,
+        null);
+  }
 
   /// The quorums that were recovered, the last one at the end; empty: none was.
   public List<RecoveryStatus> knownRecoveries() {
@@ -109,6 +159,7 @@ public record StoreClusterStatus(
         recoveries,
         backup,
         restore,
-        imported);
+        imported,
+        standby);
   }
 }

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
     value =
         "[has(self.moveLeader), has(self.restart), has(self.replaceMember),"
             + " has(self.recoverQuorum), has(self.restore),"
-            + " has(self.finishImport)].exists_one(named, named)",
+            + " has(self.finishImport), has(self.promote)].exists_one(named, named)",
     message = Messages.TASK_ACT)
 @ValidationRule(value = "self == oldSelf", message = Messages.TASK_FIXED)
 public record StoreTaskSpec(
@@ -54,8 +54,34 @@ public record StoreTaskSpec(
     @JsonPropertyDescription(
             "Switches over from the etcd in spec.import: etcd stops accepting writes, and this"
                 + " cluster starts accepting them.")
-        @Nullable FinishImport finishImport) {
+        @Nullable FinishImport finishImport,
+    @JsonPropertyDescription(
+            "Makes this standby the primary, and the primary its standby. No write is lost unless"
+                + " force is set.")
+        @Nullable Promote promote) {
   private static final int DEADLINE_SECONDS = 600;
+
+  /// A task other than a promotion.
+  public StoreTaskSpec(
+      String cluster,
+      @Nullable MoveLeader moveLeader,
+      @Nullable Restart restart,
+      @Nullable ReplaceMember replaceMember,
+      @Nullable RecoverQuorum recoverQuorum,
+      @Nullable Integer deadlineSeconds,
+      @Nullable RestoreSpec restore,
+      @Nullable FinishImport finishImport) {
+    this(
+        cluster,
+        moveLeader,
+        restart,
+        replaceMember,
+        recoverQuorum,
+        deadlineSeconds,
+        restore,
+        finishImport,
+        null);
+  }
 
   /// Hands the lead over.
   @JsonIgnoreProperties(ignoreUnknown = true)
@@ -98,6 +124,20 @@ public record StoreTaskSpec(
               "Whether to switch over before all members have joined. Default: false.")
           @Nullable Boolean allowFewerMembers) {}
 
+  /// Promotes a standby.
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  public record Promote(
+      @JsonPropertyDescription(
+              "Whether to promote without the primary. Its writes that were not replicated are"
+                  + " lost. Default: false.")
+          @Nullable Boolean force) {
+    /// Whether the primary is given up.
+    public boolean forces() {
+      return Boolean.TRUE.equals(force);
+    }
+  }
+
   /// What is asked for, in a few words; empty: nothing is.
   public String act() {
     if (moveLeader != null) {
@@ -115,6 +155,9 @@ public record StoreTaskSpec(
     if (finishImport != null) {
       return "finishImport";
     }
+    if (promote != null) {
+      return act("promote", promote.forces() ? "force" : null);
+    }
     return replaceMember == null ? "" : act("replaceMember", replaceMember.member());
   }
 
@@ -124,7 +167,8 @@ public record StoreTaskSpec(
 
   /// Whether exactly one thing is asked for.
   public boolean hasOneAct() {
-    return Stream.of(moveLeader, restart, replaceMember, recoverQuorum, restore, finishImport)
+    return Stream.of(
+                moveLeader, restart, replaceMember, recoverQuorum, restore, finishImport, promote)
             .filter(Objects::nonNull)
             .count()
         == 1;

@@ -46,7 +46,18 @@ public record StoreTaskStatus(
       @JsonPropertyDescription("The Raft term in which the leader transfer started.")
           @Nullable Long term,
       @JsonPropertyDescription("Names and UIDs of the pods to recreate.")
-          @Nullable Map<String, String> pods) {}
+          @Nullable Map<String, String> pods,
+      @JsonPropertyDescription("Raft index of the cluster's previous promotion, or 0.")
+          @Nullable Long promotionIndex) {
+    /// For a task other than a promotion.
+    public Begun(
+        String at,
+        @Nullable String memberId,
+        @Nullable Long term,
+        @Nullable Map<String, String> pods) {
+      this(at, memberId, term, pods, null);
+    }
+  }
 
   /// Where a task is in its life.
   public enum Phase {

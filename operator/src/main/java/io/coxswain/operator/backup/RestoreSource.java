@@ -3,7 +3,9 @@ package io.coxswain.operator.backup;
 import io.coxswain.api.migration.ImportReport;
 import io.coxswain.crd.v1alpha1.BackupStorageSpec;
 import io.coxswain.crd.v1alpha1.RestoreSpec;
+import io.coxswain.crd.v1alpha1.StandbySpec;
 import io.coxswain.crd.v1alpha1.StoreBackupStatus;
+import io.coxswain.crd.v1alpha1.StoreClusterSpec;
 import io.coxswain.operator.view.AuxiliaryPod;
 import io.coxswain.operator.view.ClusterView;
 import java.time.Instant;
@@ -25,6 +27,14 @@ public sealed interface RestoreSource {
   /// The first member's own data directory, read by `coxswain-store rebuild`.
   record OwnData(List<String> flags) implements Found {}
 
+  /// A new snapshot of the primary, saved by `coxswain-store standby seed`.
+  record Primary(StandbySpec remote) implements Found {
+    @Override
+    public List<String> flags() {
+      return List.of();
+    }
+  }
+
   /// Nowhere, or not yet.
   record Missing(String why) implements RestoreSource {}
 
@@ -38,8 +48,17 @@ public sealed interface RestoreSource {
             .formatted(kind));
   }
 
+  /// The source that the spec of a new cluster names.
+  static RestoreSource ofBootstrap(ClusterView view) {
+    StoreClusterSpec spec = view.spec();
+    if (spec.startsAsStandby()) {
+      return new Primary(Objects.requireNonNull(spec.standby()));
+    }
+    return spec.restore() == null ? ofImport(view) : of(view, spec.restore());
+  }
+
   /// The snapshot on the importer's volume.
-  static RestoreSource ofImport(ClusterView view) {
+  private static RestoreSource ofImport(ClusterView view) {
     return Imports.report(view)
             .filter(report -> report.getPhase() != ImportReport.Phase.STARTING)
             .isPresent()

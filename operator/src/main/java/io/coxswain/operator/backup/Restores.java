@@ -3,7 +3,6 @@ package io.coxswain.operator.backup;
 import io.coxswain.api.backup.AgentReport;
 import io.coxswain.crd.v1alpha1.AuthSpec;
 import io.coxswain.crd.v1alpha1.RecoveryStatus;
-import io.coxswain.crd.v1alpha1.RestoreSpec;
 import io.coxswain.crd.v1alpha1.RestoreStatus;
 import io.coxswain.crd.v1alpha1.RestoreStatus.Phase;
 import io.coxswain.crd.v1alpha1.StoreClusterSpec;
@@ -62,7 +61,7 @@ public final class Restores {
             id(
                 Arrays.asList(
                     view.uid(),
-                    spec.restore(),
+                    spec.startsAsStandby() ? spec.standby() : spec.restore(),
                     spec.backup(),
                     users(view),
                     MadeFrom.fingerprint(spec))))
@@ -95,10 +94,7 @@ public final class Restores {
           .map(task -> task.spec().restore())
           .map(spec -> RestoreSource.of(view, spec));
     }
-    RestoreSpec spec = view.spec().restore();
-    return atBirth(view)
-        .filter(restore.id()::equals)
-        .map(_ -> spec == null ? RestoreSource.ofImport(view) : RestoreSource.of(view, spec));
+    return atBirth(view).filter(restore.id()::equals).map(_ -> RestoreSource.ofBootstrap(view));
   }
 
   public static String podName(ClusterView view, String id) {

@@ -10,13 +10,14 @@ import java.util.stream.Stream;
 
 /// How many StoreClusters are available, and the like: counted at every scrape in what the informer holds, so that a
 /// deleted one is gone at once, and one that no pass has reached yet is `Unknown`. One that hibernates is not counted:
-/// nobody need be called for it. Nor is one for `BackupReady` that asks for no backups.
+/// nobody need be called for it. Nor is one for `BackupReady` that asks for no backups, or for `ReplicationHealthy` without `spec.standby`.
 final class ConditionCounts {
   private static final String BACKUP = "BackupReady";
+  private static final String REPLICATION = "ReplicationHealthy";
 
   /// Those by which a person is called.
   private static final List<String> CONDITIONS =
-      List.of("Available", "Ready", "Degraded", "Stalled", BACKUP);
+      List.of("Available", "Ready", "Degraded", "Stalled", BACKUP, REPLICATION);
 
   private static final String UNKNOWN = "Unknown";
   private static final List<String> STATUSES = List.of("True", "False", UNKNOWN);
@@ -36,12 +37,17 @@ final class ConditionCounts {
     return clusters
         .filter(cluster -> !hibernates(cluster) && status(cluster, type).equals(status))
         .filter(cluster -> !type.equals(BACKUP) || wantsBackups(cluster))
+        .filter(cluster -> !type.equals(REPLICATION) || isPaired(cluster))
         .count();
   }
 
   private static boolean wantsBackups(UntypedStoreCluster cluster) {
     JsonNode spec = cluster.getSpec();
     return spec != null && spec.hasNonNull("backup") && !spec.at("/backup/paused").asBoolean();
+  }
+
+  private static boolean isPaired(UntypedStoreCluster cluster) {
+    return cluster.getSpec() != null && cluster.getSpec().hasNonNull("standby");
   }
 
   private static boolean hibernates(UntypedStoreCluster cluster) {

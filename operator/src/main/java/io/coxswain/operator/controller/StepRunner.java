@@ -54,7 +54,7 @@ final class StepRunner {
         case Step.OrderSwitch(String address, String request) ->
             AuxiliaryClient.request(address, AuxiliaryAccess.token(view), request)
                 ? new Outcome.Done()
-                : new Outcome.NotDone("the importer did not respond");
+                : new Outcome.NotDone("its pod did not respond");
         case Step.BeginTask(TaskAnswer answer) ->
             done(() -> kubernetes.writeStatus(answer.task(), TaskStatuses.of(answer, view.now())));
         case Step.RecordTasks record ->

@@ -51,7 +51,7 @@ public sealed interface Step {
   /// Delete a pod that has restored, or is no longer to.
   record DeleteRestorePod(PodView pod) implements Step {}
 
-  /// Tell the importer to switch over, which it tries once for each request.
+  /// Tell the importer or the replicator to switch over, which it tries once for each request.
   record OrderSwitch(String address, String request) implements Step {}
 
   /// Create the StatefulSet.

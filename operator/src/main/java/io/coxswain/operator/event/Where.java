@@ -29,6 +29,8 @@ enum Where {
   BACKUP("BackupReady"),
   RESTORE("Available, Progressing, Event"),
   IMPORT("Available, Progressing"),
+  REPLICATION("ReplicationHealthy"),
+  AVAILABLE_AND_REPLICATION("Available, ReplicationHealthy"),
   SPEC("SpecAccepted"),
   TASK("Finished, Succeeded"),
   EVENT("Event");

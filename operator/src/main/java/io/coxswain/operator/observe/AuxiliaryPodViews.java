@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/// Reads a backup, restore or import pod into an [AuxiliaryPodView].
+/// Reads a backup, restore, import or replicator pod into an [AuxiliaryPodView].
 final class AuxiliaryPodViews {
   private AuxiliaryPodViews() {}
 

@@ -3,6 +3,7 @@ package io.coxswain.operator.observe;
 import com.google.protobuf.Message;
 import io.coxswain.api.backup.AgentReport;
 import io.coxswain.api.migration.ImportReport;
+import io.coxswain.api.standby.ReplicatorReport;
 import io.coxswain.crd.v1alpha1.RestoreSpec;
 import io.coxswain.operator.schema.DefinitionCheck;
 import io.coxswain.operator.schema.StoreBackupReader;
@@ -48,6 +49,10 @@ final class AuxiliaryReader {
 
   static boolean imports(StoreClusterView cluster) {
     return cluster.spec().spec().importFrom() != null || cluster.status().imported() != null;
+  }
+
+  static boolean replicates(StoreClusterView cluster) {
+    return cluster.spec().spec().standby() != null || cluster.status().standby() != null;
   }
 
   AuxiliaryView read(
@@ -149,7 +154,11 @@ final class AuxiliaryReader {
   private static AuxiliaryPodView withReport(AuxiliaryPodView found) {
     PodView pod = found.pod();
     Message.Builder empty =
-        found.kind() == AuxiliaryPod.IMPORT ? ImportReport.newBuilder() : AgentReport.newBuilder();
+        switch (found.kind()) {
+          case BACKUP, RESTORE -> AgentReport.newBuilder();
+          case IMPORT -> ImportReport.newBuilder();
+          case REPLICATOR -> ReplicatorReport.newBuilder();
+        };
     return new AuxiliaryPodView(
         found.kind(),
         pod,

@@ -341,6 +341,10 @@ final class KubernetesReader {
       Stream.of(Deployment.class, Service.class, PersistentVolumeClaim.class)
           .forEach(kind -> add.accept(kind, AuxiliaryPod.IMPORT.objectName(names)));
     }
+    if (AuxiliaryReader.replicates(cluster)) {
+      add.accept(Deployment.class, AuxiliaryPod.REPLICATOR.objectName(names));
+      add.accept(Service.class, AuxiliaryPod.REPLICATOR.objectName(names));
+    }
     return reads;
   }
 

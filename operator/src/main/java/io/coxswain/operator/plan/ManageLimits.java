@@ -1,5 +1,6 @@
 package io.coxswain.operator.plan;
 
+import io.coxswain.operator.backup.Standbys;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.decision.Refusals;
 import io.coxswain.operator.decision.Rule;
@@ -20,7 +21,9 @@ final class ManageLimits implements Rule {
   @Override
   public Optional<Decision> consider(Situation situation) {
     ClusterView view = situation.view();
-    if (view.confirmedLeader().isEmpty() || TenantPlan.postponed(view).isPresent()) {
+    if (view.confirmedLeader().isEmpty()
+        || Standbys.rejectsWrites(view)
+        || TenantPlan.postponed(view).isPresent()) {
       return Optional.empty();
     }
     Optional<TenantPlan> plan = TenantPlan.of(view);

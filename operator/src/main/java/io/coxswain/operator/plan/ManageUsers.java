@@ -1,6 +1,7 @@
 package io.coxswain.operator.plan;
 
 import io.coxswain.operator.backup.Imports;
+import io.coxswain.operator.backup.Standbys;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.decision.Refusals;
 import io.coxswain.operator.decision.Rule;
@@ -21,7 +22,10 @@ final class ManageUsers implements Rule {
   public Optional<Decision> consider(Situation situation) {
     ClusterView view = situation.view();
     // Until the switch they are those of etcd.
-    Optional<UserPlan> plan = Imports.isFollowing(view) ? Optional.empty() : UserPlan.of(view);
+    Optional<UserPlan> plan =
+        Imports.isFollowing(view) || Standbys.inheritsUsers(view)
+            ? Optional.empty()
+            : UserPlan.of(view);
     Optional<Decision> next =
         plan.stream()
             .flatMap(found -> found.tasks().stream())

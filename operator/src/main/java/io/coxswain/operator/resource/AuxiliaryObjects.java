@@ -4,6 +4,7 @@ import io.coxswain.crd.v1alpha1.BackupSpec;
 import io.coxswain.crd.v1alpha1.BackupStorageSpec;
 import io.coxswain.crd.v1alpha1.ImportSpec;
 import io.coxswain.crd.v1alpha1.RestoreStatus;
+import io.coxswain.crd.v1alpha1.StandbySpec;
 import io.coxswain.operator.backup.BackupSchedule;
 import io.coxswain.operator.backup.Backups;
 import io.coxswain.operator.backup.Imports;
@@ -26,11 +27,8 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// The backup agent, the importer, and the pod that restores.
+/// The backup agent, the importer, the replicator, and the pod that restores.
 public final class AuxiliaryObjects {
-  /// Instead of five minutes: nothing is shipped meanwhile, and two agents do no harm.
-  private static final long SILENT_NODE_SECONDS = 15;
-
   private AuxiliaryObjects() {}
 
   /// Those that should be there now, but for the pod that restores, which is a step. Status must name an image.
@@ -51,6 +49,11 @@ public final class AuxiliaryObjects {
               .build());
       wanted.add(Services.helper(view, AuxiliaryPod.IMPORT));
     }
+    StandbySpec standby = view.spec().standby();
+    if (standby != null && view.status().standby() != null) {
+      wanted.add(replicator(view, standby));
+      wanted.add(Services.helper(view, AuxiliaryPod.REPLICATOR));
+    }
     if (hasRestorePod(view)) {
       wanted.add(Services.helper(view, AuxiliaryPod.RESTORE));
     }
@@ -64,6 +67,8 @@ public final class AuxiliaryObjects {
                 && view.spec().backup() == null)
             || (object.name().equals(AuxiliaryPod.IMPORT.objectName(view.names()))
                 && Imports.isOpen(view))
+            || (object.name().equals(AuxiliaryPod.REPLICATOR.objectName(view.names()))
+                && view.spec().standby() == null)
             || (object
                     .key()
                     .equals(
@@ -80,16 +85,7 @@ public final class AuxiliaryObjects {
     AuxiliaryPodBuilder agent = new AuxiliaryPodBuilder(view, AuxiliaryPod.BACKUP, "backup", "run");
     agent.storage(spec.storage());
     agent.members();
-    for (String taint : List.of("not-ready", "unreachable")) {
-      agent
-          .pod
-          .addNewToleration()
-          .withKey("node.kubernetes.io/" + taint)
-          .withOperator("Exists")
-          .withEffect("NoExecute")
-          .withTolerationSeconds(SILENT_NODE_SECONDS)
-          .endToleration();
-    }
+    agent.leaveSilentNodeEarly();
     agent
         .flags
         .add("cluster-id", view.status().clusterId())
@@ -139,6 +135,17 @@ public final class AuxiliaryObjects {
     return importer.deployment(true, "");
   }
 
+  /// It already runs during the bootstrap, because the primary keeps its Raft log after the snapshot only for a short time.
+  private static Deployment replicator(ClusterView view, StandbySpec spec) {
+    AuxiliaryPodBuilder replicator =
+        new AuxiliaryPodBuilder(view, AuxiliaryPod.REPLICATOR, "standby", "run");
+    replicator.members();
+    replicator.remote(spec);
+    Optional.ofNullable(spec.remoteBackups()).ifPresent(replicator::storage);
+    replicator.leaveSilentNodeEarly();
+    return replicator.deployment(!view.spec().hibernates(), "");
+  }
+
   /// The kubelet starts it again, after growing pauses, until it succeeds.
   public static Pod restoring(ClusterView view, RestoreStatus restore, RestoreSource.Found source) {
     ClusterNames names = view.names();
@@ -155,7 +162,7 @@ public final class AuxiliaryObjects {
         .add("name", first)
         .add("initial-cluster", InitialCluster.of(view, List.of(first)))
         .add("initial-cluster-token", restore.id())
-        .add("users", source instanceof RestoreSource.OwnData ? "keep" : Restores.users(view))
+        .add("users", source instanceof RestoreSource.Stored ? Restores.users(view) : "keep")
         .add("importing", Imports.isFollowing(view));
     helper.pod.withRestartPolicy("OnFailure");
     if (Imports.isFollowing(view)) {
@@ -180,7 +187,16 @@ public final class AuxiliaryObjects {
     return switch (source) {
       case RestoreSource.Stored stored -> readingStorage(view, stored.storage());
       case RestoreSource.OwnData _ -> readingOwnData(view);
+      case RestoreSource.Primary(StandbySpec remote) -> readingPrimary(view, remote);
     };
+  }
+
+  private static AuxiliaryPodBuilder readingPrimary(ClusterView view, StandbySpec remote) {
+    AuxiliaryPodBuilder helper =
+        new AuxiliaryPodBuilder(view, AuxiliaryPod.RESTORE, "standby", "seed");
+    helper.scratch();
+    helper.remote(remote);
+    return helper;
   }
 
   private static AuxiliaryPodBuilder readingOwnData(ClusterView view) {

@@ -1,6 +1,7 @@
 package io.coxswain.operator.resource;
 
 import io.coxswain.crd.v1alpha1.BackupStorageSpec;
+import io.coxswain.crd.v1alpha1.StandbySpec;
 import io.coxswain.operator.backup.AuxiliaryAccess;
 import io.coxswain.operator.backup.Flags;
 import io.coxswain.operator.storeclient.AuxiliaryClient;
@@ -32,6 +33,9 @@ final class AuxiliaryPodBuilder {
 
   /// A switch takes a minute at most.
   private static final long STOP_SECONDS = 90;
+
+  /// Instead of five minutes: nothing is copied meanwhile, and two agents or replicators do no harm.
+  private static final long SILENT_NODE_SECONDS = 15;
 
   final Flags flags;
   final PodSpecBuilder pod;
@@ -151,6 +155,23 @@ final class AuxiliaryPodBuilder {
     if (request != null && request.compareTo(LITTLE_CPU) > 0) {
       container.editResources().addToRequests("cpu", LITTLE_CPU).endResources();
     }
+  }
+
+  void leaveSilentNodeEarly() {
+    for (String taint : List.of("not-ready", "unreachable")) {
+      pod.addNewToleration()
+          .withKey("node.kubernetes.io/" + taint)
+          .withOperator("Exists")
+          .withEffect("NoExecute")
+          .withTolerationSeconds(SILENT_NODE_SECONDS)
+          .endToleration();
+    }
+  }
+
+  /// Lets it reach the other cluster of a primary and standby pair.
+  void remote(StandbySpec spec) {
+    flags.add("remote-endpoints", String.join(",", spec.remoteEndpoints()));
+    secret("remote-credentials", spec.credentialsSecretName(), "");
   }
 
   /// Lets it reach the members as the operator does.

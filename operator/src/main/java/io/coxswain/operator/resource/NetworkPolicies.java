@@ -46,7 +46,9 @@ final class NetworkPolicies {
         new ArrayList<>(
             Optional.ofNullable(wanted.clients()).orElseGet(() -> List.of(pods(Map.of()).build())));
     clients.add(members);
-    if (view.spec().backup() != null || Imports.isFollowing(view)) {
+    if (view.spec().backup() != null
+        || view.spec().standby() != null
+        || Imports.isFollowing(view)) {
       clients.add(pods(helpers).build());
     }
     settings.operatorNamespace().map(NetworkPolicies::operator).ifPresent(clients::add);

@@ -114,6 +114,7 @@ public final class StoreClusterReader {
             spec.paused(),
             spec.backup(),
             spec.restore(),
-            spec.importFrom());
+            spec.importFrom(),
+            spec.standby());
   }
 }

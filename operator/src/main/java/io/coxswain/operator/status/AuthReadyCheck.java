@@ -1,6 +1,7 @@
 package io.coxswain.operator.status;
 
 import io.coxswain.crd.v1alpha1.AuthSpec;
+import io.coxswain.operator.backup.Standbys;
 import io.coxswain.operator.event.Reason;
 import io.coxswain.operator.storeclient.AuthState;
 import io.coxswain.operator.user.UserPlan;
@@ -25,6 +26,9 @@ final class AuthReadyCheck implements ConditionCheck {
     AuthSpec auth = view.spec().auth();
     Optional<AuthState> store = view.lastKnownAuth();
     boolean enabled = store.filter(seen -> seen.summary().enabled()).isPresent();
+    if (enabled && Standbys.inheritsUsers(view)) {
+      return Finding.yes(Reason.AUTH_ENABLED, "the users come from the other cluster of the pair");
+    }
     if (auth == null) {
       return enabled
           ? Finding.yes(

@@ -8,6 +8,7 @@ import io.coxswain.operator.assess.NewerFormat;
 import io.coxswain.operator.assess.QuorumMath;
 import io.coxswain.operator.backup.Imports;
 import io.coxswain.operator.backup.Restores;
+import io.coxswain.operator.backup.Standbys;
 import io.coxswain.operator.event.Reason;
 import io.coxswain.operator.view.ClusterView;
 import io.coxswain.operator.view.LeaderView;
@@ -31,9 +32,33 @@ final class AvailableCheck implements ConditionCheck {
           Reason.RESTORING, "the members are stopped while the cluster is being restored");
     }
     Finding found = ofMembers(input);
-    return Imports.isFollowing(view) && found.status().equals("True")
-        ? Finding.no(Reason.IMPORTING, Imports.describe(view))
-        : found;
+    return found.status().equals("True") ? ofRole(view).orElse(found) : found;
+  }
+
+  /// Empty for a cluster that accepts writes. A standby counts as available, because it serves all that it is meant to.
+  private static Optional<Finding> ofRole(ClusterView view) {
+    if (Imports.isFollowing(view)) {
+      return Optional.of(Finding.no(Reason.IMPORTING, Imports.describe(view)));
+    }
+    return Standbys.role(view)
+        .flatMap(role ->
+            switch (role) {
+              case PRIMARY -> Optional.empty();
+              case STANDBY -> Optional.of(standby(view));
+              case FENCED -> Optional.of(Finding.fenced());
+            });
+  }
+
+  private static Finding standby(ClusterView view) {
+    return view.spec().standby() == null
+        ? Finding.no(
+            Reason.REPLICATION_FAILING,
+            "another cluster was promoted, and this one is its standby but receives no changes; add"
+                + " spec.standby with initialRole: Primary (docs/standby.md)")
+        : Finding.yes(
+            Reason.STANDBY,
+            "the cluster is a standby: it serves serializable reads and watches, and rejects"
+                + " writes");
   }
 
   private Finding ofMembers(StatusInput input) {

@@ -43,6 +43,7 @@ final class Conditions {
           new CertificatesReadyCheck(),
           new AuthReadyCheck(),
           new BackupReadyCheck(),
+          new ReplicationHealthyCheck(),
           new MembersUpToDateCheck(),
           new TopologyHealthyCheck(),
           new DataLossPossibleCheck(),
@@ -53,7 +54,9 @@ final class Conditions {
 
   static List<Condition> of(StatusInput input) {
     SequencedMap<String, Finding> findings = new LinkedHashMap<>();
-    CHECKS.forEach(check -> findings.put(check.type(), check.check(input)));
+    CHECKS.stream()
+        .filter(check -> check.appliesTo(input.view()))
+        .forEach(check -> findings.put(check.type(), check.check(input)));
     findings.putAll(Summary.of(input, findings));
     Finding ready = Objects.requireNonNull(findings.get("Ready"));
     if (input.decision() instanceof Decision.Rest && !ready.status().equals("True")) {

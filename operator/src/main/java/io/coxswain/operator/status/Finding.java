@@ -22,6 +22,13 @@ record Finding(String status, Reason reason, String message) {
         Reason.HIBERNATING, "the cluster is hibernated: replicas is 0 and all members are stopped");
   }
 
+  static Finding fenced() {
+    return no(
+        Reason.FENCED,
+        "the other cluster was promoted by force, and this one rejects writes; list the lost"
+            + " writes, and then create it again as a standby (docs/standby.md)");
+  }
+
   /// What keeps pods from running, one after the other.
   static String hindered(Map<String, String> hindrances) {
     return hindrances.entrySet().stream()

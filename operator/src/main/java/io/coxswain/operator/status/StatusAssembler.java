@@ -6,6 +6,7 @@ import io.coxswain.crd.v1alpha1.VersionStatus;
 import io.coxswain.operator.assess.WantedVersion;
 import io.coxswain.operator.backup.Backups;
 import io.coxswain.operator.backup.Imports;
+import io.coxswain.operator.backup.Standbys;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.decision.Step;
 import io.coxswain.operator.event.Reason;
@@ -65,7 +66,8 @@ public final class StatusAssembler {
         decision instanceof Decision.Act(Step.SetRestore(var restore), var _, var _)
             ? restore
             : before.restore(),
-        Imports.status(view));
+        Imports.status(view),
+        Standbys.status(view));
   }
 
   /// The status before, with word of a pass that failed.

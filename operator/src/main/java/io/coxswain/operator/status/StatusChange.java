@@ -2,6 +2,7 @@ package io.coxswain.operator.status;
 
 import io.coxswain.crd.v1alpha1.Condition;
 import io.coxswain.crd.v1alpha1.ImportStatus;
+import io.coxswain.crd.v1alpha1.StandbyStatus;
 import io.coxswain.crd.v1alpha1.StoreClusterStatus;
 import io.coxswain.crd.v1alpha1.TimingStatus;
 import io.coxswain.operator.event.Reason;
@@ -90,7 +91,12 @@ public enum StatusChange {
         status.recoveries(),
         status.backup(),
         status.restore(),
-        Optional.ofNullable(status.imported()).map(StatusChange::withoutNumbers).orElse(null));
+        Optional.ofNullable(status.imported()).map(StatusChange::withoutNumbers).orElse(null),
+        Optional.ofNullable(status.standby()).map(StatusChange::withoutNumbers).orElse(null));
+  }
+
+  private static StandbyStatus withoutNumbers(StandbyStatus status) {
+    return new StandbyStatus(status.role(), status.lagSeconds() == null ? null : 0L);
   }
 
   private static ImportStatus withoutNumbers(ImportStatus status) {

@@ -37,7 +37,13 @@ final class Summary {
           Reason.NO_LEADER,
           Reason.UNREACHABLE,
           Reason.SPACE_EXCEEDED,
-          Reason.CORRUPT);
+          Reason.CORRUPT,
+          Reason.FENCED,
+          Reason.REPLICATION_FAILING);
+
+  /// Outages that never end by themselves.
+  private static final Set<Reason> PERMANENT_OUTAGES =
+      Set.of(Reason.SPACE_EXCEEDED, Reason.CORRUPT, Reason.FENCED, Reason.REPLICATION_FAILING);
 
   /// The operator is repairing a fault, which says more than the fault itself.
   private static final Set<Reason> REPAIRS = Set.of(Reason.RECOVERING_QUORUM, Reason.REPLACING);
@@ -48,7 +54,9 @@ final class Summary {
   /// A ready cluster shows the first of these that applies.
   private static final List<Reason> WARNINGS =
       List.of(
+          Reason.PRIMARY_NOT_FENCED,
           Reason.SPACE_RUNNING_OUT,
+          Reason.REPLICATION_FAILING,
           Reason.CERTIFICATE_EXPIRING,
           Reason.BACKUP_STORAGE_FAILING,
           Reason.BACKUP_FAILING,
@@ -131,8 +139,7 @@ final class Summary {
     }
     Earlier earlier = Earlier.of(view, "Available");
     boolean permanent =
-        available.reason() == Reason.SPACE_EXCEEDED
-            || available.reason() == Reason.CORRUPT
+        PERMANENT_OUTAGES.contains(available.reason())
             || (available.reason() == Reason.QUORUM_LOST && CrashLoops.preventQuorum(view))
             || (available.reason() == Reason.QUORUM_LOST && NewerFormat.describe(view).isPresent())
             || (earlier.isAnyOf(OUTAGES) && earlier.hasLasted(SELF_HEALING_MAX));
@@ -232,8 +239,15 @@ final class Summary {
         .or(this::lateHeartbeats)
         .orElseGet(() ->
             decision instanceof Decision.Rest
-                ? Finding.yes(Reason.RECONCILED, "the cluster matches its spec")
+                ? atRest()
                 : Finding.yes(decision.why(), decision.text()));
+  }
+
+  private Finding atRest() {
+    Finding available = finding("Available");
+    return available.reason() == Reason.STANDBY
+        ? available
+        : Finding.yes(Reason.RECONCILED, "the cluster matches its spec");
   }
 
   /// Tuning ends most harmful findings within seconds, so only a lasting one is a warning.

@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Speaks with the pods that back up, restore and import. Thread-safe, and never fails.
+/// Speaks with the pods that back up, restore, import and replicate. Thread-safe, and never fails.
 public final class AuxiliaryClient {
   /// Where they listen.
   public static final int PORT = 2382;
@@ -48,7 +48,7 @@ public final class AuxiliaryClient {
         });
   }
 
-  /// Orders a backup or a switch, which is carried out once for each name. Answers whether it was heard.
+  /// Orders a backup, a switch or a promotion, which is carried out once for each name. Answers whether it was heard.
   public static boolean request(String address, String token, String name) {
     return send(to(address, "/requests/" + name)
             .header("Authorization", "Bearer " + token)

@@ -1,5 +1,6 @@
 package io.coxswain.operator.storeclient;
 
+import io.coxswain.crd.v1alpha1.StandbyStatus;
 import io.coxswain.tempo.Timing;
 import java.time.Duration;
 import java.util.List;
@@ -24,6 +25,7 @@ import java.util.Optional;
 /// @param hasTenants whether the cluster has any limits
 /// @param plaintextClients addresses of those that came without TLS of late, although it takes TLS as well
 /// @param warmingUp its uptime, if its JIT warm-up is running
+/// @param role of its cluster
 public record MemberReport(
     MemberId clusterId,
     MemberId memberId,
@@ -41,7 +43,8 @@ public record MemberReport(
     Optional<AuthState.Summary> auth,
     boolean hasTenants,
     List<String> plaintextClients,
-    Optional<Duration> warmingUp) {
+    Optional<Duration> warmingUp,
+    StandbyStatus.Role role) {
   public MemberReport {
     links = List.copyOf(links);
     plaintextClients = List.copyOf(plaintextClients);

@@ -14,6 +14,7 @@ import io.coxswain.api.admin.SpaceStatus;
 import io.coxswain.api.admin.TimingStatus;
 import io.coxswain.api.admin.UpdatePeerUrls;
 import io.coxswain.api.etcd.AlarmType;
+import io.coxswain.crd.v1alpha1.StandbyStatus;
 import io.coxswain.tempo.Timing;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -59,7 +60,12 @@ final class Wire {
         response.getPlaintextClientsList(),
         response.getIdentity().getWarmingUp()
             ? Optional.of(Duration.ofNanos(response.getIdentity().getUptimeNanos()))
-            : Optional.empty());
+            : Optional.empty(),
+        switch (response.getRole()) {
+          case PRIMARY -> StandbyStatus.Role.PRIMARY;
+          case STANDBY -> StandbyStatus.Role.STANDBY;
+          case FENCED, UNRECOGNIZED -> StandbyStatus.Role.FENCED;
+        });
   }
 
   private static MemberReport.Space space(SpaceStatus space) {

@@ -11,6 +11,7 @@ import io.coxswain.operator.backup.RestoreSource;
 import io.coxswain.operator.backup.RestoreTime;
 import io.coxswain.operator.backup.Restores;
 import io.coxswain.operator.backup.Staging;
+import io.coxswain.operator.backup.Standbys;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.decision.Situation;
 import io.coxswain.operator.decision.Step;
@@ -34,6 +35,11 @@ record RestoreTask(String uid, RestoreSpec asked) implements TaskAct {
           "cannot restore in place because the cluster is not known to have served clients; create"
               + " a StoreCluster with spec.restore instead");
     }
+    if (Standbys.rejectsWrites(view)) {
+      return reject(
+          "this cluster is not the primary, and a restore would make it a second one; restore the"
+              + " primary, or promote this cluster first");
+    }
     Optional<String> terminating = TerminatingVolumes.obstacle(view);
     if (terminating.isPresent()) {
       return TaskVerdict.hold(terminating.get() + "; the restore waits until that PVC is gone");
@@ -42,7 +48,7 @@ record RestoreTask(String uid, RestoreSpec asked) implements TaskAct {
       case RestoreSource.Missing(String why) -> TaskVerdict.reject(why);
       case RestoreSource.Unknown(String why) -> TaskVerdict.hold(why);
       case RestoreSource.OwnData _ -> rebuild(view);
-      case RestoreSource.Stored found ->
+      case RestoreSource.Found found ->
           Staging.pod(view, Restores.id(uid))
               .map(pod -> watch(view, pod))
               .orElseGet(() -> stage(view, found));

@@ -47,12 +47,15 @@ public final class SucceededTasks implements Rule {
         .filter(line -> line.contains(same))
         .max(Comparator.naturalOrder())
         .map(line ->
-            "a StoreTask with this name and operation already succeeded (it started at %s), and running it again would discard data. To repeat it, delete this task and create it with a new value in the annotation %s, or under another name"
+            "a StoreTask with this name and operation already succeeded (it started at %s), and running it again could discard data. To repeat it, delete this task and create it with a new value in the annotation %s, or under another name"
                 .formatted(line.substring(0, line.indexOf(' ')), ClusterNames.REPEAT_ANNOTATION));
   }
 
   private static boolean isDestructive(StoreTaskSpec spec) {
-    return spec.replaceMember() != null || spec.restore() != null || spec.recoverQuorum() != null;
+    return spec.replaceMember() != null
+        || spec.restore() != null
+        || spec.recoverQuorum() != null
+        || spec.promote() != null;
   }
 
   private static String identity(TaskView task) {
@@ -60,7 +63,10 @@ public final class SucceededTasks implements Rule {
     return " %s %s "
         .formatted(
             task.name(),
-            hash(Arrays.asList(spec.replaceMember(), spec.restore(), spec.recoverQuorum())));
+            hash(
+                spec.promote() != null
+                    ? spec.promote()
+                    : Arrays.asList(spec.replaceMember(), spec.restore(), spec.recoverQuorum())));
   }
 
   private static String hash(Object content) {

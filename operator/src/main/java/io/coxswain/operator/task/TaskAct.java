@@ -14,7 +14,8 @@ sealed interface TaskAct
         ReplaceMemberTask,
         RecoverQuorumTask,
         RestoreTask,
-        FinishImportTask {
+        FinishImportTask,
+        PromoteTask {
   /// Whether it can begin. Nothing was done for it yet.
   TaskVerdict begin(Situation situation);
 
@@ -28,6 +29,9 @@ sealed interface TaskAct
     }
     if (spec.finishImport() != null) {
       return new FinishImportTask(task.uid(), spec.finishImport());
+    }
+    if (spec.promote() != null) {
+      return new PromoteTask(task.uid(), spec.promote());
     }
     if (spec.moveLeader() != null) {
       return new MoveLeaderTask(spec.moveLeader());

@@ -8,7 +8,8 @@ import java.util.stream.Stream;
 public enum AuxiliaryPod {
   BACKUP,
   RESTORE,
-  IMPORT;
+  IMPORT,
+  REPLICATOR;
 
   /// Names their cluster.
   public static final String OF_LABEL = "coxswain.dev/helper-of";

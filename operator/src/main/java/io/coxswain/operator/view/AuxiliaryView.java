@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Backups, restore and import, as far as a cluster has to do with them.
+/// Backups, restore, import and replication, as far as a cluster has to do with them.
 ///
 /// @param backups its own StoreBackups, and those that it is to be restored from; empty: they are not known
 public record AuxiliaryView(List<AuxiliaryPodView> pods, Optional<List<BackupView>> backups) {

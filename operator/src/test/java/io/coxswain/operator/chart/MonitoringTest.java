@@ -52,7 +52,7 @@ class MonitoringTest {
             .replace("target_label", "targetLabel");
     assertThat(specs(Map.of("podMonitor.enabled", true)))
         .map(spec -> spec.at("/podMetricsEndpoints/0/relabelings"))
-        .hasSize(3)
+        .hasSize(4)
         .isEqualTo(SERIALIZATION.unmarshal(file, JsonNode.class).findValues("relabel_configs"));
   }
 

@@ -74,7 +74,7 @@ class ReasonTest {
 
       | Condition | Question | Healthy value |
       |---|---|---|
-      | `Available` | Can clients read and write? | True |
+      | `Available` | Can clients read and write? Of a standby: can they read? | True |
       | `Progressing` | Is the operator changing anything? | False, `Reconciled` |
       | `Degraded` | Does something need attention, even if the cluster still works? | False |
       | `HeartbeatHealthy` | Do heartbeats arrive in time? If not, the reason names the cause. | True |
@@ -83,6 +83,7 @@ class ReasonTest {
       | `CertificatesReady` | Are the TLS certificates issued? | True; False, `NoTls`, without `spec.tls` |
       | `AuthReady` | Is authentication enabled, and do all users exist? | True; False, `NoAuth`, without `spec.auth` |
       | `BackupReady` | Is there a current backup to restore from? | True; False, `NoBackup`, without `spec.backup` |
+      | `ReplicationHealthy` | Is the replicator running, and is a [standby](standby.md) current? Only with `spec.standby`. | True |
       | `MembersUpToDate` | Does every member pod match the spec? | True |
       | `DataLossPossible` | Does a quorum recovery or an in-place restore await acknowledgement? | False |
       | `SpecAccepted` | Is the spec valid? | True |
@@ -96,7 +97,7 @@ class ReasonTest {
       - `Ready`, `Reconciling` and `Stalled` summarize the other conditions for [Flux and Argo CD](install.md#gitops). Exactly one of them is True.
         They share the reason of the worst thing that is true: an outage, then a failed member, then a blocked or unfinished change. A ready cluster
         shows a warning, such as `SpaceRunningOut` or `BackupFailing`, before `Reconciled`. So does a `HeartbeatHealthy` that has been False for five minutes.
-      - `Stalled` is True at once for a blocked change, a crash loop, `SpaceExceeded`, `Corrupt` or `MemberElsewhere`. Any other outage or failed member gets five minutes to
+      - `Stalled` is True at once for a blocked change, a crash loop, `SpaceExceeded`, `Corrupt`, `Fenced` or `MemberElsewhere`. Any other outage or failed member gets five minutes to
         recover, and a bootstrap gets ten. While the operator replaces a member or recovers the quorum, `Reconciling` is True instead.
       - `lastTransitionTime` also restarts when a chosen state, a planned state or a warning, such as `NoBackup`, `MembersStarting` or `SpaceRunningOut`, begins or ends.
       - `kubectl wait --for=condition=Available stc/NAME` waits until clients can use the cluster. `--for=condition=Ready` also waits until a spec

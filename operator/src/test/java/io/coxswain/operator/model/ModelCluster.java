@@ -248,7 +248,8 @@ public final class ModelCluster {
         paused,
         helpers.backup,
         helpers.restore,
-        helpers.importFrom);
+        helpers.importFrom,
+        helpers.standby);
   }
 
   /// Whether a pod's container runs.

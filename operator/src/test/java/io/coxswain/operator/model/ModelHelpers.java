@@ -7,10 +7,13 @@ import com.google.protobuf.MessageLite;
 import io.coxswain.api.backup.AgentReport;
 import io.coxswain.api.migration.ImportReport;
 import io.coxswain.api.schedule.Schedule;
+import io.coxswain.api.standby.ReplicatorReport;
 import io.coxswain.crd.v1alpha1.BackupSpec;
 import io.coxswain.crd.v1alpha1.ImportSpec;
 import io.coxswain.crd.v1alpha1.RestoreSpec;
 import io.coxswain.crd.v1alpha1.RestoreStatus;
+import io.coxswain.crd.v1alpha1.StandbySpec;
+import io.coxswain.crd.v1alpha1.StandbyStatus;
 import io.coxswain.operator.assess.ByteSize;
 import io.coxswain.operator.assess.MadeFrom;
 import io.coxswain.operator.decision.Step;
@@ -33,7 +36,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// The pods that back up, restore and import, and what a restore leaves on the first volume.
+/// The pods that back up, restore, import and replicate, and what a restore leaves on the first volume.
 public final class ModelHelpers {
   /// The steps that only a restore or an import takes.
   public static final List<Class<?>> STEPS =
@@ -51,6 +54,8 @@ public final class ModelHelpers {
   public @Nullable BackupSpec backup;
   public @Nullable RestoreSpec restore;
   public @Nullable ImportSpec importFrom;
+  public @Nullable StandbySpec standby;
+  public StandbyStatus.Role role = StandbyStatus.Role.PRIMARY;
   public final List<BackupView> backups = new ArrayList<>();
 
   /// Whether listing the StoreBackups fails.
@@ -60,6 +65,7 @@ public final class ModelHelpers {
   public @Nullable AgentReport agent;
 
   public @Nullable ImportReport importer;
+  public @Nullable ReplicatorReport replicator;
 
   /// The revision of the agent's pod.
   public String agentRevision = "";
@@ -104,6 +110,9 @@ public final class ModelHelpers {
     }
     if (importer != null) {
       pods.add(running(AuxiliaryPod.IMPORT, importer));
+    }
+    if (replicator != null) {
+      pods.add(running(AuxiliaryPod.REPLICATOR, replicator));
     }
     return new AuxiliaryView(
         pods,

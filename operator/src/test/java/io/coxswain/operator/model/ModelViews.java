@@ -183,7 +183,8 @@ public final class ModelViews {
         Optional.of(cluster.users.state().summary()),
         !cluster.tenants.stored.isEmpty(),
         self.plaintextClients,
-        self.warmingUp);
+        self.warmingUp,
+        cluster.helpers.role);
   }
 
   private static List<MemberReport.Progress> progress(ModelCluster cluster, ModelMember self) {

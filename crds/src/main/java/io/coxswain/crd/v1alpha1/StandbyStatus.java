@@ -1,0 +1,31 @@
+package io.coxswain.crd.v1alpha1;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import org.jspecify.annotations.Nullable;
+
+/// The state of one cluster in a primary and standby pair.
+@JsonIgnoreProperties(ignoreUnknown = true)
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record StandbyStatus(
+    @JsonPropertyDescription(
+            "Primary: the cluster accepts writes. Standby: it follows the other cluster. Fenced:"
+                + " the other cluster was promoted by force, and this one must be created again.")
+        @Nullable Role role,
+    @JsonPropertyDescription(
+            "In a standby, a forced promotion would lose at most the writes of this many seconds."
+                + " Absent if unknown. It is updated less often than the metric.")
+        @Nullable Long lagSeconds) {
+
+  /// The current role of a cluster.
+  public enum Role {
+    @JsonProperty("Primary")
+    PRIMARY,
+    @JsonProperty("Standby")
+    STANDBY,
+    @JsonProperty("Fenced")
+    FENCED
+  }
+}

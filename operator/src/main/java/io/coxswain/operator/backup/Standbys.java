@@ -1,0 +1,71 @@
+package io.coxswain.operator.backup;
+
+import io.coxswain.api.standby.ReplicatorReport;
+import io.coxswain.crd.v1alpha1.StandbyStatus;
+import io.coxswain.crd.v1alpha1.StandbyStatus.Role;
+import io.coxswain.operator.view.AuxiliaryPod;
+import io.coxswain.operator.view.ClusterView;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// A cluster that is the primary or the standby of a pair. Its role is replicated state, and never follows from the spec.
+public final class Standbys {
+  private Standbys() {}
+
+  /// The role that the leader reports, or else the last known one.
+  public static Optional<Role> role(ClusterView view) {
+    return view.confirmedLeader()
+        .filter(_ -> view.strangeClusterId().isEmpty())
+        .map(leader -> leader.report().role())
+        .or(() -> Optional.ofNullable(view.status().standby()).map(StandbyStatus::role));
+  }
+
+  /// Whether the cluster is known to be a standby or fenced.
+  public static boolean rejectsWrites(ClusterView view) {
+    return role(view).filter(role -> role != Role.PRIMARY).isPresent();
+  }
+
+  /// Whether the users are left as the other cluster has made them. That includes a promoted cluster without `spec.auth`, where removing
+  /// them would turn authentication off.
+  public static boolean inheritsUsers(ClusterView view) {
+    return rejectsWrites(view) || (view.spec().standby() != null && view.spec().auth() == null);
+  }
+
+  /// Empty if the replicator does not respond.
+  public static Optional<ReplicatorReport> report(ClusterView view) {
+    return view.helpers()
+        .staying(AuxiliaryPod.REPLICATOR)
+        .flatMap(found -> found.report(ReplicatorReport.class));
+  }
+
+  /// Why the replicator gives no report.
+  public static String silence(ClusterView view) {
+    return "the replicator is unavailable: "
+        + view.helpers().silence(AuxiliaryPod.REPLICATOR, view.names());
+  }
+
+  /// Replaces the replicator's flags in one of its messages with the fields that set them.
+  public static String inSpecTerms(String message) {
+    return message
+        .replace("--remote-endpoints", "spec.standby.remoteEndpoints")
+        .replace("--storage", "spec.standby.remoteBackups");
+  }
+
+  /// Null only once the replicator's objects are gone, because the operator reads them only while the spec or the status has a standby.
+  public static @Nullable StandbyStatus status(ClusterView view) {
+    String name = AuxiliaryPod.REPLICATOR.objectName(view.names());
+    if (view.spec().standby() == null
+        && view.unreadable().keySet().stream().noneMatch(key -> key.name().equals(name))
+        && view.objects().stream()
+            .noneMatch(found -> found.name().equals(name) && view.owns(found))) {
+      return null;
+    }
+    Role role = role(view).orElse(null);
+    return new StandbyStatus(
+        role,
+        report(view)
+            .filter(report -> role == Role.STANDBY && report.getCaughtUp())
+            .map(report -> (long) Math.ceil(report.getLagSeconds()))
+            .orElse(null));
+  }
+}
