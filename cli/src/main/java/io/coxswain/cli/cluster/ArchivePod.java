@@ -2,8 +2,6 @@ package io.coxswain.cli.cluster;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.google.common.base.Throwables;
-import io.coxswain.client.Failures;
 import io.coxswain.operator.view.AuxiliaryPod;
 import io.coxswain.operator.view.OwnContainer;
 import io.fabric8.kubernetes.api.model.Container;
@@ -18,7 +16,6 @@ import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.fabric8.kubernetes.client.dsl.ExecWatch;
 import io.fabric8.kubernetes.client.dsl.PodResource;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -42,7 +39,6 @@ public final class ArchivePod {
   private static final Duration START_MAX = Duration.ofMinutes(5);
   private static final Duration LIFETIME_MAX = Duration.ofDays(1);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
-  private static final int EXIT_CODE_MAX = 2;
 
   private final KubernetesCluster cluster;
   private final Deployment agent;
@@ -85,14 +81,10 @@ public final class ArchivePod {
   /// @param command the words after `coxswain-store backup`
   public int run(List<String> command, String key, PrintWriter out, PrintWriter err)
       throws InterruptedException {
-    String[] words =
-        Stream.of(
-                List.of("/usr/bin/coxswain-store", "backup"),
-                command,
-                agentFlags(STORAGE_FLAGS),
-                List.of(keyArgument(key)))
+    List<String> words =
+        Stream.of(List.of("backup"), command, agentFlags(STORAGE_FLAGS), List.of(keyArgument(key)))
             .flatMap(List::stream)
-            .toArray(String[]::new);
+            .toList();
     var pods = cluster.client().pods().inNamespace(cluster.names().namespace());
     String name = pods.resource(manifest()).create().getMetadata().getName();
     PodResource pod = pods.withName(name);
@@ -101,7 +93,7 @@ public final class ArchivePod {
     try {
       err.println("Reading the backups in the temporary pod " + name);
       awaitRunning(pod, name, err);
-      return execute(pod, words, out, err);
+      return PodCommand.execute(pod.inContainer(COMPONENT), words, out, err);
     } finally {
       delete(pod, name, err);
       Runtime.getRuntime().removeShutdownHook(onInterrupt);
@@ -210,32 +202,6 @@ public final class ArchivePod {
         }
       }
       Thread.sleep(POLL_INTERVAL);
-    }
-  }
-
-  private static int execute(PodResource pod, String[] words, PrintWriter out, PrintWriter err) {
-    try (LineRelay results = new LineRelay(out);
-        LineRelay messages = new LineRelay(err);
-        ExecWatch command =
-            pod.inContainer(COMPONENT).writingOutput(results).writingError(messages).exec(words)) {
-      Integer exitCode = command.exitCode().exceptionally(_ -> -1).join();
-      if (exitCode == null || exitCode < 0) {
-        throw new UserError(
-            "the connection to the pod was lost before the command finished. Run it again.");
-      }
-      if (exitCode > EXIT_CODE_MAX) {
-        throw new UserError(
-            "the command was stopped with exit code %d. Its pod was deleted, or ran out of memory"
-                + " or disk: check spec.pod.resources and spec.backup.scratch, and run it again.",
-            exitCode);
-      }
-      return exitCode;
-    } catch (KubernetesClientException refused) {
-      // A failed WebSocket handshake does not always carry its HTTP status.
-      throw new UserError(
-          "cannot execute the command in the pod: %s. Check that you have the RBAC permissions get"
-              + " and create on pods/exec.",
-          Failures.words(Throwables.getRootCause(refused)));
     }
   }
 

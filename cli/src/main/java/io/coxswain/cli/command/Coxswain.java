@@ -36,6 +36,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
       BackupCommand.class,
       RestoreCommand.class,
       HistoryCommand.class,
+      PromoteCommand.class,
+      LostWritesCommand.class,
       CompleteCommand.class
     })
 public final class Coxswain {

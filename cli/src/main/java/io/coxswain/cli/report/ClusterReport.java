@@ -1,5 +1,6 @@
 package io.coxswain.cli.report;
 
+import io.coxswain.crd.v1alpha1.StandbyStatus;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -9,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 /// @param healthy it is available, and no problem does harm
 /// @param members the leader first
 /// @param backup null without Kubernetes
+/// @param standby null without `spec.standby`
 /// @param certificates the first to end comes first
 /// @param operator null without Kubernetes
 /// @param problems the harmful ones first
@@ -24,6 +26,7 @@ public record ClusterReport(
     @Nullable Timing timing,
     @Nullable Space space,
     @Nullable Backup backup,
+    @Nullable StandbyStatus standby,
     List<Certificate> certificates,
     @Nullable Operator operator,
     List<Problem> problems) {

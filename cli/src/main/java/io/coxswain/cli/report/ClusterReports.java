@@ -46,6 +46,7 @@ public final class ClusterReports {
         informant.map(ClusterReports::timing).orElse(null),
         space(facts).orElse(null),
         facts.condition("BackupReady").map(ready -> backup(facts, ready)).orElse(null),
+        facts.status().standby(),
         certificates(facts),
         facts.condition("Progressing").map(doing -> operator(facts, doing)).orElse(null),
         problems);

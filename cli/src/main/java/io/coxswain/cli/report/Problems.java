@@ -37,6 +37,7 @@ final class Problems {
           new Watched("DataLossPossible", "False", true),
           new Watched("CertificatesReady", "True", true),
           new Watched("BackupReady", "True", true),
+          new Watched("ReplicationHealthy", "True", true),
           new Watched("Stalled", "False", true),
           new Watched("AuthReady", "True", false),
           new Watched("TopologyHealthy", "True", false));
@@ -58,6 +59,7 @@ final class Problems {
           Reason.MIGRATING_VOLUMES,
           Reason.BACKUP_PENDING,
           Reason.BACKUP_PAUSED,
+          Reason.REPLICATION_PENDING,
           Reason.PLAINTEXT_ALLOWED,
           Reason.AUTHORITY_CHANGING,
           Reason.CHANGES_PAUSED);

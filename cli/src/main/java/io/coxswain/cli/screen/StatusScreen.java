@@ -8,6 +8,7 @@ import io.coxswain.cli.report.ClusterReport.Problem;
 import io.coxswain.cli.report.ClusterReport.Space;
 import io.coxswain.cli.report.ClusterReport.Timing;
 import io.coxswain.cli.screen.Style.Tone;
+import io.coxswain.crd.v1alpha1.StandbyStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -42,6 +43,7 @@ public final class StatusScreen {
     Optional.ofNullable(report.timing()).ifPresent(screen::timing);
     Optional.ofNullable(report.space()).ifPresent(screen::space);
     Optional.ofNullable(report.backup()).ifPresent(screen::backup);
+    Optional.ofNullable(report.standby()).ifPresent(screen::role);
     report.certificates().stream().findFirst().ifPresent(screen::certificate);
     Optional.ofNullable(report.operator()).ifPresent(screen::operator);
     report.problems().forEach(problem -> screen.problem(problem, false));
@@ -188,6 +190,22 @@ public final class StatusScreen {
                     backup.location());
     Tone tone = backup.state().equals("BackupCurrent") ? Tone.PLAIN : Tone.WARNING;
     line("Backup", tone, backup.state() + ": " + newest);
+  }
+
+  private void role(StandbyStatus status) {
+    String lag =
+        status.lagSeconds() == null
+            ? "with an unknown lag"
+            : "at most %d s behind its primary".formatted(status.lagSeconds());
+    line(
+        "Role",
+        Tone.PLAIN,
+        switch (status.role()) {
+          case PRIMARY -> "primary";
+          case STANDBY -> "standby, " + lag;
+          case FENCED -> "fenced";
+          case null -> "unknown";
+        });
   }
 
   private void certificate(Certificate first) {

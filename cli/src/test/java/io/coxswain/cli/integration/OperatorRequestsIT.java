@@ -105,6 +105,24 @@ class OperatorRequestsIT {
   }
 
   @Test
+  void promoteNeedsAStandbyAndNamesTheLoss() {
+    assertThat(cli.run("promote", "config", "--yes").error()).contains("has no spec.standby");
+    assertThat(cli.run("lost-writes", "config").error()).contains("has no running replicator");
+    cluster.update(
+        """
+        spec: {standby: {remoteEndpoints: ['https://east'], credentialsSecretName: east}}
+        status: {standby: {role: Standby, lagSeconds: 7}}
+        """);
+    assertThat(cli.run("promote", "config").error()).contains("its clients must move", "Add --yes");
+    assertThat(cluster.api.writes()).isEmpty();
+
+    cluster.api.reportStatuses(SUCCEEDED);
+    assertThat(cli.typing("config").run("promote", "config", "--force").err())
+        .contains("are lost (last known lag: 7 s)");
+    assertCreated("storetasks", "promote: {force: true}");
+  }
+
+  @Test
   void eachProgressMessageIsPrintedOnce() {
     String running = "phase: Running\nmessage: restarting config-2";
     cluster.api.reportStatuses(running, running, SUCCEEDED);

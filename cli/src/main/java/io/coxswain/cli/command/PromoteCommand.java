@@ -1,0 +1,64 @@
+package io.coxswain.cli.command;
+
+import io.coxswain.cli.cluster.KubernetesCluster;
+import io.coxswain.cli.cluster.UserError;
+import io.coxswain.crd.v1alpha1.StandbyStatus;
+import io.coxswain.crd.v1alpha1.StoreCluster;
+import io.coxswain.crd.v1alpha1.StoreTaskSpec;
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+    name = "promote",
+    description = "Make a standby the primary, and its primary the standby. No write is lost.")
+final class PromoteCommand extends Subcommand {
+  @Parameters(index = "0", paramLabel = "NAME", description = "Name of the standby StoreCluster.")
+  String name = "";
+
+  @Option(
+      names = "--force",
+      description = "Promote without the primary. Its writes that were not replicated are lost.")
+  boolean force;
+
+  @Mixin Consent consent = new Consent();
+  @Mixin Requests requests = new Requests();
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    try (KubernetesCluster cluster =
+        target()
+            .kubernetes(name, "Use coxswain-store standby promote instead; see docs/standby.md.")) {
+      StoreCluster resource = cluster.resource();
+      if (resource.getSpec().standby() == null) {
+        throw new UserError("%s has no spec.standby. See docs/standby.md.", cluster.title());
+      }
+      consent.require(
+          terminal(),
+          warning(cluster.title(), KubernetesCluster.status(resource).standby()),
+          cluster.names().name());
+      StoreTaskSpec.Promote promote = new StoreTaskSpec.Promote(force ? true : null);
+      requests.task(
+          cluster,
+          terminal(),
+          "promote",
+          new StoreTaskSpec(
+              cluster.names().name(), null, null, null, null, null, null, null, promote));
+    }
+    return 0;
+  }
+
+  private String warning(String title, @Nullable StandbyStatus status) {
+    if (!force) {
+      return "This makes %s the primary. The other cluster then rejects writes, so its clients must move."
+          .formatted(title);
+    }
+    return "This makes %s the primary by force. Writes that were not replicated are lost (last known lag: %s). The other cluster accepts writes until it is fenced, so stop it or its clients first if you can."
+        .formatted(
+            title,
+            status == null || status.lagSeconds() == null ? "unknown" : status.lagSeconds() + " s");
+  }
+}

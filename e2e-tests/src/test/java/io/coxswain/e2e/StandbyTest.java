@@ -1,0 +1,136 @@
+package io.coxswain.e2e;
+
+import static io.coxswain.e2e.PluginTest.plugin;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.coxswain.crd.v1alpha1.StandbyStatus.Role;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/// The procedures of `docs/standby.md`. Both sites are in one namespace, so no Secret has to be copied.
+@EndToEnd(
+    "A standby with TLS and users switches over and back under load, is promoted by force, and"
+        + " fences its primary.")
+class StandbyTest {
+  private static final String SPEC =
+      """
+      replicas: %d
+      storage: {size: 1Gi}
+      tls: {}
+      auth: {users: [{name: replicator, root: true}]}
+      standby:
+        initialRole: %s
+        remoteEndpoints: ["https://%3$s-client.%4$s.svc:2379"]
+        credentialsSecretName: %3$s-user-replicator
+      """;
+
+  private final KubernetesClient kubernetes = TestBed.connect();
+  private final StoreUnderTest east = StoreUnderTest.toCome(kubernetes, TestBed.NAMESPACE, "east");
+  private final StoreUnderTest west = StoreUnderTest.toCome(kubernetes, TestBed.NAMESPACE, "west");
+
+  @AfterEach
+  void delete() {
+    try (kubernetes;
+        east;
+        west) {
+      TestBed.type("kubectl delete storetasks --all");
+    }
+  }
+
+  @Test
+  void aPairSwitchesOverAndBackAndThenFailsOver() {
+    east.createAgain(SPEC.formatted(1, "Primary", "west", TestBed.NAMESPACE));
+    east.awaitReason("AuthReady", "AuthEnabled");
+    put("east", east, "before");
+    west.createAgain(SPEC.formatted(3, "Standby", "east", TestBed.NAMESPACE));
+    west.awaitSettled(3);
+    awaitPair(east, west);
+    assertThat(plugin("status west").text()).contains("standby, at most");
+    assertThatThrownBy(() -> put("west", west, "early")).hasMessageContaining("is a standby");
+
+    switchOverAndBack();
+    failOver();
+    failBack();
+  }
+
+  private void switchOverAndBack() {
+    List<String> inEast = east.endpoints();
+    List<String> all = Stream.concat(inEast.stream(), west.endpoints().stream()).toList();
+    ClientCertificate forEast = client("east");
+    ClientCertificate forWest = client("west");
+    try (Load load =
+        Load.start(
+            1,
+            () -> all,
+            member -> (inEast.contains(member) ? forEast : forWest).connect(member))) {
+      load.awaitMoreWrites(100);
+      assertThat(plugin("promote west --yes").ok()).contains("This cluster is the primary.");
+      load.awaitMoreWrites(100);
+      awaitPair(west, east);
+      assertThat(plugin("promote east --yes").ok()).contains("This cluster is the primary.");
+      load.awaitMoreWrites(100);
+      assertThat(load.stop().violations()).isEmpty();
+    }
+    awaitPair(east, west);
+  }
+
+  /// An address at which nobody listens cuts the standby off from its primary.
+  private void failOver() {
+    pointWestAt("localhost:1");
+    west.awaitReason("ReplicationHealthy", "ReplicationFailing");
+    put("east", east, "lost");
+    assertThat(plugin("promote west --yes").text()).contains("Nothing was changed");
+    assertThat(plugin("promote west --yes --force").ok())
+        .contains("the other cluster is not fenced");
+    put("west", west, "after");
+    west.awaitReason("ReplicationHealthy", "PrimaryNotFenced");
+
+    pointWestAt("east-client.%s.svc:2379".formatted(TestBed.NAMESPACE));
+    east.awaitReason("Stalled", "Fenced");
+    west.awaitReason("ReplicationHealthy", "ReplicatorReady");
+    assertThatThrownBy(() -> put("east", east, "late")).hasMessageContaining("is fenced");
+    assertThat(plugin("lost-writes west").ok()).contains(" put lost");
+  }
+
+  private void failBack() {
+    east.removeLeftovers();
+    east.createAgain(SPEC.formatted(1, "Standby", "west", TestBed.NAMESPACE));
+    awaitPair(west, east);
+    assertThat(plugin("promote east --yes").ok()).contains("This cluster is the primary.");
+    assertThat(plugin("connect east -- etcdctl get a z --keys-only").ok().lines())
+        .contains("before", "after")
+        .doesNotContain("lost");
+  }
+
+  private void pointWestAt(String address) {
+    west.patch(
+        "{\"spec\":{\"standby\":{\"remoteEndpoints\":[\"https://%s\"]}}}".formatted(address));
+  }
+
+  private static void awaitPair(StoreUnderTest primary, StoreUnderTest standby) {
+    awaitRole(primary, Role.PRIMARY);
+    awaitRole(standby, Role.STANDBY);
+  }
+
+  private static void awaitRole(StoreUnderTest store, Role role) {
+    store.await(
+        "a healthy " + role,
+        status ->
+            status.standby() != null
+                && status.standby().role() == role
+                && StoreUnderTest.is(status, "Ready", "True")
+                && StoreUnderTest.is(status, "ReplicationHealthy", "True"));
+  }
+
+  private ClientCertificate client(String name) {
+    return ClientCertificate.of(kubernetes, TestBed.NAMESPACE, name, name + "-user-replicator");
+  }
+
+  private void put(String name, StoreUnderTest store, String key) {
+    client(name).put(store.endpoints().getFirst(), key);
+  }
+}
