@@ -57,6 +57,19 @@ spec:
                 maximum: 86400.0
                 minimum: 1.0
                 type: "integer"
+              endTurn:
+                description: "Ends the turn of a site whose operator is down. Make\
+                  \ sure first that no node is drained there, because its PodDisruptionBudget\
+                  \ may still allow an eviction."
+                properties:
+                  site:
+                    description: "Name of the site."
+                    maxLength: 63
+                    pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?$"
+                    type: "string"
+                required:
+                - "site"
+                type: "object"
               finishImport:
                 description: "Switches over from the etcd in spec.import: etcd stops\
                   \ accepting writes, and this cluster starts accepting them."
@@ -65,6 +78,18 @@ spec:
                     description: "Whether to switch over before all members have joined.\
                       \ Default: false."
                     type: "boolean"
+                type: "object"
+              giveUpSite:
+                description: "Removes the members of a permanently lost site, and\
+                  \ stops trusting its CAs. The other sites must have a quorum."
+                properties:
+                  site:
+                    description: "Name of the site."
+                    maxLength: 63
+                    pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?$"
+                    type: "string"
+                required:
+                - "site"
                 type: "object"
               moveLeader:
                 description: "Transfers leadership to another member."
@@ -90,6 +115,15 @@ spec:
                   \ survivor as a single-member cluster. Writes that only the other\
                   \ members had are lost."
                 properties:
+                  abandonSites:
+                    description: "With spec.site: the names of all other sites, to\
+                      \ confirm that their members are stopped permanently. If they\
+                      \ are only cut off, the recovery creates a second cluster."
+                    items:
+                      maxLength: 63
+                      type: "string"
+                    maxItems: 16
+                    type: "array"
                   survivor:
                     description: "The member to recover from, such as config-1. Default:\
                       \ the member with the most up-to-date Raft log."
@@ -298,16 +332,27 @@ spec:
                       rule: "!has(self.failedEntry) || !(has(self.backup) || has(self.storage)\
                         \ || has(self.clusterId) || has(self.file))"
                 type: "object"
+              takeOwnership:
+                description: "Makes this site the owner, whose spec sets the users,\
+                  \ limits, timing, quota and backups of all sites."
+                properties:
+                  acceptDifferences:
+                    description: "Whether to go ahead although this site's auth, timing\
+                      \ or store settings differ from the last owner's. Users that\
+                      \ this site's spec lacks are deleted. Default: false."
+                    type: "boolean"
+                type: "object"
             required:
             - "cluster"
             type: "object"
             x-kubernetes-validations:
             - message: "set exactly one of moveLeader, restart, replaceMember, recoverQuorum,\
-                \ restore, finishImport and promote; use {} if it needs no settings,\
-                \ such as restart: {}"
+                \ restore, finishImport, promote, giveUpSite, takeOwnership and endTurn;\
+                \ use {} if it needs no settings, such as restart: {}"
               rule: "[has(self.moveLeader), has(self.restart), has(self.replaceMember),\
                 \ has(self.recoverQuorum), has(self.restore), has(self.finishImport),\
-                \ has(self.promote)].exists_one(named, named)"
+                \ has(self.promote), has(self.giveUpSite), has(self.takeOwnership),\
+                \ has(self.endTurn)].exists_one(named, named)"
             - message: "the spec of a StoreTask is immutable: delete the task and\
                 \ create a new one"
               rule: "self == oldSelf"

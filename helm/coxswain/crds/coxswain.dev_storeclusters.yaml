@@ -741,7 +741,8 @@ spec:
                 description: "Number of voting members: 1, 3, 5, 7 or 9. The operator\
                   \ scales one member at a time; a new member joins as a learner and\
                   \ is promoted once it has caught up. 0 hibernates the cluster: all\
-                  \ members stop and keep their volumes until you scale up again."
+                  \ members stop and keep their volumes until you scale up again.\
+                  \ With site, it counts the members of this site and may be even."
                 maximum: 9.0
                 minimum: 0.0
                 type: "integer"
@@ -916,6 +917,92 @@ spec:
                       rule: "!has(self.failedEntry) || !(has(self.backup) || has(self.storage)\
                         \ || has(self.clusterId) || has(self.file))"
                 type: "object"
+              site:
+                description: "Makes this StoreCluster one site of a cluster that spans\
+                  \ several Kubernetes clusters. Requires tls and version 0.3, and\
+                  \ cannot be removed. See docs/sites.md."
+                properties:
+                  join:
+                    description: "The running cluster to join. A StoreCluster with\
+                      \ join never bootstraps a cluster of its own. kubectl coxswain\
+                      \ add-site prints it."
+                    properties:
+                      credentialsSecretName:
+                        description: "A Secret with a peer certificate of another\
+                          \ site: ca.crt, tls.crt and tls.key. The operator uses it\
+                          \ until the other sites trust this site's own CA. Delete\
+                          \ the Secret after the join."
+                        maxLength: 253
+                        pattern: "^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$"
+                        type: "string"
+                      endpoints:
+                        description: "Peer URLs of members in other sites."
+                        items:
+                          maxLength: 253
+                          pattern: "^https://[-A-Za-z0-9.]+:[0-9]{1,5}$"
+                          type: "string"
+                        maxItems: 16
+                        minItems: 1
+                        type: "array"
+                    required:
+                    - "endpoints"
+                    type: "object"
+                  leave:
+                    description: "Removes this site's members from the cluster, one\
+                      \ at a time, as a scale-in does. Set it and wait before you\
+                      \ delete the StoreCluster. Default: false."
+                    type: "boolean"
+                  name:
+                    description: "Name of this site, such as west. Immutable."
+                    maxLength: 63
+                    pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?$"
+                    type: "string"
+                  peerCertificateName:
+                    description: "A DNS name that the peer certificates of all sites\
+                      \ contain; it need not resolve. Default: NAME-peers.NAMESPACE.svc\
+                      \ of this StoreCluster. A joining site uses the value of the\
+                      \ first site. Immutable."
+                    maxLength: 253
+                    pattern: "^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$"
+                    type: "string"
+                  peerURL:
+                    description: "The URL at which the members and operators of all\
+                      \ sites reach port 2380 of a member here, such as https://{member}.west.example.com:2380.\
+                      \ {member} is the pod's name and {ordinal} its number. A running\
+                      \ member gets a changed URL only after it has responded there."
+                    maxLength: 253
+                    pattern: "^https://[-a-z0-9.{}]+:[0-9]*(\\{ordinal\\})?$"
+                    type: "string"
+                  role:
+                    description: "Full: the members serve clients, and lead if that\
+                      \ gives the fastest writes. Preferred: the leader is placed\
+                      \ here. TieBreaker: the members vote and store all data, but\
+                      \ serve no clients. A change causes a rolling update. Default:\
+                      \ Full."
+                    enum:
+                    - "Full"
+                    - "Preferred"
+                    - "TieBreaker"
+                    type: "string"
+                required:
+                - "name"
+                - "peerURL"
+                type: "object"
+                x-kubernetes-validations:
+                - message: "site.name and site.peerCertificateName cannot be changed;\
+                    \ add a new site, and let this one leave"
+                  rule: "self.name == oldSelf.name && has(self.peerCertificateName)\
+                    \ == has(oldSelf.peerCertificateName) && (!has(self.peerCertificateName)\
+                    \ || self.peerCertificateName == oldSelf.peerCertificateName)"
+                - message: "site.join cannot be removed, because it keeps this site\
+                    \ from bootstrapping a second cluster"
+                  rule: "has(self.join) || !has(oldSelf.join)"
+                - message: "a tie-breaker serves no clients, so it cannot be the first\
+                    \ site; set site.join"
+                  rule: "has(self.join) || !has(self.role) || self.role != 'TieBreaker'"
+                - message: "site.peerURL must give each member its own https URL with\
+                    \ a port, by {member} or {ordinal}, such as https://{member}.west.example.com:2380"
+                  rule: "self.peerURL.contains('{member}') || self.peerURL.contains('{ordinal}')"
               standby:
                 description: "Pairs this cluster with one in another site, as primary\
                   \ and standby. Set it in both. Requires tls and version 0.3. See\
@@ -1472,7 +1559,7 @@ spec:
             - fieldPath: ".replicas"
               message: "replicas must be odd (1, 3, 5, 7 or 9), or 0 to hibernate:\
                 \ an even number needs a larger quorum without tolerating more failures"
-              rule: "self.replicas == 0 || self.replicas % 2 == 1"
+              rule: "self.replicas == 0 || self.replicas % 2 == 1 || has(self.site)"
             - message: "store.quota must be at most half of storage.size: compaction,\
                 \ snapshots and the WAL need the rest"
               rule: "!has(self.store) || !has(self.store.quota) || !(type(self.store.quota)\
@@ -1524,6 +1611,27 @@ spec:
                 \ import, or set standby.initialRole to Primary"
               rule: "!has(self.standby) || self.standby.initialRole == 'Primary' ||\
                 \ !(has(self.restore) || has(self.__import__))"
+            - fieldPath: ".site"
+              message: "site requires tls without allowPlaintext, because traffic\
+                \ between sites must be encrypted"
+              rule: "!has(self.site) || (has(self.tls) && !(has(self.tls.allowPlaintext)\
+                \ && self.tls.allowPlaintext))"
+            - message: "site cannot be removed; to take this site out of the cluster,\
+                \ set site.leave"
+              rule: "has(self.site) || !has(oldSelf.site)"
+            - fieldPath: ".site"
+              message: "an existing cluster can only become the first site; remove\
+                \ site.join and site.peerCertificateName, or create a new StoreCluster"
+              rule: "!has(self.site) || has(oldSelf.site) || !(has(self.site.join)\
+                \ || has(self.site.peerCertificateName))"
+            - fieldPath: ".replicas"
+              message: "a site cannot hibernate, because the other sites count on\
+                \ its votes; to remove its members, set site.leave"
+              rule: "!has(self.site) || self.replicas > 0"
+            - message: "site cannot be combined with standby, nor site.join with restore\
+                \ or import; remove one of them"
+              rule: "!has(self.site) || !(has(self.standby) || (has(self.site.join)\
+                \ && (has(self.restore) || has(self.__import__))))"
           status:
             default:
               observedGeneration: -1
@@ -1877,6 +1985,48 @@ spec:
                 description: "Label selector of the member pods, for the scale subresource."
                 maxLength: 512
                 type: "string"
+              sites:
+                description: "All sites of the cluster. Absent without spec.site."
+                properties:
+                  expectedWriteMillis:
+                    additionalProperties:
+                      type: "integer"
+                    description: "For each site that can lead, the mean time in milliseconds\
+                      \ that a write would spend between members if the leader were\
+                      \ there."
+                    type: "object"
+                  members:
+                    description: "The members of all sites. The operator calls these\
+                      \ URLs when no member of its own site responds."
+                    items:
+                      properties:
+                        name:
+                          description: "The member's name, or its ID until it has\
+                            \ started."
+                          maxLength: 64
+                          type: "string"
+                        peerURL:
+                          description: "The member's peer URL."
+                          maxLength: 512
+                          type: "string"
+                        site:
+                          description: "The member's site. Absent until it has started."
+                          maxLength: 63
+                          type: "string"
+                      type: "object"
+                    maxItems: 32
+                    type: "array"
+                  owner:
+                    description: "The site whose spec sets the users, limits, timing,\
+                      \ quota and backups."
+                    maxLength: 63
+                    type: "string"
+                  turn:
+                    description: "The site that may stop a voter at the moment, if\
+                      \ any."
+                    maxLength: 63
+                    type: "string"
+                type: "object"
               standby:
                 description: "Role and replication lag. Absent without spec.standby."
                 properties:

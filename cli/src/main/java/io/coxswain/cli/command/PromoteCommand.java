@@ -46,7 +46,18 @@ final class PromoteCommand extends Subcommand {
           terminal(),
           "promote",
           new StoreTaskSpec(
-              cluster.names().name(), null, null, null, null, null, null, null, promote));
+              cluster.names().name(),
+              null,
+              null,
+              null,
+              null,
+              null,
+              null,
+              null,
+              promote,
+              null,
+              null,
+              null));
     }
     return 0;
   }

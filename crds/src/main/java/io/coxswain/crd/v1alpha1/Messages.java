@@ -92,8 +92,9 @@ public final class Messages {
       "each of update.windows must be a time range in UTC, optionally after a day or a range of"
           + " days, such as 22:00-04:00, Sat 01:00-05:00 or Mon-Fri 02:00-03:00";
   public static final String TASK_ACT =
-      "set exactly one of moveLeader, restart, replaceMember, recoverQuorum, restore,"
-          + " finishImport and promote; use {} if it needs no settings, such as restart: {}";
+      "set exactly one of moveLeader, restart, replaceMember, recoverQuorum, restore, finishImport,"
+          + " promote, giveUpSite, takeOwnership and endTurn; use {} if it needs no settings, such"
+          + " as restart: {}";
   public static final String TASK_FIXED =
       "the spec of a StoreTask is immutable: delete the task and create a new one";
 
@@ -145,6 +146,30 @@ public final class Messages {
   public static final String STANDBY_STAYS =
       "standby cannot be removed while the cluster is the standby: promote or delete the cluster"
           + " first";
+
+  public static final String SITE_FIXED =
+      "site.name and site.peerCertificateName cannot be changed; add a new site, and let this one"
+          + " leave";
+  public static final String SITE_JOIN_STAYS =
+      "site.join cannot be removed, because it keeps this site from bootstrapping a second cluster";
+  public static final String TIE_BREAKER_JOINS =
+      "a tie-breaker serves no clients, so it cannot be the first site; set site.join";
+  public static final String SITE_PEER_URL =
+      "site.peerURL must give each member its own https URL with a port, by {member} or {ordinal},"
+          + " such as https://{member}.west.example.com:2380";
+  public static final String SITE_NEEDS_TLS =
+      "site requires tls without allowPlaintext, because traffic between sites must be encrypted";
+  public static final String SITE_STAYS =
+      "site cannot be removed; to take this site out of the cluster, set site.leave";
+  public static final String SITE_JOINS_AT_CREATION =
+      "an existing cluster can only become the first site; remove site.join and"
+          + " site.peerCertificateName, or create a new StoreCluster";
+  public static final String SITE_HIBERNATES =
+      "a site cannot hibernate, because the other sites count on its votes; to remove its members,"
+          + " set site.leave";
+  public static final String SITE_OR_OTHER_DATA =
+      "site cannot be combined with standby, nor site.join with restore or import; remove one of"
+          + " them";
 
   private Messages() {}
 }

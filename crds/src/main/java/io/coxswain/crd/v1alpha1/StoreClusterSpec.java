@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @ValidationRule(
-    value = "self.replicas == 0 || self.replicas % 2 == 1",
+    value = "self.replicas == 0 || self.replicas % 2 == 1 || has(self.site)",
     message = Messages.REPLICAS_ODD,
     fieldPath = ".replicas")
 @ValidationRule(
@@ -76,12 +76,34 @@ import org.jspecify.annotations.Nullable;
         "!has(self.standby) || self.standby.initialRole == 'Primary'"
             + " || !(has(self.restore) || has(self.__import__))",
     message = Messages.STANDBY_OR_OTHER_DATA)
+@ValidationRule(
+    value =
+        "!has(self.site) || (has(self.tls) && !(has(self.tls.allowPlaintext) &&"
+            + " self.tls.allowPlaintext))",
+    message = Messages.SITE_NEEDS_TLS,
+    fieldPath = ".site")
+@ValidationRule(value = "has(self.site) || !has(oldSelf.site)", message = Messages.SITE_STAYS)
+@ValidationRule(
+    value =
+        "!has(self.site) || has(oldSelf.site) || !(has(self.site.join) ||"
+            + " has(self.site.peerCertificateName))",
+    message = Messages.SITE_JOINS_AT_CREATION,
+    fieldPath = ".site")
+@ValidationRule(
+    value = "!has(self.site) || self.replicas > 0",
+    message = Messages.SITE_HIBERNATES,
+    fieldPath = ".replicas")
+@ValidationRule(
+    value =
+        "!has(self.site) || !(has(self.standby) || (has(self.site.join) && (has(self.restore) ||"
+            + " has(self.__import__))))",
+    message = Messages.SITE_OR_OTHER_DATA)
 public record StoreClusterSpec(
     @JsonPropertyDescription(
             "Number of voting members: 1, 3, 5, 7 or 9. The operator scales one member at a time; a"
                 + " new member joins as a learner and is promoted once it has caught up. 0"
                 + " hibernates the cluster: all members stop and keep their volumes until you scale"
-                + " up again.")
+                + " up again. With site, it counts the members of this site and may be even.")
         @SpecReplicas
         @Default("3")
         @Min(0) @Max(9) @Nullable Integer replicas,
@@ -142,12 +164,16 @@ public record StoreClusterSpec(
     @JsonPropertyDescription(
             "Pairs this cluster with one in another site, as primary and standby. Set it in both."
                 + " Requires tls and version 0.3. See docs/standby.md.")
-        @Nullable StandbySpec standby) {
+        @Nullable StandbySpec standby,
+    @JsonPropertyDescription(
+            "Makes this StoreCluster one site of a cluster that spans several Kubernetes clusters."
+                + " Requires tls and version 0.3, and cannot be removed. See docs/sites.md.")
+        @Nullable SiteSpec site) {
 
   /// The replicas of a spec that names none, as in the schema's default.
   public static final int DEFAULT_REPLICAS = 3;
 
-  /// A spec without a standby.
+  /// A spec without a standby or a site.
   public StoreClusterSpec(
       @Nullable Integer replicas,
       @Nullable String version,
@@ -184,11 +210,15 @@ public record StoreClusterSpec(
         backup,
         restore,
         importFrom,
+        null,
         null);
   }
 
   /// The wanted number of voters, with the schema's default filled in.
   public int wantedReplicas() {
+    if (site != null && site.leaves()) {
+      return 0;
+    }
     return replicas == null ? DEFAULT_REPLICAS : replicas;
   }
 
@@ -232,6 +262,11 @@ public record StoreClusterSpec(
     return restore != null || importFrom != null || startsAsStandby();
   }
 
+  /// Whether the members join a cluster that runs in other sites.
+  public boolean joinsSites() {
+    return site != null && site.join() != null;
+  }
+
   /// Whether a new cluster bootstraps from a snapshot of its primary.
   public boolean startsAsStandby() {
     return standby != null && standby.initialRole() != StandbySpec.InitialRole.PRIMARY;
@@ -239,7 +274,7 @@ public record StoreClusterSpec(
 
   /// Whether all members are to stop, and to keep their volumes.
   public boolean hibernates() {
-    return wantedReplicas() == 0;
+    return site == null && wantedReplicas() == 0;
   }
 
   /// Whether the operator must leave the cluster as it is.

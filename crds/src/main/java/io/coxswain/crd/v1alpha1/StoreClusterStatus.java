@@ -69,14 +69,16 @@ public record StoreClusterStatus(
         @JsonProperty("import")
         @Nullable ImportStatus imported,
     @JsonPropertyDescription("Role and replication lag. Absent without spec.standby.")
-        @Nullable StandbyStatus standby) {
+        @Nullable StandbyStatus standby,
+    @JsonPropertyDescription("All sites of the cluster. Absent without spec.site.")
+        @Nullable SitesStatus sites) {
   /// Nothing was written yet.
   public static final StoreClusterStatus UNWRITTEN =
       new StoreClusterStatus(
           null, null, null, null, null, null, null, null, null, null, null, null, null, null, null,
           null, null, null, null, null, null);
 
-  /// A status without a standby.
+  /// A status without a standby or sites.
   public StoreClusterStatus(
       @Nullable Long observedGeneration,
       @Nullable List<Condition> conditions,
@@ -121,6 +123,7 @@ public record StoreClusterStatus(
         backup,
         restore,
         imported,
+        null,
         null);
   }
 
@@ -160,6 +163,7 @@ public record StoreClusterStatus(
         backup,
         restore,
         imported,
-        standby);
+        standby,
+        sites);
   }
 }

@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
     value =
         "[has(self.moveLeader), has(self.restart), has(self.replaceMember),"
             + " has(self.recoverQuorum), has(self.restore),"
-            + " has(self.finishImport), has(self.promote)].exists_one(named, named)",
+            + " has(self.finishImport), has(self.promote), has(self.giveUpSite),"
+            + " has(self.takeOwnership), has(self.endTurn)].exists_one(named, named)",
     message = Messages.TASK_ACT)
 @ValidationRule(value = "self == oldSelf", message = Messages.TASK_FIXED)
 public record StoreTaskSpec(
@@ -58,10 +59,22 @@ public record StoreTaskSpec(
     @JsonPropertyDescription(
             "Makes this standby the primary, and the primary its standby. No write is lost unless"
                 + " force is set.")
-        @Nullable Promote promote) {
+        @Nullable Promote promote,
+    @JsonPropertyDescription(
+            "Removes the members of a permanently lost site, and stops trusting its CAs. The other"
+                + " sites must have a quorum.")
+        @Nullable OtherSite giveUpSite,
+    @JsonPropertyDescription(
+            "Makes this site the owner, whose spec sets the users, limits, timing, quota and"
+                + " backups of all sites.")
+        @Nullable TakeOwnership takeOwnership,
+    @JsonPropertyDescription(
+            "Ends the turn of a site whose operator is down. Make sure first that no node is"
+                + " drained there, because its PodDisruptionBudget may still allow an eviction.")
+        @Nullable OtherSite endTurn) {
   private static final int DEADLINE_SECONDS = 600;
 
-  /// A task other than a promotion.
+  /// A task that concerns neither a standby nor sites.
   public StoreTaskSpec(
       String cluster,
       @Nullable MoveLeader moveLeader,
@@ -80,6 +93,9 @@ public record StoreTaskSpec(
         deadlineSeconds,
         restore,
         finishImport,
+        null,
+        null,
+        null,
         null);
   }
 
@@ -114,7 +130,35 @@ public record StoreTaskSpec(
       @JsonPropertyDescription(
               "The member to recover from, such as config-1. Default: the member with the most"
                   + " up-to-date Raft log.")
-          @Size(min = 1, max = 64) @Nullable String survivor) {}
+          @Size(min = 1, max = 64) @Nullable String survivor,
+      @JsonPropertyDescription(
+              "With spec.site: the names of all other sites, to confirm that their members are"
+                  + " stopped permanently. If they are only cut off, the recovery creates a second"
+                  + " cluster.")
+          @Size(max = 16) @Nullable List<@Size(max = 63) String> abandonSites) {
+    /// For a cluster in one site.
+    public RecoverQuorum(@Nullable String survivor) {
+      this(survivor, null);
+    }
+  }
+
+  /// Names another site of the cluster.
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  public record OtherSite(
+      @JsonPropertyDescription("Name of the site.")
+          @Required
+          @Size(max = 63) @Pattern(SiteSpec.NAME) String site) {}
+
+  /// Makes a site the owner.
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  public record TakeOwnership(
+      @JsonPropertyDescription(
+              "Whether to go ahead although this site's auth, timing or store settings differ from"
+                  + " the last owner's. Users that this site's spec lacks are deleted. Default:"
+                  + " false.")
+          @Nullable Boolean acceptDifferences) {}
 
   /// Ends an import.
   @JsonIgnoreProperties(ignoreUnknown = true)
@@ -158,6 +202,15 @@ public record StoreTaskSpec(
     if (promote != null) {
       return act("promote", promote.forces() ? "force" : null);
     }
+    if (giveUpSite != null) {
+      return act("giveUpSite", giveUpSite.site());
+    }
+    if (endTurn != null) {
+      return act("endTurn", endTurn.site());
+    }
+    if (takeOwnership != null) {
+      return "takeOwnership";
+    }
     return replaceMember == null ? "" : act("replaceMember", replaceMember.member());
   }
 
@@ -168,7 +221,16 @@ public record StoreTaskSpec(
   /// Whether exactly one thing is asked for.
   public boolean hasOneAct() {
     return Stream.of(
-                moveLeader, restart, replaceMember, recoverQuorum, restore, finishImport, promote)
+                moveLeader,
+                restart,
+                replaceMember,
+                recoverQuorum,
+                restore,
+                finishImport,
+                promote,
+                giveUpSite,
+                takeOwnership,
+                endTurn)
             .filter(Objects::nonNull)
             .count()
         == 1;

@@ -115,6 +115,7 @@ public final class StoreClusterReader {
             spec.backup(),
             spec.restore(),
             spec.importFrom(),
-            spec.standby());
+            spec.standby(),
+            spec.site());
   }
 }

@@ -67,7 +67,8 @@ public final class StatusAssembler {
             ? restore
             : before.restore(),
         Imports.status(view),
-        Standbys.status(view));
+        Standbys.status(view),
+        null);
   }
 
   /// The status before, with word of a pass that failed.

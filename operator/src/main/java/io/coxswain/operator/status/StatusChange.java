@@ -2,12 +2,14 @@ package io.coxswain.operator.status;
 
 import io.coxswain.crd.v1alpha1.Condition;
 import io.coxswain.crd.v1alpha1.ImportStatus;
+import io.coxswain.crd.v1alpha1.SitesStatus;
 import io.coxswain.crd.v1alpha1.StandbyStatus;
 import io.coxswain.crd.v1alpha1.StoreClusterStatus;
 import io.coxswain.crd.v1alpha1.TimingStatus;
 import io.coxswain.operator.event.Reason;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -92,7 +94,16 @@ public enum StatusChange {
         status.backup(),
         status.restore(),
         Optional.ofNullable(status.imported()).map(StatusChange::withoutNumbers).orElse(null),
-        Optional.ofNullable(status.standby()).map(StatusChange::withoutNumbers).orElse(null));
+        Optional.ofNullable(status.standby()).map(StatusChange::withoutNumbers).orElse(null),
+        Optional.ofNullable(status.sites()).map(StatusChange::withoutNumbers).orElse(null));
+  }
+
+  private static SitesStatus withoutNumbers(SitesStatus status) {
+    return new SitesStatus(
+        status.owner(),
+        status.turn(),
+        status.members(),
+        status.expectedWriteMillis() == null ? null : Map.of());
   }
 
   private static StandbyStatus withoutNumbers(StandbyStatus status) {

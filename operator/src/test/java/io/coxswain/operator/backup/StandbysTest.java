@@ -83,7 +83,18 @@ class StandbysTest {
     cluster.tasks.ask(
         name,
         new StoreTaskSpec(
-            "config", null, null, null, null, null, null, null, new StoreTaskSpec.Promote(force)));
+            "config",
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
+            new StoreTaskSpec.Promote(force),
+            null,
+            null,
+            null));
     live(6);
   }
 

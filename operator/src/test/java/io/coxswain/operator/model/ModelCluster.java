@@ -249,7 +249,8 @@ public final class ModelCluster {
         helpers.backup,
         helpers.restore,
         helpers.importFrom,
-        helpers.standby);
+        helpers.standby,
+        null);
   }
 
   /// Whether a pod's container runs.
