@@ -42,6 +42,8 @@ class BadResourcesAreRefusedTest {
   private static StoreUnderTest full;
   private static StoreUnderTest bare;
   private static StoreUnderTest standby;
+  private static StoreUnderTest encrypted;
+  private static StoreUnderTest joined;
 
   @BeforeAll
   static void create() {
@@ -49,6 +51,9 @@ class BadResourcesAreRefusedTest {
     full = StoreUnderTest.create(kubernetes, TestBed.NAMESPACE, "full", ChangeRows.FULL);
     bare = StoreUnderTest.create(kubernetes, TestBed.NAMESPACE, "bare", ChangeRows.BARE);
     standby = StoreUnderTest.create(kubernetes, TestBed.NAMESPACE, "standby", ChangeRows.STANDBY);
+    encrypted =
+        StoreUnderTest.create(kubernetes, TestBed.NAMESPACE, "encrypted", SiteRows.ENCRYPTED);
+    joined = StoreUnderTest.create(kubernetes, TestBed.NAMESPACE, "joined", SiteRows.JOINED);
   }
 
   @AfterAll
@@ -56,6 +61,8 @@ class BadResourcesAreRefusedTest {
     full.close();
     bare.close();
     standby.close();
+    encrypted.close();
+    joined.close();
     kubernetes.close();
   }
 
@@ -67,6 +74,7 @@ class BadResourcesAreRefusedTest {
             SecurityRows.users(),
             ClusterRows.backups(),
             ClusterRows.standbys(),
+            SiteRows.specs(),
             SettingRows.all())
         .flatMap(rows -> rows);
   }
@@ -101,6 +109,25 @@ class BadResourcesAreRefusedTest {
     judge(row, () -> standby.resource().patch(DRY_MERGE, row.body()));
   }
 
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("io.coxswain.e2e.SiteRows#changesOfEncrypted")
+  void aChangeOfAClusterWithTls(SchemaRow row) {
+    judge(row, () -> encrypted.resource().patch(DRY_MERGE, row.body()));
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("io.coxswain.e2e.SiteRows#changesOfJoined")
+  void aChangeOfASite(SchemaRow row) {
+    judge(row, () -> joined.resource().patch(DRY_MERGE, row.body()));
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("io.coxswain.e2e.SiteRows#tasks")
+  void aTask(SchemaRow row) {
+    String spec = "cluster: joined, " + row.body();
+    judge(row, () -> Tasks.of(kubernetes, TestBed.NAMESPACE, "tried", spec).dryRun().create());
+  }
+
   @Test
   void anEvenNumberThroughTheScaleSubresource() {
     assertThatThrownBy(() -> bare.resource().scale(2)).hasMessageContaining(Messages.REPLICAS_ODD);
@@ -117,6 +144,8 @@ class BadResourcesAreRefusedTest {
                 ChangeRows.changesOfFull(),
                 ChangeRows.changesOfBare(),
                 ChangeRows.changesOfStandby(),
+                SiteRows.changesOfEncrypted(),
+                SiteRows.changesOfJoined(),
                 ClusterRows.names())
             .flatMap(rows -> rows)
             .map(SchemaRow::refusal)

@@ -1,5 +1,6 @@
 package io.coxswain.e2e;
 
+import static io.coxswain.e2e.Tasks.carryOut;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,13 +13,8 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
-import java.io.ByteArrayInputStream;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -35,26 +31,7 @@ class StoreTasksTest {
   }
 
   private Resource<StoreTask> task(String name, String spec) {
-    String manifest =
-        """
-        apiVersion: coxswain.dev/v1alpha1
-        kind: StoreTask
-        metadata: {name: %s, namespace: %s}
-        spec: {%s}
-        """
-            .formatted(name, TestBed.NAMESPACE, spec);
-    InputStream text = new ByteArrayInputStream(manifest.getBytes(StandardCharsets.UTF_8));
-    return kubernetes.resources(StoreTask.class).inNamespace(TestBed.NAMESPACE).load(text);
-  }
-
-  private static StoreTaskStatus carryOut(Resource<StoreTask> task) {
-    task.create();
-    return Await.until(
-            "the end of a StoreTask",
-            Duration.ofMinutes(5),
-            () -> Optional.ofNullable(task.get()).map(StoreTask::getStatus),
-            status -> status.map(StoreTaskStatus::phase).filter(Phase::isLast).isPresent())
-        .orElseThrow();
+    return Tasks.of(kubernetes, TestBed.NAMESPACE, name, spec);
   }
 
   @Test
