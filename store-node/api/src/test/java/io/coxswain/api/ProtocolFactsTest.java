@@ -81,6 +81,7 @@ class ProtocolFactsTest {
             "etcdserverpb.InternalRaftRequest.coxswain_standby",
             "etcdserverpb.InternalRaftRequest.coxswain_feature_level",
             "etcdserverpb.InternalRaftRequest.coxswain_tenant",
+            "etcdserverpb.InternalRaftRequest.coxswain_coordination",
             "etcdserverpb.RequestHeader.coxswain_member_id",
             "etcdserverpb.RequestHeader.coxswain_own",
             "membershippb.Attributes.coxswain_site");

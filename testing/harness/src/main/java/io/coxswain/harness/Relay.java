@@ -8,11 +8,12 @@ import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /// A TCP relay for the traffic between members. Each direction of a connection follows its rule in [LinkRules].
-final class Relay implements AutoCloseable {
+public final class Relay implements AutoCloseable {
   static final int CONNECT_MILLIS_MAX = 5_000;
 
   /// Decides where an accepted connection goes.
@@ -34,6 +35,11 @@ final class Relay implements AutoCloseable {
     Thread.ofVirtual().name("relay-" + port()).start(this::accept);
   }
 
+  /// A second address for a port on loopback, without faults.
+  public static Relay to(int port) throws IOException {
+    return to("target", port, new LinkRules(), new Dialers(Map::of));
+  }
+
   /// A relay in front of one member's peer port on loopback. [Dialers] tells which member opened a connection.
   static Relay to(String target, int targetPort, LinkRules rules, Dialers dialers)
       throws IOException {
@@ -49,7 +55,7 @@ final class Relay implements AutoCloseable {
   }
 
   /// Where the other members are told to find the target.
-  int port() {
+  public int port() {
     return listener.socket().getLocalPort();
   }
 

@@ -37,6 +37,7 @@ public record AdminBackend(
     LeaderFeed leaders,
     SpaceControl space,
     TenantAdmin tenants,
+    CoordinationAdmin coordination,
     Supplier<FeatureLevel> featureLevel,
     Function<FeatureLevel, CompletableFuture<FeatureLevel>> raiseFeatureLevel,
     Supplier<ClusterRole> role,

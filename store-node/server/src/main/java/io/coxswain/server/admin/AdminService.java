@@ -19,15 +19,20 @@ import io.coxswain.api.admin.PutTenantRequest;
 import io.coxswain.api.admin.PutTenantResponse;
 import io.coxswain.api.admin.RaiseFeatureLevelRequest;
 import io.coxswain.api.admin.RaiseFeatureLevelResponse;
+import io.coxswain.api.admin.ReadCoordinationRequest;
+import io.coxswain.api.admin.ReadCoordinationResponse;
 import io.coxswain.api.admin.SetTimingPolicyRequest;
 import io.coxswain.api.admin.SetTimingPolicyResponse;
 import io.coxswain.api.admin.SetTimingRequest;
 import io.coxswain.api.admin.SetTimingResponse;
 import io.coxswain.api.admin.TransferLeadershipRequest;
 import io.coxswain.api.admin.TransferLeadershipResponse;
+import io.coxswain.api.admin.UpdateCoordinationRequest;
+import io.coxswain.api.admin.UpdateCoordinationResponse;
 import io.coxswain.api.admin.WatchLeaderRequest;
 import io.coxswain.api.admin.WatchLeaderResponse;
 import io.coxswain.api.error.WireError;
+import io.coxswain.api.site.CoordinationRecord;
 import io.coxswain.raft.MemberId;
 import io.coxswain.raft.RaftStatus;
 import io.coxswain.raft.RoleKind;
@@ -267,6 +272,30 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
   @Override
   public void listTenants(ListTenantsRequest request, StreamObserver<ListTenantsResponse> client) {
     Answers.send(client, backend.tenants().list(request));
+  }
+
+  @Override
+  public void readCoordination(
+      ReadCoordinationRequest request, StreamObserver<ReadCoordinationResponse> client) {
+    Answers.send(client, backend.coordination().read().thenCompose(this::withTerm));
+  }
+
+  private CompletableFuture<ReadCoordinationResponse> withTerm(CoordinationRecord record) {
+    return backend
+        .raft()
+        .get()
+        .thenApply(status ->
+            ReadCoordinationResponse.newBuilder()
+                .setRecord(record)
+                .setMemberId(status.id())
+                .setTerm(status.term())
+                .build());
+  }
+
+  @Override
+  public void updateCoordination(
+      UpdateCoordinationRequest request, StreamObserver<UpdateCoordinationResponse> client) {
+    Answers.sendIfValid(client, () -> backend.coordination().update(request));
   }
 
   @Override

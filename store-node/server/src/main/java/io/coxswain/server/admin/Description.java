@@ -12,6 +12,7 @@ import io.coxswain.api.admin.ProgressState;
 import io.coxswain.api.admin.RaftRole;
 import io.coxswain.api.admin.TimingStatus;
 import io.coxswain.api.etcd.Member;
+import io.coxswain.api.site.CoordinationRecord;
 import io.coxswain.api.standby.StandbyState;
 import io.coxswain.raft.RaftStatus;
 import io.coxswain.server.apply.ReplayStarts;
@@ -29,7 +30,12 @@ final class Description {
   }
 
   DescribeResponse of(RaftStatus raft) {
-    return DescribeResponse.newBuilder()
+    DescribeResponse.Builder response = DescribeResponse.newBuilder();
+    CoordinationRecord coordination = backend.coordination().applied().get();
+    if (coordination.getVersion() != 0) {
+      response.setCoordination(coordination);
+    }
+    return response
         .setIdentity(identity())
         .setRaft(raft(raft))
         .addAllLinks(backend.links().get())

@@ -14,6 +14,7 @@ import io.coxswain.api.membership.ClusterVersionSetRequest;
 import io.coxswain.api.migration.ImportRequest;
 import io.coxswain.api.raftpb.FeatureLevelChange;
 import io.coxswain.api.raftpb.TenantChange;
+import io.coxswain.api.site.CoordinationRecord;
 import io.coxswain.api.standby.StandbyChange;
 import io.coxswain.server.contract.RequestKind;
 import java.util.List;
@@ -41,6 +42,7 @@ sealed interface Command {
       case Standby _ -> RequestKind.STANDBY;
       case RaiseFeatureLevel _ -> RequestKind.FEATURE_LEVEL;
       case ChangeTenants _ -> RequestKind.TENANT;
+      case UpdateCoordination _ -> RequestKind.COORDINATION;
     };
   }
 
@@ -68,6 +70,8 @@ sealed interface Command {
   record RaiseFeatureLevel(FeatureLevelChange request) implements Command {}
 
   record ChangeTenants(TenantChange request) implements Command {}
+
+  record UpdateCoordination(CoordinationRecord request) implements Command {}
 
   /// A change of users or roles, or a login.
   ///

@@ -28,6 +28,7 @@ record CorruptGate(Predicate<AlarmType> raised, Executor next) implements Execut
                   Command.Alarm _,
                   Command.SetClusterVersion _,
                   Command.RaiseFeatureLevel _,
+                  Command.UpdateCoordination _,
                   Command.ChangeTenants _,
                   Command.PublishMember _,
                   Command.ChangeAuth _ ->

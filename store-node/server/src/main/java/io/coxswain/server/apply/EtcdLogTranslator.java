@@ -150,6 +150,7 @@ public final class EtcdLogTranslator {
       case Command.CheckpointLeases _,
           Command.SetClusterVersion _,
           Command.RaiseFeatureLevel _,
+          Command.UpdateCoordination _,
           Command.ChangeTenants _,
           Command.Import _,
           Command.Standby _ ->

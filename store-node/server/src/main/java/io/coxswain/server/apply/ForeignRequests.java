@@ -82,6 +82,7 @@ final class ForeignRequests {
           AUTHENTICATE,
           CLUSTER_VERSION_SET,
           CLUSTER_MEMBER_ATTR_SET,
+          COORDINATION,
           FEATURE_LEVEL ->
           false;
       default -> true;

@@ -91,7 +91,13 @@ public final class ImportGate implements Executor {
 
   private static void validate(Command command, long index) {
     switch (command.kind()) {
-      case CLUSTER_VERSION_SET, FEATURE_LEVEL, TENANT, CLUSTER_MEMBER_ATTR_SET, IMPORT, STANDBY ->
+      case CLUSTER_VERSION_SET,
+          FEATURE_LEVEL,
+          TENANT,
+          CLUSTER_MEMBER_ATTR_SET,
+          IMPORT,
+          STANDBY,
+          COORDINATION ->
           throw new IllegalArgumentException(command.kind() + " can't be imported");
       default -> ForeignRequests.validate(command, "etcd entry " + index);
     }

@@ -34,6 +34,7 @@ final class LargeRequests {
           Command.Alarm _,
           Command.SetClusterVersion _,
           Command.RaiseFeatureLevel _,
+          Command.UpdateCoordination _,
           Command.ChangeTenants _,
           Command.PublishMember _,
           Command.ChangeAuth _ ->

@@ -33,6 +33,7 @@ record NoSpaceGate(Predicate<AlarmType> raised, Executor next) implements Execut
           Command.Alarm _,
           Command.SetClusterVersion _,
           Command.RaiseFeatureLevel _,
+          Command.UpdateCoordination _,
           Command.ChangeTenants _,
           Command.PublishMember _,
           Command.ChangeAuth _ ->

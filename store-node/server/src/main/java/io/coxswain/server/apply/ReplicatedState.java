@@ -9,6 +9,7 @@ import io.coxswain.api.membership.ClusterMemberAttrSetRequest;
 import io.coxswain.api.migration.ImportState;
 import io.coxswain.api.raftpb.FeatureLevelChange;
 import io.coxswain.api.raftpb.TenantChange;
+import io.coxswain.api.site.CoordinationRecord;
 import io.coxswain.api.standby.LogPosition;
 import io.coxswain.api.standby.StandbyState;
 import io.coxswain.raft.Bytes;
@@ -62,6 +63,7 @@ public final class ReplicatedState implements StateMachine {
   private final Callers callers;
   private final AlarmStore alarms;
   private final AuthStore auth;
+  private final CoordinationStore coordination;
   private final Executor executor;
   private final ImportGate imports;
   private final StandbyGate standby;
@@ -87,6 +89,7 @@ public final class ReplicatedState implements StateMachine {
     this.callers = neighbours.callers();
     this.alarms = loaded.alarms();
     this.auth = loaded.auth();
+    this.coordination = loaded.coordination();
     this.tenants = new TenantCommands(kv.tenantAccounts(), leases, neighbours.tenantMeters());
     this.keys = new KeyCommands(kv, leases, tenants);
     this.leaseCommands = new LeaseCommands(leases, keys, tenants);
@@ -136,6 +139,7 @@ public final class ReplicatedState implements StateMachine {
               MetadataRecords.load(view, configured),
               AlarmStore.load(view),
               AuthStore.load(view),
+              CoordinationStore.load(view),
               ImportGate.load(view),
               StandbyGate.load(view),
               MetadataRecords.loadVersion(view));
@@ -179,6 +183,11 @@ public final class ReplicatedState implements StateMachine {
   /// The users and roles. Thread-safe.
   public AuthStore auth() {
     return auth;
+  }
+
+  /// Thread-safe.
+  public CoordinationRecord coordination() {
+    return coordination.current();
   }
 
   /// What the members have agreed to speak; empty before they did. Thread-safe.
@@ -318,6 +327,8 @@ public final class ReplicatedState implements StateMachine {
       }
       case Command.RaiseFeatureLevel(var request) -> raise(request, group);
       case Command.ChangeTenants(var request) -> changeTenants(request, group);
+      case Command.UpdateCoordination(var next) ->
+          new Result.Done(coordination.update(next, group.batch()), keys.revision(group));
       case Command.PublishMember(var request) -> publish(request, group);
       case Command.ChangeAuth(_, var request) -> changeAuth(request, group);
       case Command.Import changes -> imports.carryOut(changes, group);
@@ -410,6 +421,7 @@ public final class ReplicatedState implements StateMachine {
       AppliedMetadata standing,
       AlarmStore alarms,
       AuthStore auth,
+      CoordinationStore coordination,
       ImportState imports,
       StandbyState standby,
       String clusterVersion) {}

@@ -130,6 +130,8 @@ record Request(long proposer, long requestId, Caller caller, Command command) {
       return new Command.RaiseFeatureLevel(message.getCoxswainFeatureLevel());
     } else if (message.hasCoxswainTenant()) {
       return new Command.ChangeTenants(message.getCoxswainTenant());
+    } else if (message.hasCoxswainCoordination()) {
+      return new Command.UpdateCoordination(message.getCoxswainCoordination());
     } else if (message.hasCoxswainStandby()) {
       StandbyChange change = message.getCoxswainStandby();
       return new Command.Standby(

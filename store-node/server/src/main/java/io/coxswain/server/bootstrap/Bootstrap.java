@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,7 +48,8 @@ public final class Bootstrap {
     this.mark = new DirectoryId(disk, randomness);
     this.reverted = new RevertMarker(disk);
     this.config = config;
-    this.urls = urls;
+    // The members of a site may share the address and port of a gateway that routes by name.
+    this.urls = config.site().getName().isEmpty() ? urls : new UrlComparison(Optional::of);
   }
 
   /// Who this member is, and what is still to be done before it may take part.

@@ -77,10 +77,12 @@ public final class RequestProposer implements Proposals, Reads {
     }
     // A member's word of itself is none of its clients' requests: it can't serve before it is
     // through. An import and a replay wrap requests of the largest size; gRPC bounds them.
+    // The coordination record has its own limit.
     if (bytes.size() > requestBytesMax
         && kind != RequestKind.CLUSTER_MEMBER_ATTR_SET
         && kind != RequestKind.IMPORT
-        && kind != RequestKind.STANDBY) {
+        && kind != RequestKind.STANDBY
+        && kind != RequestKind.COORDINATION) {
       return failed(WireError.REQUEST_TOO_LARGE);
     }
     return hand(id, new Payload.Command(bytes));

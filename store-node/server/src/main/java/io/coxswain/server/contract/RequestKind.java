@@ -37,7 +37,9 @@ public enum RequestKind {
   /// Ours: changes the tenants.
   TENANT(20003),
   /// Ours: replays entries of a primary, or changes the role of this cluster.
-  STANDBY(20004);
+  STANDBY(20004),
+  /// Ours: replaces the record that the sites' operators share.
+  COORDINATION(20005);
 
   private final int fieldNumber;
 
@@ -48,7 +50,7 @@ public enum RequestKind {
   /// The lowest feature level whose members can apply it.
   public FeatureLevel level() {
     return switch (this) {
-      case FEATURE_LEVEL, TENANT, STANDBY -> FeatureLevel.TWO;
+      case FEATURE_LEVEL, TENANT, STANDBY, COORDINATION -> FeatureLevel.TWO;
       default -> FeatureLevel.ONE;
     };
   }

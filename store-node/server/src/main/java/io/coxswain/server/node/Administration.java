@@ -10,8 +10,10 @@ import io.coxswain.api.telemetry.TimingPolicy;
 import io.coxswain.raft.Timing;
 import io.coxswain.server.admin.AdminBackend;
 import io.coxswain.server.admin.AdminService;
+import io.coxswain.server.admin.CoordinationAdmin;
 import io.coxswain.server.admin.ImportService;
 import io.coxswain.server.admin.LogService;
+import io.coxswain.server.admin.PeerAdmin;
 import io.coxswain.server.admin.StandbyService;
 import io.coxswain.server.admin.TenantAdmin;
 import io.coxswain.server.admin.Timings;
@@ -23,6 +25,7 @@ import io.coxswain.server.timing.Meters;
 import io.coxswain.server.timing.QuorumDistance;
 import io.coxswain.server.timing.TimingFloor;
 import io.coxswain.server.tls.PlaintextCallers;
+import io.coxswain.server.version.FeatureLevel;
 import io.coxswain.server.world.Clock;
 import io.grpc.ServerServiceDefinition;
 import java.util.List;
@@ -58,9 +61,12 @@ final class Administration {
   /// Our services beside etcd's.
   ///
   /// @param bootId drawn at this start
-  List<ServerServiceDefinition> services(String name, long bootId) {
+  /// @param peerPort starts to serve its part of them
+  List<ServerServiceDefinition> services(String name, long bootId, PeerAdmin peerPort) {
+    ServerServiceDefinition admin = admin(name, bootId);
+    peerPort.open(admin, core.monitor().caughtUp());
     return List.of(
-        admin(name, bootId),
+        admin,
         new LogService(this::readLog).bindService(),
         new ImportService(
                 core.clusterId(),
@@ -101,7 +107,9 @@ final class Administration {
                 core.leaders(),
                 new SpaceReport(core.space(), core.state(), memory),
                 tenants(),
-                () -> core.state().standing().features().level(),
+                new CoordinationAdmin(
+                    core.requests(), core.requests(), this::level, core.state()::coordination),
+                this::level,
                 core.levels()::raise,
                 core.state()::role,
                 core.state()::auth,
@@ -110,12 +118,16 @@ final class Administration {
         .bindService();
   }
 
+  private FeatureLevel level() {
+    return core.state().standing().features().level();
+  }
+
   private TenantAdmin tenants() {
     AppliedState state = core.state();
     return new TenantAdmin(
         core.requests(),
         core.requests(),
-        () -> state.standing().features().level(),
+        this::level,
         state::role,
         () -> state.tenantSpace().tenants(),
         new TenantReport(state)::statuses);

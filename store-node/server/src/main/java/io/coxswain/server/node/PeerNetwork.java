@@ -1,5 +1,6 @@
 package io.coxswain.server.node;
 
+import io.coxswain.server.admin.PeerAdmin;
 import io.coxswain.server.bootstrap.Bootstrap;
 import io.coxswain.server.bootstrap.BootstrapAnswers;
 import io.coxswain.server.bootstrap.DirectoryIds;
@@ -38,6 +39,7 @@ final class PeerNetwork {
   private final PeerTransport.World world;
   private final ThreadLanes.UncaughtFailure fatal;
   private final Deadlines deadlines;
+  private final PeerAdmin admin = new PeerAdmin();
 
   /// @param tls for https URLs; empty: this member has no certificate for peers
   PeerNetwork(
@@ -63,6 +65,10 @@ final class PeerNetwork {
   /// The member's only [Deadlines].
   Deadlines deadlines() {
     return deadlines;
+  }
+
+  PeerAdmin admin() {
+    return admin;
   }
 
   private PeerIdentity identity(Bootstrap.Plan plan) {
@@ -132,7 +138,10 @@ final class PeerNetwork {
         "--listen-peer-urls",
         world.tls(),
         (address, security) ->
-            transport.listen(address, security.withOwnProcessOnly(process.scratch())),
+            transport.listen(
+                address,
+                security.withOwnProcessOnly(process.scratch()),
+                admin.services(config.site(), config.tls().peers())),
         (address, security) ->
             LOG.atInfo()
                 .addKeyValue("address", address)

@@ -3,6 +3,7 @@ package io.coxswain.server.node;
 import com.google.common.collect.Maps;
 import io.coxswain.raft.Input;
 import io.coxswain.raft.MemberId;
+import io.coxswain.server.admin.PeerAdmin;
 import io.coxswain.server.api.backend.ApiBackend;
 import io.coxswain.server.auth.Authentication;
 import io.coxswain.server.auth.PasswordHasher;
@@ -190,7 +191,7 @@ public final class StoreNode {
     NettyLoops loops =
         new NettyLoops(Runtime.getRuntime().availableProcessors(), "client", core.pacer());
     world.resources().onClose(loops);
-    clients.set(clientServer(world, config, core, peers, loops));
+    clients.set(clientServer(world, config, core, peers, network.admin(), loops));
     world.resources().onClose(() -> clients.get().close(Duration.ZERO));
     clients.get().open(config.urls(), world.clientTls(config.tls().clients()), world.scratch());
     return new StoreNode(world, loops, core, clients.get(), peers);
@@ -239,6 +240,7 @@ public final class StoreNode {
       NodeConfig config,
       MemberCore.Running core,
       PeerClient peers,
+      PeerAdmin peerAdmin,
       NettyLoops loops)
       throws IOException {
     Environment around = world.environment();
@@ -260,7 +262,7 @@ public final class StoreNode {
                 around.clock(),
                 peers::links,
                 world.plaintextClients())
-            .services(config.name(), world.bootId()),
+            .services(config.name(), world.bootId(), peerAdmin),
         loops,
         around.clock(),
         around.randomness(),

@@ -21,6 +21,7 @@ import io.coxswain.server.world.Network.Purpose;
 import io.coxswain.server.world.Randomness;
 import io.grpc.Server;
 import io.grpc.ServerInterceptors;
+import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
 import io.grpc.netty.NettyServerBuilder;
 import io.netty.channel.ChannelOption;
@@ -47,6 +48,9 @@ public final class PeerTransport implements MemberNetwork {
 
   /// One transfer at a time has a chunk under way; the rest is orders and ends.
   private static final Lanes.Bounds SNAPSHOT_BOUNDS = new Lanes.Bounds(256, 1024, 16);
+
+  /// Operators ping as on the client port, and gRPC's default of five minutes would disconnect them.
+  private static final long PING_SECONDS_MIN = 5;
 
   private final World world;
   private final PeerSettings settings;
@@ -132,7 +136,11 @@ public final class PeerTransport implements MemberNetwork {
   }
 
   /// Takes connections of peers at this address; answers the one really bound, if port 0 was asked for.
-  public SocketAddress listen(SocketAddress address, PortSecurity security) throws IOException {
+  ///
+  /// @param more services beside that for other members
+  public SocketAddress listen(
+      SocketAddress address, PortSecurity security, List<ServerServiceDefinition> more)
+      throws IOException {
     Server server =
         NettyServerBuilder.forAddress(
                 address,
@@ -145,10 +153,12 @@ public final class PeerTransport implements MemberNetwork {
             .directExecutor()
             .maxInboundMessageSize(settings.messageBytesMax())
             .handshakeTimeout(Deadlines.FIRST_RESPONSE.toMillis(), TimeUnit.MILLISECONDS)
+            .permitKeepAliveTime(PING_SECONDS_MIN, TimeUnit.SECONDS)
             .addTransportFilter(readBarrier)
             .addService(
                 MalformedMessages.refusedBy(
                     ServerInterceptors.intercept(service.definition(), new CallerSocket())))
+            .addServices(more.stream().map(MalformedMessages::refusedBy).toList())
             .build()
             .start();
     servers.add(server);

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.coxswain.api.admin.Tenant;
 import io.coxswain.api.etcd.AlarmMember;
 import io.coxswain.api.mvcc.KeyValue;
+import io.coxswain.api.site.CoordinationRecord;
 import io.coxswain.api.standby.StandbyStatus;
 import io.coxswain.raft.Entry;
 import io.coxswain.raft.Timing;
@@ -194,6 +195,10 @@ public final class AppliedState implements StateMachine, KvReads, PastChanges, A
   /// See [MvccStore#scanStore]; any thread.
   public <S extends Scan> S scanStore(Function<StateStore.View, S> reader) {
     return ask(now -> now.kv.scanStore(reader));
+  }
+
+  public CoordinationRecord coordination() {
+    return open.state.coordination();
   }
 
   public ClusterRole role() {

@@ -10,13 +10,17 @@ import io.coxswain.api.admin.ConfigureSpaceRequest;
 import io.coxswain.api.admin.DescribeRequest;
 import io.coxswain.api.admin.DescribeResponse;
 import io.coxswain.api.admin.DescribeTimingHistoryResponse;
+import io.coxswain.api.admin.ReadCoordinationRequest;
+import io.coxswain.api.admin.ReadCoordinationResponse;
 import io.coxswain.api.admin.Remove;
 import io.coxswain.api.admin.SetTimingRequest;
 import io.coxswain.api.admin.SetTimingResponse;
 import io.coxswain.api.admin.SpaceStatus;
 import io.coxswain.api.admin.TransferLeadershipRequest;
+import io.coxswain.api.admin.UpdateCoordinationRequest;
 import io.coxswain.api.admin.WatchLeaderRequest;
 import io.coxswain.api.admin.WatchLeaderResponse;
+import io.coxswain.api.site.CoordinationRecord;
 import io.coxswain.api.telemetry.Assessment;
 import io.coxswain.api.telemetry.Telemetry;
 import io.coxswain.api.telemetry.TimingPolicy;
@@ -117,6 +121,20 @@ class AdminServiceTest {
     assertThat(seen.getMembership().getMembersList())
         .extracting(member -> member.getName())
         .containsExactly("a", "b");
+  }
+
+  @Test
+  void belowLevelTwoTheCoordinationRecordIsEmptyAndReadOnly() {
+    ReadCoordinationResponse read =
+        admin.readCoordination(ReadCoordinationRequest.getDefaultInstance());
+
+    assertThat(read.getRecord().getVersion()).isZero();
+    assertThat(read.getMemberId()).isEqualTo(SELF);
+    assertThat(read.getTerm()).isEqualTo(7);
+    assertThat(admin.describe(DescribeRequest.getDefaultInstance()).hasCoordination()).isFalse();
+    assertThatThrownBy(
+            () -> admin.updateCoordination(UpdateCoordinationRequest.getDefaultInstance()))
+        .hasMessageStartingWith("FAILED_PRECONDITION: sites need feature level 2");
   }
 
   @Test
@@ -264,6 +282,11 @@ class AdminServiceTest {
             () -> ClusterRole.PRIMARY,
             () -> Tenants.NONE,
             List::of),
+        new CoordinationAdmin(
+            new FakeMember(),
+            new FakeMember(),
+            () -> FeatureLevel.LOWEST,
+            CoordinationRecord::getDefaultInstance),
         () -> FeatureLevel.LOWEST,
         CompletableFuture::completedFuture,
         () -> ClusterRole.PRIMARY,

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import com.google.protobuf.ByteString;
 import io.coxswain.api.etcd.InternalRaftRequest;
 import io.coxswain.api.raftpb.FeatureLevelChange;
+import io.coxswain.api.site.CoordinationRecord;
 import io.coxswain.api.standby.StandbyChange;
 import io.coxswain.server.contract.ClusterRole;
 import io.coxswain.server.version.FeatureLevel;
@@ -91,6 +92,18 @@ class StandbyGateTest {
     standby.crash();
     assertThat(standby.content()).isEqualTo(content).contains("a=2");
     assertThat(standby.describe().getState().getPromotion().getRevision()).isEqualTo(2);
+  }
+
+  @Test
+  void thePrimarysCoordinationRecordIsSkipped() throws IOException {
+    primary.propose(
+        InternalRaftRequest.newBuilder()
+            .setCoxswainCoordination(CoordinationRecord.newBuilder().setVersion(1)));
+    primary.put("a", "1");
+
+    assertThat(StandbyChanges.admit(pending()).getReplay().getEntries(0)).isEmpty();
+    standby.change(pending());
+    assertThat(standby.content()).isEqualTo(primary.content());
   }
 
   @Test

@@ -135,6 +135,28 @@ class DataDirectoryRulesTest {
         .isInstanceOf(ConfigRefused.class);
   }
 
+  @Test
+  void aMemberWithASiteIsNotTakenForAnotherBehindTheSameGateway() throws Exception {
+    List<String> flags =
+        List.of(
+            "--name=a",
+            "--site=west",
+            "--initial-cluster-state=existing",
+            "--initial-cluster=a=https://a:2380,b=https://b:2380");
+    Bootstrap joiner =
+        new Bootstrap(
+            disk,
+            NodeConfig.read(flags, Map.of(), _ -> ""),
+            random,
+            new UrlComparison(_ -> Optional.of("10.0.0.1")));
+
+    assertThatThrownBy(() -> joiner.plan(_ -> clusterOf("https://b:2380")))
+        .hasMessageContaining("the cluster has no member with the peer URLs");
+    assertThat(
+            joiner.plan(_ -> clusterOf("https://b:2380", "https://a:2380")).identity().memberId())
+        .isEqualTo(2);
+  }
+
   /// Members 1, 2 and so on.
   private static Bootstrap.Census.Cluster clusterOf(String... peerUrls) {
     List<Membership.Member> members = new ArrayList<>();

@@ -100,6 +100,7 @@ final class RouteBudgets {
     add(admin, "WatchLeader", Budget.STREAMS, "{}");
     rootOnly(admin, "SetTiming SetTimingPolicy ChangeMembership TransferLeadership ConfigureSpace");
     rootOnly(admin, "DescribeAuth RaiseFeatureLevel PutTenant DeleteTenant ListTenants");
+    rootOnly(admin, "ReadCoordination UpdateCoordination");
     rootOnly("coxswain.admin.v1.Usage/", "SampleTraffic MeasureKeys");
     rootOnly(LogGrpc.SERVICE_NAME + "/", "Read");
     rootOnly(ImportGrpc.SERVICE_NAME + "/", "Apply");

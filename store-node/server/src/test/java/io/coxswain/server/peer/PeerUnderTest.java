@@ -132,7 +132,8 @@ final class PeerUnderTest implements PeerHandler, AutoCloseable {
 
   PeerUnderTest listen(InetAddress host, int wanted) throws IOException {
     SocketAddress bound =
-        transport.listen(new InetSocketAddress(host, wanted), new PortSecurity(tls, tls.isEmpty()));
+        transport.listen(
+            new InetSocketAddress(host, wanted), new PortSecurity(tls, tls.isEmpty()), List.of());
     port = ((InetSocketAddress) bound).getPort();
     return this;
   }
