@@ -38,6 +38,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
       HistoryCommand.class,
       PromoteCommand.class,
       LostWritesCommand.class,
+      AddSiteCommand.class,
       CompleteCommand.class
     })
 public final class Coxswain {

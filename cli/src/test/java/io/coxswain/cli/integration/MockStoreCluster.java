@@ -98,6 +98,23 @@ final class MockStoreCluster implements AutoCloseable {
     }
   }
 
+  /// Makes the StoreCluster the site east of three sites.
+  void addSites() {
+    update(
+        """
+        spec:
+          site: {name: east, peerURL: "https://{member}.east:2380"}
+        status:
+          sites:
+            owner: west
+            turn: west
+            members:
+            - {name: config-0, site: east, peerURL: "https://config-0.east:2380"}
+            - {name: config-west-0, site: west, peerURL: "https://west:23800"}
+            - {name: config-north-0, site: north, peerURL: "https://north:23800"}
+        """);
+  }
+
   void secret(String name, Map<String, String> entries) {
     ObjectNode data = JsonNodeFactory.instance.objectNode();
     entries.forEach(

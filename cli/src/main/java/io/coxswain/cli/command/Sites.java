@@ -1,0 +1,36 @@
+package io.coxswain.cli.command;
+
+import io.coxswain.cli.cluster.KubernetesCluster;
+import io.coxswain.cli.cluster.UserError;
+import io.coxswain.crd.v1alpha1.SiteSpec;
+import io.coxswain.crd.v1alpha1.SitesStatus;
+import io.coxswain.crd.v1alpha1.StoreCluster;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// A StoreCluster that is one site of a cluster, and what its operator has reported about all sites.
+record Sites(String title, StoreCluster resource, SiteSpec own, SitesStatus status) {
+  static Sites of(KubernetesCluster cluster) {
+    StoreCluster resource = cluster.resource();
+    SiteSpec own = resource.getSpec().site();
+    if (own == null) {
+      throw new UserError("%s has no spec.site. See docs/sites.md.", cluster.title());
+    }
+    SitesStatus status = KubernetesCluster.status(resource).sites();
+    if (status == null || status.knownMembers().isEmpty()) {
+      throw new UserError(
+          "%s has no status.sites yet. Wait until it is Ready, then try again.", cluster.title());
+    }
+    return new Sites(cluster.title(), resource, own, status);
+  }
+
+  /// The other sites that have members.
+  List<String> others() {
+    return status.knownMembers().stream()
+        .flatMap(member -> Stream.ofNullable(member.site()))
+        .filter(site -> !site.equals(own.name()))
+        .distinct()
+        .sorted()
+        .toList();
+  }
+}
