@@ -2594,9 +2594,9 @@ spec:
                   \ limits, timing, quota and backups of all sites."
                 properties:
                   acceptDifferences:
-                    description: "Whether to go ahead although this site's auth, timing\
-                      \ or store settings differ from the last owner's. Users that\
-                      \ this site's spec lacks are deleted. Default: false."
+                    description: "Whether to go ahead although this site's auth, timing,\
+                      \ store or backup settings differ from the last owner's. Users\
+                      \ that this site's spec lacks are deleted. Default: false."
                     type: "boolean"
                 type: "object"
             required:

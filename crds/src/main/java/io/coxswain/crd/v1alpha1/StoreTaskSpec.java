@@ -155,9 +155,9 @@ public record StoreTaskSpec(
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record TakeOwnership(
       @JsonPropertyDescription(
-              "Whether to go ahead although this site's auth, timing or store settings differ from"
-                  + " the last owner's. Users that this site's spec lacks are deleted. Default:"
-                  + " false.")
+              "Whether to go ahead although this site's auth, timing, store or backup settings"
+                  + " differ from the last owner's. Users that this site's spec lacks are deleted."
+                  + " Default: false.")
           @Nullable Boolean acceptDifferences) {}
 
   /// Ends an import.

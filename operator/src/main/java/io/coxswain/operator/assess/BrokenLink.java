@@ -5,6 +5,7 @@ import io.coxswain.operator.storeclient.MemberReport;
 import io.coxswain.operator.view.ClusterView;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// A voter that reports that it cannot connect to another voter. The leader's view of [Health] does not show this for two followers.
 ///
@@ -12,8 +13,9 @@ import java.util.Set;
 public record BrokenLink(MemberId from, MemberId to) {
   /// The first broken link among these voters.
   public static Optional<BrokenLink> among(ClusterView view, Set<MemberId> voters) {
-    return view.membersByPod().keySet().stream()
-        .flatMap(pod -> view.report(pod).stream())
+    return Stream.concat(
+            view.membersByPod().keySet().stream().flatMap(pod -> view.report(pod).stream()),
+            view.remoteReports())
         .filter(report -> voters.contains(report.memberId()))
         .flatMap(report ->
             report.links().stream()

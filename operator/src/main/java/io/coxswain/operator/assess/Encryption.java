@@ -1,8 +1,10 @@
 package io.coxswain.operator.assess;
 
+import io.coxswain.crd.v1alpha1.SitesStatus;
 import io.coxswain.operator.storeclient.MemberReport;
 import io.coxswain.operator.view.ClusterView;
 import io.coxswain.operator.view.GenesisView;
+import io.coxswain.operator.view.SiteUrls;
 import io.coxswain.operator.view.StatefulSetView;
 import io.coxswain.operator.view.TemplateMark;
 import io.coxswain.operator.view.Transport;
@@ -30,6 +32,9 @@ public final class Encryption {
   /// The transport for the next pod.
   public static Transport wanted(ClusterView view) {
     Transport asked = asked(view);
+    if (Sites.areSeveral(view)) {
+      return asked;
+    }
     if (!view.hasFormed()) {
       // The first members were told their URLs once and for all.
       return founders(view) == asked.takesTls() ? asked : Transport.BOTH;
@@ -81,13 +86,25 @@ public final class Encryption {
 
   /// The URL by which its peers reach a pod's member: the one in the member list, or the one it is to get.
   public static String peerUrl(ClusterView view, String pod) {
+    // The first site uses in-cluster URLs until it has shown that its own work.
+    if (view.spec().joinsSites() || SiteOwner.name(view).isPresent()) {
+      return siteUrl(view, pod).orElseGet(() -> SiteUrls.wanted(view, pod));
+    }
     return Optional.ofNullable(view.membersByPod().get(pod))
         .flatMap(member ->
             member.peerUrls().stream()
                 .filter(url -> view.names().podOfPeerUrl(url).isPresent())
                 .findFirst())
+        .or(() -> siteUrl(view, pod))
         .orElseGet(() ->
             view.names().peerUrl(pod, view.bootstrapped() ? newcomer(view, pod) : founders(view)));
+  }
+
+  private static Optional<String> siteUrl(ClusterView view, String pod) {
+    return Sites.localMembers(view).stream()
+        .filter(member -> member.name().equals(pod))
+        .map(SitesStatus.Member::peerURL)
+        .findFirst();
   }
 
   /// Whether a member that joins is called over TLS: if its next pod takes nothing else, or if it is wanted and everybody can.

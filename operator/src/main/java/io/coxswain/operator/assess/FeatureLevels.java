@@ -45,17 +45,19 @@ public final class FeatureLevels {
       return Optional.empty();
     }
     return Stream.concat(
-            view.membersByPod().keySet().stream()
-                .flatMap(pod -> report(view, pod).stream())
+            Stream.concat(
+                    view.membersByPod().keySet().stream()
+                        .flatMap(pod -> report(view, pod).stream()),
+                    view.remoteReports())
                 .map(report -> report.featureLevel().supported()),
             before.filter(_ -> !complete).stream())
         .min(Comparator.naturalOrder());
   }
 
-  /// Whether every member and learner in the confirmed list is one of the cluster's pods and has responded.
+  /// Whether every member and learner in the confirmed list has responded.
   public static boolean allRespond(ClusterView view) {
     return view.membership().isPresent()
-        && view.membersElsewhere().isEmpty()
+        && view.remoteReports().count() == view.membersElsewhere().size()
         && view.membersByPod().keySet().stream().allMatch(pod -> report(view, pod).isPresent());
   }
 

@@ -104,6 +104,9 @@ public record Health(Set<MemberId> voters, Set<MemberId> healthy) {
 
   /// Names a member that is none of our pods.
   public static String describe(MemberReport.Listed elsewhere) {
+    if (!elsewhere.site().getName().isEmpty()) {
+      return "%s in site %s".formatted(elsewhere.name(), elsewhere.site().getName());
+    }
     return "member %s at %s"
         .formatted(elsewhere.memberId(), String.join(", ", elsewhere.peerUrls()));
   }

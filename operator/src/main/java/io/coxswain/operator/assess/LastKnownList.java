@@ -2,6 +2,7 @@ package io.coxswain.operator.assess;
 
 import io.coxswain.crd.v1alpha1.MemberStatus;
 import io.coxswain.operator.view.ClusterView;
+import io.coxswain.operator.view.SiteUrls;
 import io.coxswain.operator.view.VolumeView;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +19,8 @@ public final class LastKnownList {
             .filter(member -> member.memberId() != null)
             .map(MemberStatus::name)
             .toList();
-    return listed.isEmpty() ? withVolumes(view) : listed;
+    // A site can be known to have no members.
+    return listed.isEmpty() && SiteUrls.remembered(view).isEmpty() ? withVolumes(view) : listed;
   }
 
   /// Whether a pod has a member, by the current member list if there is one.

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// What to remember of a view until the next one.
 public final class MemoryUpdate {
@@ -67,9 +68,16 @@ public final class MemoryUpdate {
 
   private static Map<String, Long> silent(ClusterView view) {
     Map<String, Long> before = view.memory().silentSinceMillis();
-    return view.pods().values().stream()
-        .filter(pod -> view.report(pod.name()).isEmpty())
-        .map(PodView::uid)
+    Stream<String> pods =
+        view.pods().values().stream()
+            .filter(pod -> view.report(pod.name()).isEmpty())
+            .map(PodView::uid);
+    Stream<String> learners =
+        view.confirmedLeader().stream()
+            .flatMap(leader -> leader.report().raft().progress().stream())
+            .filter(peer -> peer.learner() && !peer.recentlyActive())
+            .map(peer -> peer.memberId().toString());
+    return Stream.concat(pods, learners)
         .collect(Collectors.toMap(uid -> uid, uid -> before.getOrDefault(uid, view.upMillis())));
   }
 

@@ -30,6 +30,7 @@ public final class PodRevision {
     // An earlier operator knew no TLS, and its pods are to stay.
     Optional.of(Encryption.wanted(view)).filter(Transport::takesTls).ifPresent(settled::add);
     settled.addAll(StoreFlags.requested(view.spec()));
+    settled.addAll(StoreFlags.site(view));
     return Fingerprint.of(settled);
   }
 }

@@ -1,7 +1,9 @@
 package io.coxswain.operator.assess;
 
+import io.coxswain.crd.v1alpha1.SiteSpec;
 import io.coxswain.crd.v1alpha1.StoreClusterSpec;
 import io.coxswain.crd.v1alpha1.StoreSpec;
+import io.coxswain.operator.storeclient.SiteRecord;
 import io.coxswain.operator.view.ClusterView;
 import io.coxswain.operator.view.GenesisView;
 import java.util.ArrayList;
@@ -9,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The settings of `spec.store` that a member reads only when it starts.
+/// The settings of `spec.store` and `spec.site` that a member reads only when it starts.
 public final class StoreFlags {
   private static final String CORRUPT_CHECK_TIME = "--corrupt-check-time=";
   private static final String DEFAULT_CHECK_INTERVAL = "1h";
@@ -33,11 +35,35 @@ public final class StoreFlags {
   /// The requested flags, and the defaults in which a StoreCluster differs from a plain member.
   public static List<String> of(ClusterView view) {
     List<String> flags = new ArrayList<>(requested(view.spec()));
+    flags.addAll(site(view));
     if (checksCorruptionByDefault(view)
         && flags.stream().noneMatch(flag -> flag.startsWith(CORRUPT_CHECK_TIME))) {
       flags.add(CORRUPT_CHECK_TIME + DEFAULT_CHECK_INTERVAL);
     }
     return flags;
+  }
+
+  /// The flags of `spec.site`, unless a member would refuse them: in a version without sites, or while it accepts plaintext.
+  static List<String> site(ClusterView view) {
+    SiteSpec site = view.spec().site();
+    if (site == null || Encryption.wanted(view).takesPlaintext() || lacksSites(view)) {
+      return List.of();
+    }
+    String role =
+        switch (site.wantedRole()) {
+          case FULL -> "full";
+          case PREFERRED -> "preferred";
+          case TIE_BREAKER -> "tie-breaker";
+        };
+    return List.of("--site=" + site.name(), "--site-role=" + role);
+  }
+
+  private static boolean lacksSites(ClusterView view) {
+    return Optional.ofNullable(view.status().version())
+        .map(WantedVersion::inImage)
+        .flatMap(Release::parse)
+        .filter(release -> release.lacks(SiteRecord.FEATURE_LEVEL))
+        .isPresent();
   }
 
   /// True only for clusters that were created with the check: the CORRUPT alarm stops a cluster, which no upgrade may cause.

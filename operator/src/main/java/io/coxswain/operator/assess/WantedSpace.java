@@ -1,5 +1,6 @@
 package io.coxswain.operator.assess;
 
+import io.coxswain.api.site.OwnerSettings;
 import io.coxswain.crd.v1alpha1.CompactionSpec;
 import io.coxswain.crd.v1alpha1.StoreSpec;
 import io.coxswain.operator.storeclient.MemberReport;
@@ -95,11 +96,18 @@ public final class WantedSpace {
   }
 
   private static Optional<Long> explicitQuota(ClusterView view) {
-    return Optional.ofNullable(view.spec().store()).map(StoreSpec::quota).map(ByteSize::parse);
+    return SiteOwner.inherited(view)
+        .map(OwnerSettings::getQuotaBytes)
+        .or(() ->
+            Optional.ofNullable(view.spec().store()).map(StoreSpec::quota).map(ByteSize::parse));
   }
 
   /// How long old revisions are kept; zero: until a client compacts.
   public static Duration retention(ClusterView view) {
+    Optional<OwnerSettings> inherited = SiteOwner.inherited(view);
+    if (inherited.isPresent()) {
+      return Duration.ofMillis(inherited.get().getRetentionMillis());
+    }
     return Durations.of(
         Optional.ofNullable(view.spec().store())
             .map(StoreSpec::compaction)

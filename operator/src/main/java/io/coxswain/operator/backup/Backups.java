@@ -3,6 +3,7 @@ package io.coxswain.operator.backup;
 import com.google.protobuf.util.Timestamps;
 import io.coxswain.api.backup.AgentReport;
 import io.coxswain.crd.v1alpha1.BackupStatus;
+import io.coxswain.operator.assess.SiteOwner;
 import io.coxswain.operator.view.AuxiliaryPod;
 import io.coxswain.operator.view.AuxiliaryView.AuxiliaryPodView;
 import io.coxswain.operator.view.ClusterView;
@@ -22,6 +23,9 @@ public final class Backups {
   public static Optional<String> rest(ClusterView view) {
     if (view.spec().hibernates()) {
       return Optional.of("backups are suspended while the cluster is hibernated");
+    }
+    if (!SiteOwner.isHere(view)) {
+      return Optional.of("only %s takes backups".formatted(SiteOwner.describe(view)));
     }
     if (Imports.isFollowing(view)) {
       return Optional.of("backups start after the switchover from etcd");

@@ -115,6 +115,7 @@ public final class Certificates {
             putClients(desired, server.issuers());
           });
     }
+    desired.replaceAll((name, content) -> SiteTrust.extend(view, name, content));
     return desired;
   }
 
@@ -161,7 +162,7 @@ public final class Certificates {
   }
 
   private List<X509Certificate> trustedBy(String secret) {
-    return present(secret).map(SecretView::trusted).orElse(List.of());
+    return present(secret).map(SiteTrust::own).orElse(List.of());
   }
 
   /// The operator's, and the user's; those stay as they were while their Secret can't be used.

@@ -122,7 +122,7 @@ public final class ProvidedCertificates {
     Instant from = leaf.getNotBefore().toInstant();
     Instant until = leaf.getNotAfter().toInstant();
     List<String> names =
-        profile.required().stream().filter(name -> !HostNames.covers(leaf, name)).toList();
+        profile.required().stream().filter(name -> !HostNames.coversHost(leaf, name)).toList();
     List<String> usages =
         profile.usages().stream()
             .sorted()

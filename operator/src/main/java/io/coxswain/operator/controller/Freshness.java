@@ -1,6 +1,7 @@
 package io.coxswain.operator.controller;
 
 import io.coxswain.crd.v1alpha1.StoreClusterStatus;
+import io.coxswain.operator.assess.Sites;
 import io.coxswain.operator.backup.Backups;
 import io.coxswain.operator.backup.Restores;
 import io.coxswain.operator.decision.Decision;
@@ -29,7 +30,7 @@ final class Freshness {
 
   /// @param status what the pass over it has written
   static Duration of(ClusterView view, Decision decision, StoreClusterStatus status) {
-    if (decision instanceof Decision.Act || !isSettled(view)) {
+    if (decision instanceof Decision.Act || Sites.turn(view).isPresent() || !isSettled(view)) {
       return Duration.ZERO;
     }
     Duration atRest = view.sources().secrets().isEmpty() ? AT_REST : WITH_SOURCES;

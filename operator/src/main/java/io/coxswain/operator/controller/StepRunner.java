@@ -16,6 +16,7 @@ import io.coxswain.operator.storeclient.AuthChange;
 import io.coxswain.operator.storeclient.AuxiliaryClient;
 import io.coxswain.operator.storeclient.Endpoint;
 import io.coxswain.operator.storeclient.MembershipChange;
+import io.coxswain.operator.storeclient.SiteRecord;
 import io.coxswain.operator.storeclient.StoreAdmin;
 import io.coxswain.operator.user.UserPlan;
 import io.coxswain.operator.view.ClusterView;
@@ -93,6 +94,7 @@ final class StepRunner {
                 view,
                 leader -> store(view).transferLeadership(leader, to),
                 _ -> new Outcome.Done());
+        case Step.UpdateSites(String _, var changed) -> updateSites(view, changed);
         case Step.SetTiming set -> retime(view, set);
         case Step.SetTimingPolicy(var policy) ->
             atLeader(
@@ -101,7 +103,11 @@ final class StepRunner {
                 _ -> new Outcome.Done());
         case Step.ChangeUsers(var task) -> changeUsers(view, task);
         case Step.ChangeLimits(var change) ->
-            atLeader(view, leader -> store(view).change(leader, change), _ -> new Outcome.Done());
+            at(
+                view,
+                localMember(view),
+                member -> store(view).change(member, change),
+                _ -> new Outcome.Done());
         case Step.ConfigureSpace(String pod, var settings) ->
             at(
                 view,
@@ -146,6 +152,7 @@ final class StepRunner {
           Step.ChangePeerUrl _,
           Step.ChangeUsers _,
           Step.ChangeLimits _,
+          Step.UpdateSites _,
           Step.SetTimingPolicy _,
           Step.ConfigureSpace _ ->
           Optional.empty();
@@ -179,12 +186,37 @@ final class StepRunner {
     }
     for (AuthChange change : task.changes()) {
       Outcome outcome =
-          atLeader(view, leader -> store(view).change(leader, change), _ -> new Outcome.Done());
+          at(
+              view,
+              localMember(view),
+              member -> store(view).change(member, change),
+              _ -> new Outcome.Done());
       if (outcome.refusal().isPresent()) {
         return outcome;
       }
     }
     return new Outcome.Done();
+  }
+
+  /// Losing a race to another site is no failure. The next reconcile reads the record again.
+  private Outcome updateSites(ClusterView view, SiteRecord changed) {
+    return atLeader(
+        view,
+        leader -> {
+          Answer<Long> answer = store(view).updateSites(leader, changed);
+          return answer instanceof Answer.Refused<Long> refused
+                  && refused.refusal() == Answer.Refusal.STALE
+              ? new Answer.Answered<>(changed.version())
+              : answer;
+        },
+        _ -> new Outcome.Done());
+  }
+
+  /// For requests that only the client port serves: the leader, or a ready pod if the leader is in another site.
+  private static Optional<String> localMember(ClusterView view) {
+    return view.sites().remoteLeader().isPresent()
+        ? view.membersByPod().keySet().stream().filter(view::isReady).findFirst()
+        : view.confirmedLeader().map(LeaderView::pod);
   }
 
   private Outcome retime(ClusterView view, Step.SetTiming set) {
@@ -207,7 +239,10 @@ final class StepRunner {
 
   private static <T> Outcome atLeader(
       ClusterView view, Function<Endpoint, Answer<T>> call, Function<T, Outcome> outcome) {
-    return at(view, view.confirmedLeader().map(LeaderView::pod), call, outcome);
+    return view.confirmedLeader()
+        .flatMap(_ -> view.sites().remoteLeader())
+        .map(leader -> outcomeOf(call.apply(leader), outcome))
+        .orElseGet(() -> at(view, view.confirmedLeader().map(LeaderView::pod), call, outcome));
   }
 
   private static <T> Outcome at(
@@ -221,7 +256,11 @@ final class StepRunner {
     if (member.isEmpty()) {
       return new Outcome.NotDone(pod.orElse("the leader") + " is unreachable");
     }
-    return switch (call.apply(member.get())) {
+    return outcomeOf(call.apply(member.get()), outcome);
+  }
+
+  private static <T> Outcome outcomeOf(Answer<T> answer, Function<T, Outcome> outcome) {
+    return switch (answer) {
       case Answer.Answered<T>(T value) -> outcome.apply(value);
       case Answer.Refused<T>(var _, String why) ->
           new Outcome.NotDone("the member rejected the request: " + why);

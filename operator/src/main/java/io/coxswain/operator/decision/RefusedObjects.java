@@ -80,6 +80,7 @@ public record RefusedObjects(Map<ObjectView.Key, String> words) {
           Step.OrderSwitch _,
           Step.ChangeUsers _,
           Step.ChangeLimits _,
+          Step.UpdateSites _,
           Step.SetVersion _,
           Step.RaiseFeatureLevel _,
           Step.UpdateTemplate _,

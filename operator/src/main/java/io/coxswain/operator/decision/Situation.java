@@ -2,6 +2,7 @@ package io.coxswain.operator.decision;
 
 import io.coxswain.operator.assess.Health;
 import io.coxswain.operator.assess.PlanSettings;
+import io.coxswain.operator.assess.Sites;
 import io.coxswain.operator.storeclient.MemberId;
 import io.coxswain.operator.storeclient.MemberReport;
 import io.coxswain.operator.view.ClusterView;
@@ -35,7 +36,8 @@ public record Situation(
 
   /// One more than the highest ordinal in the member list; empty: the list is unknown.
   public Optional<Integer> listedPods() {
-    return Optional.of(view.names().podsWith(members.keySet())).filter(pods -> pods > 0);
+    return Optional.of(view.names().podsWith(members.keySet()))
+        .filter(pods -> pods > 0 || (health.isPresent() && !Sites.remoteMembers(view).isEmpty()));
   }
 
   /// The learner, of which there is one at most.
@@ -48,17 +50,23 @@ public record Situation(
     return view.names().ordinal(pod).orElseThrow() < wantedMembers;
   }
 
+  /// Whether a member is a healthy voter.
+  public boolean isHealthy(MemberReport.Listed member) {
+    return health.filter(known -> known.healthy().contains(member.memberId())).isPresent();
+  }
+
   /// Whether one of our pods is that member.
   public boolean isOurs(MemberId id) {
     return members.values().stream().anyMatch(member -> member.memberId().equals(id));
   }
 
-  /// The pod of a listed member, or its id where the pod isn't one of ours.
+  /// The pod of a listed member, in any site; its ID if that is unknown.
   public String podOf(MemberId id) {
     return members.entrySet().stream()
         .filter(entry -> entry.getValue().memberId().equals(id))
         .map(Map.Entry::getKey)
         .findFirst()
+        .or(() -> view.sites().report(id).map(MemberReport::name))
         .orElse(id.toString());
   }
 }

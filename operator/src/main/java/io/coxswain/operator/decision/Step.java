@@ -6,6 +6,7 @@ import io.coxswain.crd.v1alpha1.RestoreStatus;
 import io.coxswain.crd.v1alpha1.VersionStatus;
 import io.coxswain.operator.backup.RestoreSource;
 import io.coxswain.operator.storeclient.MemberId;
+import io.coxswain.operator.storeclient.SiteRecord;
 import io.coxswain.operator.storeclient.SpaceSettings;
 import io.coxswain.operator.storeclient.TenantChange;
 import io.coxswain.operator.storeclient.Tuning;
@@ -94,6 +95,11 @@ public sealed interface Step {
   record ChangePeerUrl(String pod, MemberId member, String url, long expectedMembershipIndex)
       implements Step {}
 
+  /// Replace the record that the sites share.
+  ///
+  /// @param part the part that changes, such as `turn`
+  record UpdateSites(String part, SiteRecord changed) implements Step {}
+
   /// Hand the lead over.
   record MoveLeader(String toPod, MemberId to) implements Step {}
 
@@ -159,6 +165,7 @@ public sealed interface Step {
           case Promote(String _, MemberId member, long _) -> member.toString();
           case RemoveMember(String _, MemberId member, long _) -> member.toString();
           case ChangePeerUrl(String pod, MemberId _, String _, long _) -> pod;
+          case UpdateSites(String part, SiteRecord _) -> part;
           case MoveLeader(String _, MemberId to) -> to.toString();
           case SetTiming(long _, Timing timing) -> timing.toString();
           case SetTimingPolicy(var policy) -> policy.toString();

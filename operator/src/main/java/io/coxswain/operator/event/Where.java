@@ -31,6 +31,8 @@ enum Where {
   IMPORT("Available, Progressing"),
   REPLICATION("ReplicationHealthy"),
   AVAILABLE_AND_REPLICATION("Available, ReplicationHealthy"),
+  SITES("SitesHealthy"),
+  PROGRESSING_AND_SITES("Progressing, SitesHealthy"),
   SPEC("SpecAccepted"),
   TASK("Finished, Succeeded"),
   EVENT("Event");

@@ -1,19 +1,21 @@
 package io.coxswain.operator.observe;
 
+import io.coxswain.crd.v1alpha1.StoreClusterStatus;
 import io.coxswain.operator.storeclient.Answer;
 import io.coxswain.operator.storeclient.AuthState;
 import io.coxswain.operator.storeclient.Endpoint;
 import io.coxswain.operator.storeclient.MemberReport;
-import io.coxswain.operator.storeclient.ReadProof;
 import io.coxswain.operator.storeclient.StoreAdmin;
 import io.coxswain.operator.storeclient.Tenant;
 import io.coxswain.operator.view.ClusterMemory;
 import io.coxswain.operator.view.LeaderView;
 import io.coxswain.operator.view.PodView;
 import io.coxswain.operator.view.StoreAccess;
+import io.coxswain.operator.view.UserAnnotations;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,7 +55,20 @@ public final class MemberPoll {
   /// @param clusterId the cluster whose leader comes first: after a quorum was recovered, old members may
   ///     come back and elect one as well
   /// @param auth users and roles
-  record Known(Optional<String> clusterId, Optional<ClusterMemory.SeenAuth> auth) {}
+  record Known(Optional<String> clusterId, Optional<ClusterMemory.SeenAuth> auth) {
+    static Known of(UserAnnotations annotations, StoreClusterStatus status, ClusterMemory memory) {
+      return new Known(
+          annotations.acceptedClusterId().or(() -> Optional.ofNullable(status.clusterId())),
+          memory.auth());
+    }
+
+    /// Of several members that claim to lead, the greatest counts.
+    Comparator<MemberReport> leaderOrder() {
+      return Comparator.comparing(
+              (MemberReport report) -> clusterId.equals(Optional.of(report.clusterId().toString())))
+          .thenComparingLong(report -> report.raft().term());
+    }
+  }
 
   /// What each pod's member answers, by pod. Once one that leads has answered, the others are not waited
   /// for much longer: a leader must be in status within two seconds, also when the one before it is
@@ -67,7 +82,7 @@ public final class MemberPoll {
     CompletableFuture<@Nullable Void> leaderAnswered = new CompletableFuture<>();
     List<CompletableFuture<?>> calls = new ArrayList<>();
     for (PodView pod : pods) {
-      Optional<Endpoint> endpoint = access.endpoint(pod).map(route);
+      Optional<Endpoint> endpoint = endpoint(access, pod);
       if (endpoint.isEmpty()) {
         answers.put(pod.name(), new Answer.NotAsked<>("its pod is not running"));
       } else {
@@ -118,22 +133,42 @@ public final class MemberPoll {
     return answers.entrySet().stream()
         .filter(entry -> entry.getValue().answer().filter(r -> r.raft().leading()).isPresent())
         .map(entry -> Map.entry(entry.getKey(), entry.getValue().answer().orElseThrow()))
-        .max(
-            Comparator.comparing((Map.Entry<String, MemberReport> entry) ->
-                    known.clusterId().equals(Optional.of(entry.getValue().clusterId().toString())))
-                .thenComparingLong(entry -> entry.getValue().raft().term()))
-        .map(entry -> {
-          MemberReport report = entry.getValue();
-          Optional<Endpoint> endpoint =
-              Optional.ofNullable(pods.get(entry.getKey())).flatMap(access::endpoint).map(route);
-          boolean proven = proven(report, endpoint);
-          return new LeaderView(
-              entry.getKey(),
-              report,
-              proven,
-              proven ? auth(report, endpoint, known) : Optional.empty(),
-              proven ? tenants(report, endpoint) : Optional.empty());
-        });
+        .max(Map.Entry.comparingByValue(known.leaderOrder()))
+        .map(entry ->
+            leaderView(
+                entry.getKey(),
+                entry.getValue(),
+                Optional.ofNullable(pods.get(entry.getKey()))
+                    .flatMap(pod -> endpoint(access, pod))
+                    .filter(endpoint -> proven(entry.getValue(), endpoint)),
+                known));
+  }
+
+  /// @param confirmed the leader's endpoint; empty if no read has confirmed it
+  LeaderView leaderView(
+      String name, MemberReport report, Optional<Endpoint> confirmed, Known known) {
+    return new LeaderView(
+        name,
+        report,
+        confirmed.isPresent(),
+        confirmed.flatMap(_ -> auth(report, confirmed, known)),
+        confirmed.flatMap(_ -> tenants(report, confirmed)));
+  }
+
+  Optional<Endpoint> endpoint(StoreAccess access, PodView pod) {
+    return access.endpoint(pod).map(route);
+  }
+
+  /// Asks at peer ports, all at once, and returns the responses under the same keys.
+  SortedMap<String, Answer<MemberReport>> askPeers(
+      Map<String, Endpoint> peers, long electionMillis) {
+    StoreAdmin timed = store.following(electionMillis);
+    Map<String, CompletableFuture<Answer<MemberReport>>> calls = new HashMap<>();
+    peers.forEach((url, peer) ->
+        calls.put(url, CompletableFuture.supplyAsync(() -> timed.describePeer(peer), executor)));
+    SortedMap<String, Answer<MemberReport>> answers = new TreeMap<>();
+    calls.forEach((url, call) -> answers.put(url, call.join()));
+    return answers;
   }
 
   /// Asked for only when something has changed: there may be many.
@@ -158,16 +193,15 @@ public final class MemberPoll {
         : Optional.of(List.of());
   }
 
-  private StoreAdmin following(MemberReport report) {
+  StoreAdmin following(MemberReport report) {
     return store.following(report.timing().millis().electionMillis());
   }
 
-  private boolean proven(MemberReport report, Optional<Endpoint> endpoint) {
-    Optional<ReadProof> proof =
-        endpoint.flatMap(member -> following(report).confirm(member).answer());
-    return proof
-        .filter(read -> read.memberId().equals(report.memberId()))
-        .filter(read -> read.term() == report.raft().term())
+  boolean proven(MemberReport report, Endpoint endpoint) {
+    return following(report)
+        .confirm(endpoint)
+        .answer()
+        .filter(read -> read.confirms(report))
         .isPresent();
   }
 }

@@ -16,6 +16,7 @@ import io.coxswain.operator.view.GenesisView;
 import io.coxswain.operator.view.Platform;
 import io.coxswain.operator.view.PodView;
 import io.coxswain.operator.view.SecretView;
+import io.coxswain.operator.view.SitesView;
 import io.coxswain.operator.view.StoreAccess;
 import io.coxswain.operator.view.TaskView;
 import io.coxswain.operator.view.VolumeView;
@@ -209,7 +210,8 @@ public final class Observer {
         Views.sources(read.sources(), read.others()),
         read.unreadable(),
         read.tasks(),
-        beside);
+        beside,
+        Views.minAvailable(read.others()));
   }
 
   private ClusterView view(ClusterNames names, RecentReads.Found found, ClusterMemory memory) {
@@ -222,39 +224,43 @@ public final class Observer {
             ? MemberPoll.skip(belongings.pods().keySet(), "it is stopping for a restore")
             : members.ask(
                 belongings.pods().values(), access, timing == null ? 0 : timing.electionMillis());
-    Optional<String> clusterId =
-        cluster
-            .annotations()
-            .acceptedClusterId()
-            .or(() -> Optional.ofNullable(cluster.status().clusterId()));
-    return new ClusterView(
-        clock.instant(),
-        upMillis.getAsLong(),
-        names,
-        cluster.uid(),
-        cluster.generation(),
-        cluster.resourceVersion(),
-        cluster.spec().spec(),
-        cluster.spec().problems(),
-        cluster.status(),
-        cluster.annotations(),
-        belongings.tasks(),
-        belongings.statefulSet(),
-        belongings.genesis(),
-        belongings.pods(),
-        belongings.hindrances(),
-        belongings.volumes(),
-        nodeWatch.nodes(),
-        platform,
-        belongings.objects(),
-        belongings.secrets(),
-        belongings.sources(),
-        belongings.unreadable(),
-        answers,
-        members.leader(
-            answers, belongings.pods(), new MemberPoll.Known(clusterId, memory.auth()), access),
-        memory,
-        AuxiliaryReader.withReports(belongings.helpers()));
+    boolean hasSite = cluster.spec().spec().site() != null;
+    ClusterView local =
+        new ClusterView(
+            clock.instant(),
+            upMillis.getAsLong(),
+            names,
+            cluster.uid(),
+            cluster.generation(),
+            cluster.resourceVersion(),
+            cluster.spec().spec(),
+            cluster.spec().problems(),
+            cluster.status(),
+            cluster.annotations(),
+            belongings.tasks(),
+            belongings.statefulSet(),
+            belongings.genesis(),
+            belongings.pods(),
+            belongings.hindrances(),
+            belongings.volumes(),
+            nodeWatch.nodes(),
+            platform,
+            belongings.objects(),
+            belongings.secrets(),
+            belongings.sources(),
+            belongings.unreadable(),
+            answers,
+            hasSite
+                ? Optional.empty()
+                : members.leader(
+                    answers,
+                    belongings.pods(),
+                    MemberPoll.Known.of(cluster.annotations(), cluster.status(), memory),
+                    access),
+            memory,
+            AuxiliaryReader.withReports(belongings.helpers()),
+            SitesView.NONE);
+    return hasSite ? SitePoll.complete(members, local, belongings.minAvailable()) : local;
   }
 
   /// A request to a pod that has just lost its network waits for its whole deadline, and would prolong the outage.

@@ -27,4 +27,5 @@ record OwnedObjects(
     CertificateSources sources,
     Map<ObjectView.Key, String> unreadable,
     Optional<List<TaskView>> tasks,
-    AuxiliaryView helpers) {}
+    AuxiliaryView helpers,
+    Optional<Integer> minAvailable) {}

@@ -16,6 +16,7 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -25,11 +26,13 @@ import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /// Kubernetes' objects, cut down to what decisions rest on.
@@ -118,6 +121,21 @@ final class Views {
         isOrphan(names, object.getMetadata()),
         entry(object.getMetadata().getAnnotations(), hashAnnotation),
         arguments(object));
+  }
+
+  /// Of the PodDisruptionBudget among these objects. The API server refuses all evictions until its status is up to date.
+  static Optional<Integer> minAvailable(List<HasMetadata> objects) {
+    return objects.stream()
+        .filter(PodDisruptionBudget.class::isInstance)
+        .map(PodDisruptionBudget.class::cast)
+        .findFirst()
+        .filter(budget ->
+            budget.getStatus() != null
+                && Objects.equals(
+                    budget.getStatus().getObservedGeneration(),
+                    budget.getMetadata().getGeneration()))
+        .map(budget -> budget.getSpec().getMinAvailable())
+        .map(IntOrString::getIntVal);
   }
 
   private static List<String> arguments(HasMetadata object) {

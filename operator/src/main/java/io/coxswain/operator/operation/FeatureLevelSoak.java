@@ -8,6 +8,8 @@ import io.coxswain.operator.assess.FeatureLevels;
 import io.coxswain.operator.assess.Health;
 import io.coxswain.operator.assess.Release;
 import io.coxswain.operator.assess.Rollout;
+import io.coxswain.operator.assess.SiteOwner;
+import io.coxswain.operator.assess.Sites;
 import io.coxswain.operator.assess.WantedVersion;
 import io.coxswain.operator.backup.Restores;
 import io.coxswain.operator.view.ClusterView;
@@ -126,7 +128,10 @@ public final class FeatureLevelSoak {
     if (!view.specProblems().isEmpty()) {
       return Optional.of("the spec is valid");
     }
-    if (!view.membersElsewhere().isEmpty()) {
+    if (!SiteOwner.isHere(view)) {
+      return Optional.of(SiteOwner.describe(view) + " raises it");
+    }
+    if (!Sites.unmanagedMembers(view).isEmpty()) {
       return Optional.of("all members are pods of this cluster");
     }
     boolean healthy =

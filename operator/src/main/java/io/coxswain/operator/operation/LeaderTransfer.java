@@ -7,11 +7,14 @@ import io.coxswain.operator.decision.Step;
 import io.coxswain.operator.event.Reason;
 import io.coxswain.operator.storeclient.MemberId;
 import io.coxswain.operator.storeclient.MemberReport;
+import io.coxswain.operator.view.ClusterView;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /// Moves the lead off a member that is about to go.
 public final class LeaderTransfer {
@@ -24,6 +27,7 @@ public final class LeaderTransfer {
   /// @param going what will happen to the leader, such as `it is removed`
   public static Decision from(Situation situation, MemberId leader, Reason reason, String going) {
     return heir(situation)
+        .or(() -> inAnotherSite(situation))
         .<Decision>map(heir ->
             new Decision.Act(
                 new Step.MoveLeader(situation.podOf(heir), heir),
@@ -51,6 +55,21 @@ public final class LeaderTransfer {
                 other ->
                     situation.isOurs(other) && !isLeaving(situation, other) && fits.test(other),
                 preference(situation)));
+  }
+
+  private static Optional<MemberId> inAnotherSite(Situation situation) {
+    ClusterView view = situation.view();
+    Set<MemberId> candidates =
+        view.membersElsewhere().stream()
+            .filter(MemberReport.Listed::canLead)
+            .map(MemberReport.Listed::memberId)
+            .filter(id -> view.sites().report(id).isPresent())
+            .collect(Collectors.toSet());
+    return situation
+        .health()
+        .flatMap(health ->
+            health.furthest(
+                view.confirmedLeader().orElseThrow(), candidates::contains, preference(situation)));
   }
 
   private static boolean isLeaving(Situation situation, MemberId member) {

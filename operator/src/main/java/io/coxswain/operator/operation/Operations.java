@@ -138,6 +138,7 @@ public final class Operations {
           Step.OrderSwitch _,
           Step.ChangeUsers _,
           Step.ChangeLimits _,
+          Step.UpdateSites _,
           Step.CreateStatefulSet _,
           Step.DeleteStatefulSet _,
           Step.OrphanPods _,

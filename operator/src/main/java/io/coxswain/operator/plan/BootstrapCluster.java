@@ -44,9 +44,12 @@ final class BootstrapCluster implements Rule {
                   new Decision.Act(
                       new Step.CreateStatefulSet(replicas),
                       Reason.BOOTSTRAPPING,
-                      "starting %d member%s".formatted(replicas, replicas == 1 ? "" : "s"))));
+                      replicas == 0
+                          ? "creating the StatefulSet for the members that will join"
+                          : "starting %d member%s".formatted(replicas, replicas == 1 ? "" : "s"))));
     }
-    if (view.bootstrapped()) {
+    // A joining site has no initial members. It adds each one as a learner.
+    if (view.bootstrapped() || view.spec().joinsSites()) {
       return Optional.empty();
     }
     StatefulSetView set = view.statefulSet().get();
@@ -116,8 +119,10 @@ final class BootstrapCluster implements Rule {
     return new Decision.Act(
         new Step.LatchBirth(genesis, WantedVersion.latched(view, situation.settings())),
         Reason.BOOTSTRAPPING,
-        "bootstrapping the cluster with the initial members %s"
-            .formatted(String.join(", ", genesis)));
+        view.spec().joinsSites()
+            ? "preparing to join the other sites"
+            : "bootstrapping the cluster with the initial members %s"
+                .formatted(String.join(", ", genesis)));
   }
 
   private static int firstPods(ClusterView view) {
@@ -125,11 +130,14 @@ final class BootstrapCluster implements Rule {
     if (before > 0) {
       return before;
     }
-    return view.spec().bringsData() ? 1 : view.spec().wantedReplicas();
+    return view.spec().bringsData() ? 1 : Math.max(1, view.spec().wantedReplicas());
   }
 
   /// How many pods a StatefulSet needs that somebody deleted: as many as the last known member list.
   private static int podsOf(ClusterView view, List<String> genesis) {
+    if (view.spec().joinsSites()) {
+      return Math.max(LastKnownList.pods(view), view.names().podsWith(view.pods().keySet()));
+    }
     return view.bootstrapped()
         ? Math.max(LastKnownList.pods(view), 1)
         // Those that run already are members that joined an earlier StoreCluster.

@@ -1,5 +1,6 @@
 package io.coxswain.operator.plan;
 
+import io.coxswain.operator.assess.SiteOwner;
 import io.coxswain.operator.backup.Standbys;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.decision.Refusals;
@@ -23,6 +24,7 @@ final class ManageLimits implements Rule {
     ClusterView view = situation.view();
     if (view.confirmedLeader().isEmpty()
         || Standbys.rejectsWrites(view)
+        || !SiteOwner.isHere(view)
         || TenantPlan.postponed(view).isPresent()) {
       return Optional.empty();
     }

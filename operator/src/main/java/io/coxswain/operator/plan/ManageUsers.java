@@ -1,5 +1,6 @@
 package io.coxswain.operator.plan;
 
+import io.coxswain.operator.assess.SiteOwner;
 import io.coxswain.operator.backup.Imports;
 import io.coxswain.operator.backup.Standbys;
 import io.coxswain.operator.decision.Decision;
@@ -23,7 +24,7 @@ final class ManageUsers implements Rule {
     ClusterView view = situation.view();
     // Until the switch they are those of etcd.
     Optional<UserPlan> plan =
-        Imports.isFollowing(view) || Standbys.inheritsUsers(view)
+        Imports.isFollowing(view) || Standbys.inheritsUsers(view) || !SiteOwner.isHere(view)
             ? Optional.empty()
             : UserPlan.of(view);
     Optional<Decision> next =

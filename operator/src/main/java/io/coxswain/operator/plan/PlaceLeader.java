@@ -26,6 +26,8 @@ final class PlaceLeader implements Rule {
     return situation
         .view()
         .confirmedLeader()
+        // The store chooses the leader's site.
+        .filter(_ -> situation.view().sites().remoteLeader().isEmpty())
         .flatMap(leader ->
             LeaderTransfer.heir(situation, other -> wouldStay(situation, leader, other))
                 .flatMap(heir -> move(situation, leader, heir)));

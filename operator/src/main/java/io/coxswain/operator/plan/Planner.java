@@ -7,6 +7,11 @@ import io.coxswain.operator.decision.RefusedObjects;
 import io.coxswain.operator.decision.Rule;
 import io.coxswain.operator.decision.Situation;
 import io.coxswain.operator.decision.TaskAnswer;
+import io.coxswain.operator.event.Reason;
+import io.coxswain.operator.site.PublishPeerUrls;
+import io.coxswain.operator.site.RegisterSite;
+import io.coxswain.operator.site.StopAtSiteConflict;
+import io.coxswain.operator.site.Turns;
 import io.coxswain.operator.task.CarryOutTask;
 import io.coxswain.operator.task.SucceededTasks;
 import io.coxswain.operator.view.ClusterView;
@@ -22,11 +27,13 @@ public final class Planner {
           new RefuseInvalidSpec(),
           new RefuseTakenNames(),
           new StopAtAnotherCluster(),
+          new StopAtSiteConflict(),
           new Hibernate(),
           new RestoreFirstMember(),
           new BootstrapCluster(),
           new RecoverQuorum(),
           new KeepAPodForEveryMember(),
+          new RegisterSite(),
           new RenewClaimTemplate(),
           new FinishRemoval(),
           new TendLearner(),
@@ -37,6 +44,7 @@ public final class Planner {
           new AwaitCertificates(),
           new ManageUsers(),
           new ChangePeerUrls(),
+          new PublishPeerUrls(),
           new GrowVolumes(),
           new RollByOne(),
           new MigrateVolumes(),
@@ -87,6 +95,7 @@ public final class Planner {
 
   private static Decision first(Situation situation) {
     Optional<Decision> hold = Optional.empty();
+    boolean turnAwaited = false;
     for (Rule rule : RULES) {
       Optional<Decision> said = said(rule, situation);
       if (said.isEmpty()) {
@@ -95,13 +104,16 @@ public final class Planner {
       if (said.get() instanceof Decision.Act || rule.lastWord()) {
         return said.get();
       }
+      turnAwaited |= said.get().why() == Reason.WAITING_FOR_TURN;
       // A decision that needs a person is told before one that only takes time.
       boolean louder =
           said.get() instanceof Decision.Blocked
               && hold.filter(Decision.Blocked.class::isInstance).isEmpty();
       hold = louder ? said : hold.or(() -> said);
     }
-    return hold.orElseGet(() -> atRest(situation.view()));
+    Optional<Decision> turn = Turns.whenIdle(situation, turnAwaited);
+    return turn.filter(Decision.Act.class::isInstance)
+        .orElse(hold.or(() -> turn).orElseGet(() -> atRest(situation.view())));
   }
 
   /// An act, or why its step rests: an object that it relies on is refused, or it was refused itself.
@@ -110,6 +122,10 @@ public final class Planner {
         ? situation.refused().told().orElse(act)
         : TerminatingVolumeGuard.check(situation.view(), act)
             .or(() -> NewerFormatGuard.check(situation.view(), act))
+            .or(() ->
+                Refusals.rests(situation.view(), act.step())
+                    ? Optional.empty()
+                    : Turns.before(situation, act))
             .orElseGet(() -> Refusals.orRest(situation.view(), act));
   }
 

@@ -14,6 +14,7 @@ import io.coxswain.operator.operation.LeaderTransfer;
 import io.coxswain.operator.operation.Operations;
 import io.coxswain.operator.operation.Removals;
 import io.coxswain.operator.operation.StabilityGate;
+import io.coxswain.operator.site.SiteScaling;
 import io.coxswain.operator.storeclient.MemberId;
 import io.coxswain.operator.storeclient.MemberReport;
 import io.coxswain.operator.view.ClusterView;
@@ -62,8 +63,12 @@ final class ScaleByOne implements Rule {
       return Optional.of(in(situation, surplusLearner.get()));
     }
     return missing.isPresent()
-        ? Additions.next(situation, missing.get())
-        : Optional.of(in(situation, view.names().pod(situation.listedPods().orElseThrow() - 1)));
+        ? SiteScaling.beforeAdding(situation, missing.get())
+            .or(() -> Additions.next(situation, missing.get()))
+        : SiteScaling.beforeRemoving(view)
+            .or(() ->
+                Optional.of(
+                    in(situation, view.names().pod(situation.listedPods().orElseThrow() - 1))));
   }
 
   private static Decision in(Situation situation, String pod) {

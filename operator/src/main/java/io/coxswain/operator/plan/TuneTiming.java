@@ -1,6 +1,7 @@
 package io.coxswain.operator.plan;
 
 import io.coxswain.crd.v1alpha1.TimingSpec;
+import io.coxswain.operator.assess.SiteOwner;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.decision.Rule;
 import io.coxswain.operator.decision.Situation;
@@ -22,6 +23,7 @@ final class TuneTiming implements Rule {
     return situation
         .view()
         .confirmedLeader()
+        .filter(_ -> SiteOwner.isHere(situation.view()))
         .map(LeaderView::report)
         .flatMap(leader -> policy(spec, leader).or(() -> fixed(spec, leader)));
   }

@@ -74,7 +74,7 @@ public final class ConfigMaps {
   /// it is, or as it was known last: a pod that is raised for a remembered member must find itself in
   /// it. Empty: nothing is known, so what stands there stays.
   static Optional<ConfigMap> members(ClusterView view, List<String> genesis) {
-    if (!view.bootstrapped()) {
+    if (!view.bootstrapped() && !view.spec().joinsSites()) {
       // One that is to have data must never found a cluster without them.
       boolean withData = view.spec().bringsData() || Restores.toStartFrom(view).isPresent();
       return Optional.of(members(view, genesis, withData ? "existing" : "new"));

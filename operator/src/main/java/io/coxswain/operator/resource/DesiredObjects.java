@@ -3,6 +3,7 @@ package io.coxswain.operator.resource;
 import io.coxswain.operator.assess.LostData;
 import io.coxswain.operator.assess.PlanSettings;
 import io.coxswain.operator.assess.RecreatedVolumes;
+import io.coxswain.operator.assess.Sites;
 import io.coxswain.operator.storeclient.MemberId;
 import io.coxswain.operator.storeclient.MemberReport;
 import io.coxswain.operator.view.CertificateSources;
@@ -55,11 +56,15 @@ public record DesiredObjects(
     if (view.specProblems().isEmpty()) {
       addFromSpec(view, settings, wanted, surplus);
     }
-    OptionalInt voters = DisruptionBudgets.voters(view, genesis);
-    if (voters.isPresent()) {
-      DisruptionBudgets.protecting(view, voters.getAsInt()).ifPresent(wanted::add);
+    if (Sites.areSeveral(view)) {
+      wanted.add(DisruptionBudgets.ofSite(view));
+    } else {
+      OptionalInt voters = DisruptionBudgets.voters(view, genesis);
+      if (voters.isPresent()) {
+        DisruptionBudgets.protecting(view, voters.getAsInt()).ifPresent(wanted::add);
+      }
+      surplusBudget(view, voters).ifPresent(surplus::add);
     }
-    surplusBudget(view, voters).ifPresent(surplus::add);
     return new DesiredObjects(
         wanted.stream()
             .filter(object -> !view.unreadable().containsKey(key(object)))

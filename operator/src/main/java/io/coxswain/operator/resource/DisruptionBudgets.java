@@ -2,6 +2,7 @@ package io.coxswain.operator.resource;
 
 import io.coxswain.operator.assess.MemoryUpdate;
 import io.coxswain.operator.assess.QuorumMath;
+import io.coxswain.operator.assess.SiteBudget;
 import io.coxswain.operator.view.ClusterView;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
@@ -34,16 +35,25 @@ final class DisruptionBudgets {
     if (voters <= 1) {
       return Optional.empty();
     }
-    return Optional.of(
-        new PodDisruptionBudgetBuilder()
-            .withMetadata(Ownership.metadata(view, view.names().disruptionBudget()))
-            .withNewSpec()
-            .withMinAvailable(new IntOrString(QuorumMath.quorum(voters)))
-            .withUnhealthyPodEvictionPolicy("IfHealthyBudget")
-            .withNewSelector()
-            .withMatchLabels(view.names().selector())
-            .endSelector()
-            .endSpec()
-            .build());
+    return Optional.of(budget(view, QuorumMath.quorum(voters)));
+  }
+
+  /// For one of several sites.
+  static PodDisruptionBudget ofSite(ClusterView view) {
+    return budget(view, SiteBudget.minAvailable(view));
+  }
+
+  /// With a minimum of 0, `IfHealthyBudget` would never let an unready pod go.
+  private static PodDisruptionBudget budget(ClusterView view, int minAvailable) {
+    return new PodDisruptionBudgetBuilder()
+        .withMetadata(Ownership.metadata(view, view.names().disruptionBudget()))
+        .withNewSpec()
+        .withMinAvailable(new IntOrString(minAvailable))
+        .withUnhealthyPodEvictionPolicy(minAvailable == 0 ? "AlwaysAllow" : "IfHealthyBudget")
+        .withNewSelector()
+        .withMatchLabels(view.names().selector())
+        .endSelector()
+        .endSpec()
+        .build();
   }
 }

@@ -56,7 +56,10 @@ final class NetworkPolicies {
         new ArrayList<>(
             List.of(
                 rule(ClusterNames.CLIENT_PORT, clients),
-                rule(ClusterNames.PEER_PORT, List.of(members))));
+                // Other sites can have any address, and their certificates identify them.
+                rule(
+                    ClusterNames.PEER_PORT,
+                    view.site().isPresent() ? List.of() : List.of(members))));
     if (view.spec().tls() != null) {
       rules.add(rule(ClusterNames.METRICS_PORT, clients));
     }

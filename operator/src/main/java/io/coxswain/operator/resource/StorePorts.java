@@ -4,6 +4,7 @@ import io.coxswain.operator.assess.Encryption;
 import io.coxswain.operator.view.ClusterNames;
 import io.coxswain.operator.view.ClusterView;
 import io.coxswain.operator.view.SecretView;
+import io.coxswain.operator.view.SiteUrls;
 import io.coxswain.operator.view.Transport;
 import io.fabric8.kubernetes.api.model.ContainerPort;
 import io.fabric8.kubernetes.api.model.ContainerPortBuilder;
@@ -18,7 +19,7 @@ import java.util.stream.Stream;
 /// What a member listens on, and the certificates it needs for that.
 ///
 /// @param transport what its ports take
-record StorePorts(ClusterNames names, Transport transport) {
+record StorePorts(ClusterNames names, Transport transport, String peerCertificateName) {
   private static final String SERVER = "server-tls";
   private static final String PEER = "peer-tls";
   static final String MOUNTS = "/etc/coxswain/";
@@ -27,7 +28,7 @@ record StorePorts(ClusterNames names, Transport transport) {
   static final int MODE = 0440;
 
   static StorePorts of(ClusterView view) {
-    return new StorePorts(view.names(), Encryption.wanted(view));
+    return new StorePorts(view.names(), Encryption.wanted(view), SiteUrls.certificateName(view));
   }
 
   /// Flags, as etcd has them.
@@ -48,7 +49,7 @@ record StorePorts(ClusterNames names, Transport transport) {
       arguments.addAll(certificates("", SERVER));
       arguments.addAll(certificates("peer-", PEER));
       // Whoever else the same authority may have signed for is no peer.
-      arguments.add("--peer-cert-allowed-hostname=" + names.peerHost());
+      arguments.add("--peer-cert-allowed-hostname=" + peerCertificateName);
       // Neither the kubelet nor Prometheus has a certificate.
       arguments.add("--listen-metrics-urls=http://0.0.0.0:" + ClusterNames.METRICS_PORT);
     }

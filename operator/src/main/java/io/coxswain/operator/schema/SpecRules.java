@@ -2,15 +2,18 @@ package io.coxswain.operator.schema;
 
 import io.coxswain.crd.v1alpha1.Messages;
 import io.coxswain.crd.v1alpha1.PodSpec;
+import io.coxswain.crd.v1alpha1.SiteSpec;
 import io.coxswain.crd.v1alpha1.StoreClusterSpec;
 import io.coxswain.crd.v1alpha1.TimingSpec;
 import io.coxswain.operator.view.Plane;
 import io.coxswain.operator.view.Quantities;
+import io.coxswain.operator.view.SiteUrls;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -24,9 +27,10 @@ final class SpecRules {
   /// The messages of the broken rules.
   static List<String> broken(StoreClusterSpec spec) {
     List<String> broken = new ArrayList<>();
-    if (spec.wantedReplicas() % 2 == 0 && !spec.hibernates()) {
+    if (spec.wantedReplicas() % 2 == 0 && !spec.hibernates() && spec.site() == null) {
       broken.add(Messages.REPLICAS_ODD);
     }
+    Optional.ofNullable(spec.site()).flatMap(site -> site(spec, site)).ifPresent(broken::add);
     timing(spec.wantedTiming()).ifPresent(broken::add);
     if (!positive(spec.storage().size())) {
       broken.add(Messages.STORAGE_SIZE);
@@ -53,6 +57,22 @@ final class SpecRules {
       broken.add(Messages.CERTIFICATE_SOURCE);
     }
     return broken;
+  }
+
+  private static Optional<String> site(StoreClusterSpec spec, SiteSpec site) {
+    if (spec.tls() == null || spec.tls().plaintextAllowed()) {
+      return Optional.of(Messages.SITE_NEEDS_TLS);
+    }
+    if (spec.wantedReplicas() == 0 && !site.leaves()) {
+      return Optional.of(Messages.SITE_HIBERNATES);
+    }
+    long urls =
+        IntStream.range(0, SiteUrls.PODS_MAX)
+            .mapToObj(ordinal -> SiteUrls.parse(site.peerUrlOf("member-" + ordinal, ordinal)))
+            .flatMap(Optional::stream)
+            .distinct()
+            .count();
+    return urls == SiteUrls.PODS_MAX ? Optional.empty() : Optional.of(Messages.SITE_PEER_URL);
   }
 
   private static Stream<PodSpec.Variable> variables(StoreClusterSpec spec) {

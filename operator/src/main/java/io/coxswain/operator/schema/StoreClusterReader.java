@@ -51,6 +51,13 @@ public final class StoreClusterReader {
   public static Reading spec(@Nullable JsonNode raw) {
     ObjectNode json = object(raw);
     List<String> problems = new ArrayList<>(SchemaCheck.prune(SchemaCheck.CLUSTER, "spec", json));
+    JsonNode site = json.path("site");
+    if (!site.has("name")
+        || !site.has("peerURL")
+        || (site.has("join") && !site.path("join").has("endpoints"))) {
+      // The members are observed by these fields even while the spec is invalid.
+      json.remove("site");
+    }
     StoreClusterSpec spec = NOTHING_WANTED;
     try {
       spec = withStorage(JSON.treeToValue(json, StoreClusterSpec.class));

@@ -1,6 +1,7 @@
 package io.coxswain.operator.status;
 
 import io.coxswain.crd.v1alpha1.AuthSpec;
+import io.coxswain.operator.assess.SiteOwner;
 import io.coxswain.operator.backup.Standbys;
 import io.coxswain.operator.event.Reason;
 import io.coxswain.operator.storeclient.AuthState;
@@ -28,6 +29,12 @@ final class AuthReadyCheck implements ConditionCheck {
     boolean enabled = store.filter(seen -> seen.summary().enabled()).isPresent();
     if (enabled && Standbys.inheritsUsers(view)) {
       return Finding.yes(Reason.AUTH_ENABLED, "the users come from the other cluster of the pair");
+    }
+    if (!SiteOwner.isHere(view) && store.isPresent()) {
+      String owner = SiteOwner.describe(view);
+      return enabled
+          ? Finding.yes(Reason.AUTH_ENABLED, owner + " manages the users")
+          : Finding.no(Reason.NO_AUTH, owner + " has not enabled authentication");
     }
     if (auth == null) {
       return enabled

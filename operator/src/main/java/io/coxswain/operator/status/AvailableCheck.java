@@ -6,6 +6,7 @@ import io.coxswain.operator.assess.FailedEntries;
 import io.coxswain.operator.assess.Health;
 import io.coxswain.operator.assess.NewerFormat;
 import io.coxswain.operator.assess.QuorumMath;
+import io.coxswain.operator.assess.Sites;
 import io.coxswain.operator.backup.Imports;
 import io.coxswain.operator.backup.Restores;
 import io.coxswain.operator.backup.Standbys;
@@ -63,6 +64,11 @@ final class AvailableCheck implements ConditionCheck {
 
   private Finding ofMembers(StatusInput input) {
     ClusterView view = input.view();
+    if (!input.bootstrapped() && view.spec().joinsSites()) {
+      return Finding.no(
+          Reason.BOOTSTRAPPING,
+          "no member of this site has joined yet; " + input.decision().text());
+    }
     if (!input.bootstrapped()) {
       return Finding.no(
           Reason.BOOTSTRAPPING, "not all initial members have joined yet; " + waitedFor(view));
@@ -120,17 +126,41 @@ final class AvailableCheck implements ConditionCheck {
   }
 
   private static String lastResort(ClusterView view, long answering) {
+    if (!Sites.remoteMembers(view).isEmpty()) {
+      return "this site may only be cut off from the others; see docs/sites.md#when-a-site-is-lost";
+    }
     return answering == 0
         ? "if all volumes are permanently lost, see docs/runbooks/everything-lost.md"
         : "if they are permanently lost, run: kubectl coxswain recover %s -n %s"
             .formatted(view.names().name(), view.names().namespace());
   }
 
+  private static boolean followsRemoteLeader(ClusterView view) {
+    return view.site().isPresent()
+        && view.leader().isEmpty()
+        && view.pods().keySet().stream()
+            .flatMap(pod -> view.report(pod).stream())
+            .anyMatch(report ->
+                report.membership().members().stream()
+                    .anyMatch(member ->
+                        member.memberId().equals(report.raft().leaderId())
+                            && view.podOf(member).isEmpty()));
+  }
+
   private static Finding withoutLeader(ClusterView view) {
     int voters = Optional.ofNullable(view.status().votingMembers()).orElse(view.pods().size());
     long answering =
-        view.answers().values().stream().filter(answer -> answer.answer().isPresent()).count();
+        view.answers().values().stream().filter(answer -> answer.answer().isPresent()).count()
+            + Sites.remoteMembers(view).size()
+            - Sites.silent(view).size();
     long ready = view.pods().keySet().stream().filter(view::isReady).count();
+    // Readiness is a linearizable read, so a ready pod shows that the quorum exists.
+    if (ready > 0 && followsRemoteLeader(view)) {
+      return Finding.unknown(
+          Reason.UNREACHABLE,
+          "the leader is in another site and does not respond to the operator; check the network"
+              + " path from the operator to its peer URL");
+    }
     if (answering == 0 && ready >= QuorumMath.quorum(voters)) {
       return Finding.unknown(
           Reason.UNREACHABLE,

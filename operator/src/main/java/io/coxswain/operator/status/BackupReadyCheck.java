@@ -3,6 +3,7 @@ package io.coxswain.operator.status;
 import io.coxswain.api.backup.AgentReport;
 import io.coxswain.api.backup.Problem;
 import io.coxswain.crd.v1alpha1.BackupSpec;
+import io.coxswain.operator.assess.SiteOwner;
 import io.coxswain.operator.backup.Backups;
 import io.coxswain.operator.event.Reason;
 import io.coxswain.operator.view.AuxiliaryPod;
@@ -37,6 +38,9 @@ public final class BackupReadyCheck implements ConditionCheck {
   }
 
   private static Finding of(ClusterView view) {
+    if (!SiteOwner.isHere(view)) {
+      return Finding.no(Reason.NO_BACKUP, Backups.rest(view).orElseThrow());
+    }
     BackupSpec spec = view.spec().backup();
     if (spec == null) {
       return Finding.no(

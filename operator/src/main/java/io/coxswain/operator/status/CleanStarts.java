@@ -1,6 +1,8 @@
 package io.coxswain.operator.status;
 
 import io.coxswain.crd.v1alpha1.MemberStatus;
+import io.coxswain.operator.assess.Health;
+import io.coxswain.operator.assess.Sites;
 import io.coxswain.operator.event.Reason;
 import io.coxswain.operator.view.ClusterView;
 import io.coxswain.operator.view.PodView;
@@ -30,6 +32,7 @@ final class CleanStarts {
     return !degraded.isAnyOf(Summary.MEMBER_FAULTS)
         && !isOverdue(degraded)
         && pods.stream()
+            .filter(pod -> !isInTurnElsewhere(view, pod))
             .allMatch(pod ->
                 view.names().ordinal(pod).isPresent()
                     && !showsError(view, pod)
@@ -52,6 +55,14 @@ final class CleanStarts {
     return planned
         && view.hindrances().isEmpty()
         && view.pods().keySet().stream().noneMatch(pod -> showsError(view, pod));
+  }
+
+  private static boolean isInTurnElsewhere(ClusterView view, String described) {
+    return Sites.turn(view).stream()
+        .flatMap(
+            turn -> view.membersElsewhere().stream().filter(member -> member.isIn(turn.getSite())))
+        .map(Health::describe)
+        .anyMatch(described::equals);
   }
 
   private static boolean isOverdue(Earlier condition) {

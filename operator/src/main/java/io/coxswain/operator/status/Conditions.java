@@ -29,6 +29,8 @@ final class Conditions {
           Reason.HIBERNATING,
           Reason.RESTORING,
           Reason.IMPORTING,
+          Reason.JOINING_SITES,
+          Reason.SITE_SPEC_DIFFERS,
           Reason.MEMBERS_STARTING,
           Reason.SPACE_RUNNING_OUT,
           Reason.MEMBER_ELSEWHERE);
@@ -44,6 +46,7 @@ final class Conditions {
           new AuthReadyCheck(),
           new BackupReadyCheck(),
           new ReplicationHealthyCheck(),
+          new SitesHealthyCheck(),
           new MembersUpToDateCheck(),
           new TopologyHealthyCheck(),
           new DataLossPossibleCheck(),

@@ -4,6 +4,7 @@ import io.coxswain.operator.assess.CorruptAlarms;
 import io.coxswain.operator.assess.Health;
 import io.coxswain.operator.assess.NewerFormat;
 import io.coxswain.operator.assess.QuorumMath;
+import io.coxswain.operator.assess.Sites;
 import io.coxswain.operator.event.Reason;
 import io.coxswain.operator.view.ClusterView;
 import java.util.List;
@@ -46,12 +47,12 @@ final class DegradedCheck implements ConditionCheck {
   private static Finding withLeader(ClusterView view, Health health) {
     TreeSet<String> troubled = new TreeSet<>(health.unhealthyPods(view));
     troubled.addAll(notReadyVoters(view, health));
-    if (troubled.isEmpty() && !view.membersElsewhere().isEmpty()) {
+    if (troubled.isEmpty() && !Sites.unmanagedMembers(view).isEmpty()) {
       return Finding.yes(
           Reason.MEMBER_ELSEWHERE,
           "these members are not pods of this cluster: %s"
               .formatted(
-                  view.membersElsewhere().stream()
+                  Sites.unmanagedMembers(view).stream()
                       .map(Health::describe)
                       .collect(Collectors.joining(", "))));
     }

@@ -3,6 +3,7 @@ package io.coxswain.operator.status;
 import io.coxswain.operator.assess.LastKnownList;
 import io.coxswain.operator.assess.LostData;
 import io.coxswain.operator.assess.PodTrouble;
+import io.coxswain.operator.assess.Sites;
 import io.coxswain.operator.storeclient.Answer;
 import io.coxswain.operator.view.ClusterView;
 import java.util.Comparator;
@@ -10,6 +11,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Members that don't answer, each with what is known of the cause: the words of whoever keeps its pod from
 /// running, or what came instead of an answer. Also those that have no pod any more.
@@ -24,9 +26,11 @@ final class SilentMembers {
     pods.addAll(view.hindrances().keySet());
     pods.addAll(LastKnownList.names(view));
     String silent =
-        pods.stream()
-            .filter(pod -> answer(view, pod).flatMap(Answer::answer).isEmpty())
-            .map(pod -> "%s (%s)".formatted(pod, why(view, pod)))
+        Stream.concat(
+                pods.stream()
+                    .filter(pod -> answer(view, pod).flatMap(Answer::answer).isEmpty())
+                    .map(pod -> "%s (%s)".formatted(pod, why(view, pod))),
+                Sites.silent(view).stream())
             .collect(Collectors.joining(", "));
     return Optional.of(silent).filter(text -> !text.isEmpty());
   }

@@ -68,7 +68,7 @@ public final class StatusAssembler {
             : before.restore(),
         Imports.status(view),
         Standbys.status(view),
-        null);
+        SitesStatuses.of(view));
   }
 
   /// The status before, with word of a pass that failed.

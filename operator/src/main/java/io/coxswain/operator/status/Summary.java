@@ -3,6 +3,8 @@ package io.coxswain.operator.status;
 import io.coxswain.crd.v1alpha1.TimingSpec;
 import io.coxswain.operator.assess.LastKnownList;
 import io.coxswain.operator.assess.NewerFormat;
+import io.coxswain.operator.assess.SiteOwner;
+import io.coxswain.operator.assess.Sites;
 import io.coxswain.operator.backup.Restores;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.event.Reason;
@@ -55,6 +57,8 @@ final class Summary {
   private static final List<Reason> WARNINGS =
       List.of(
           Reason.PRIMARY_NOT_FENCED,
+          Reason.SITE_UNREACHABLE,
+          Reason.NO_OWNER_SITE,
           Reason.SPACE_RUNNING_OUT,
           Reason.REPLICATION_FAILING,
           Reason.CERTIFICATE_EXPIRING,
@@ -63,6 +67,7 @@ final class Summary {
           Reason.BACKUP_AGENT_DOWN,
           Reason.QUORUM_RECOVERED,
           Reason.RESTORED,
+          Reason.SITE_SPEC_DIFFERS,
           Reason.LIMITS_PENDING);
 
   /// Kubernetes gives a silent node this long too. Flux fails a rollout as soon as it sees `Stalled`.
@@ -80,6 +85,7 @@ final class Summary {
       EnumSet.of(
           Reason.BOOTSTRAPPING,
           Reason.CONFIGURING,
+          Reason.JOINING_SITES,
           Reason.CHANGING_USERS,
           Reason.CHANGING_LIMITS,
           Reason.RESTORING,
@@ -285,6 +291,7 @@ final class Summary {
     Reason doing = decision.why();
     boolean fixed = view.spec().wantedTiming().wantedMode() == TimingSpec.Mode.FIXED;
     return UNFINISHED.contains(doing)
+        || (view.site().isPresent() && SiteOwner.name(view).isEmpty())
         || NO_CERTIFICATE.contains(doing)
         || (fixed && doing == Reason.TUNING)
         // A rejected step leaves unfinished what it was to finish.
@@ -298,11 +305,10 @@ final class Summary {
     Set<String> wanted = Set.copyOf(view.names().pods(view.spec().wantedReplicas()));
     // Nobody may be asked while the lead moves: then it is as it was.
     return view.membership()
-        .map(MemberReport.Membership::members)
-        .map(members ->
+        .map(_ ->
             view.membersByPod().keySet().equals(wanted)
-                && view.membersElsewhere().isEmpty()
-                && members.stream().noneMatch(MemberReport.Listed::learner))
+                && Sites.unmanagedMembers(view).isEmpty()
+                && view.membersByPod().values().stream().noneMatch(MemberReport.Listed::learner))
         .orElseGet(() ->
             Set.copyOf(LastKnownList.names(view)).equals(wanted)
                 && Objects.requireNonNullElse(view.status().learners(), 0) == 0);

@@ -167,6 +167,7 @@ final class Timings {
   private static TimingStatus.@Nullable Rtt rtt(ClusterView view, MemberReport source) {
     Map<MemberId, String> pods = new HashMap<>();
     view.membersByPod().forEach((pod, member) -> pods.put(member.memberId(), pod));
+    view.remoteReports().forEach(remote -> pods.put(remote.memberId(), remote.name()));
     return source.links().stream()
         .filter(link -> link.connected() && link.samples() >= ROUND_TRIPS_MIN)
         .filter(link -> pods.containsKey(link.memberId()))

@@ -2,11 +2,14 @@ package io.coxswain.operator.status;
 
 import io.coxswain.operator.assess.Health;
 import io.coxswain.operator.assess.QuorumMath;
+import io.coxswain.operator.assess.Sites;
 import io.coxswain.operator.event.Reason;
+import io.coxswain.operator.storeclient.MemberReport;
 import io.coxswain.operator.view.ClusterView;
 import io.coxswain.operator.view.NodeView;
 import io.coxswain.operator.view.PodView;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,7 +17,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/// `TopologyHealthy`: does the quorum survive the loss of any one node, and of any one zone?
+/// `TopologyHealthy`: does the quorum survive the loss of any one site, node and zone?
 final class TopologyHealthyCheck implements ConditionCheck {
   /// With fewer zones, no placement survives the loss of each of them.
   private static final int ZONES_NEEDED = 3;
@@ -43,15 +46,34 @@ final class TopologyHealthyCheck implements ConditionCheck {
     Function<PodView, Optional<String>> zone =
         pod -> pod.node().map(node -> view.nodes().get(node)).flatMap(NodeView::zone);
     boolean zonesKnown = voters.stream().map(zone).allMatch(Optional::isPresent);
-    return describeCritical("node", voters, all, PodView::node)
-        .map(nodes -> Finding.no(Reason.NODE_HOLDS_QUORUM, nodes))
+    return describeCritical("site", votersBySite(view), all)
+        .map(sites -> Finding.no(Reason.SITE_HOLDS_QUORUM, sites))
+        .or(() ->
+            describeCritical("node", voters, all, PodView::node)
+                .map(nodes -> Finding.no(Reason.NODE_HOLDS_QUORUM, nodes)))
         .or(() ->
             describeCritical("zone", voters, all, zone)
                 .map(zones -> Finding.no(Reason.ZONE_HOLDS_QUORUM, zones + tooFewZones(view))))
         .orElseGet(() -> spread(view, zonesKnown));
   }
 
+  /// Empty for a cluster in one site.
+  private static Map<String, List<String>> votersBySite(ClusterView view) {
+    return view.membership().filter(_ -> !Sites.remoteMembers(view).isEmpty()).stream()
+        .flatMap(list -> list.members().stream())
+        .filter(member -> !member.learner() && !member.site().getName().isEmpty())
+        .sorted(Comparator.comparing(MemberReport.Listed::name))
+        .collect(
+            Collectors.groupingBy(
+                member -> member.site().getName(),
+                TreeMap::new,
+                Collectors.mapping(MemberReport.Listed::name, Collectors.toList())));
+  }
+
   private static Finding spread(ClusterView view, boolean zonesKnown) {
+    if (!Sites.remoteMembers(view).isEmpty()) {
+      return Finding.yes(Reason.MEMBERS_SPREAD, "the quorum survives the loss of any one site");
+    }
     String unchecked =
         view.nodes().isEmpty()
             ? "the operator cannot read nodes"
@@ -79,6 +101,11 @@ final class TopologyHealthyCheck implements ConditionCheck {
           .ifPresent(
               name -> podsByPlace.computeIfAbsent(name, _ -> new ArrayList<>()).add(pod.name()));
     }
+    return describeCritical(kind, podsByPlace, all);
+  }
+
+  private static Optional<String> describeCritical(
+      String kind, Map<String, List<String>> podsByPlace, int all) {
     podsByPlace.values().removeIf(pods -> all == 0 || QuorumMath.canCommit(all, all - pods.size()));
     if (podsByPlace.isEmpty()) {
       return Optional.empty();

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /// One connection per member, kept while it is used. A pod that comes back has a new address, so old
@@ -48,6 +49,11 @@ final class Channels implements AutoCloseable {
       eldest.remove();
     }
     return channel;
+  }
+
+  /// The next call resolves the name and connects again.
+  synchronized void drop(Endpoint endpoint) {
+    Optional.ofNullable(open.remove(endpoint)).ifPresent(ManagedChannel::shutdownNow);
   }
 
   private ManagedChannel connect(Endpoint endpoint) {

@@ -7,7 +7,10 @@ import io.coxswain.api.admin.DescribeAuthRequest;
 import io.coxswain.api.admin.DescribeRequest;
 import io.coxswain.api.admin.ListTenantsRequest;
 import io.coxswain.api.admin.RaiseFeatureLevelRequest;
+import io.coxswain.api.admin.ReadCoordinationRequest;
+import io.coxswain.api.admin.ReadCoordinationResponse;
 import io.coxswain.api.admin.TransferLeadershipRequest;
+import io.coxswain.api.admin.UpdateCoordinationRequest;
 import io.coxswain.api.etcd.KVGrpc;
 import io.coxswain.api.etcd.ResponseHeader;
 import io.coxswain.api.header.ReadProbe;
@@ -70,6 +73,43 @@ public final class GrpcStoreAdmin implements StoreAdmin {
           call(member, deadlines.query(), KVGrpc.getRangeMethod(), ReadProbe.REQUEST).getHeader();
       return new ReadProof(new MemberId(header.getMemberId()), header.getRaftTerm());
     });
+  }
+
+  @Override
+  public Answer<MemberReport> describePeer(Endpoint member) {
+    Answer<MemberReport> answer =
+        ask(() ->
+            Wire.report(
+                AdminGrpc.newBlockingStub(channels.to(member))
+                    .withDeadlineAfter(deadlines.query())
+                    .describe(DescribeRequest.getDefaultInstance())));
+    if (answer instanceof Answer.Unreachable) {
+      // A peer URL outlives its pod, and the channel would back off for up to two minutes.
+      channels.drop(member);
+    }
+    return answer;
+  }
+
+  @Override
+  public Answer<ReadCoordinationResponse> readSites(Endpoint member) {
+    return ask(() ->
+        call(
+            member,
+            deadlines.query(),
+            AdminGrpc.getReadCoordinationMethod(),
+            ReadCoordinationRequest.getDefaultInstance()));
+  }
+
+  @Override
+  public Answer<Long> updateSites(Endpoint member, SiteRecord changed) {
+    UpdateCoordinationRequest request =
+        UpdateCoordinationRequest.newBuilder()
+            .setExpectedVersion(changed.version())
+            .setContent(changed.content().toByteString())
+            .build();
+    return ask(() ->
+        call(member, deadlines.change(), AdminGrpc.getUpdateCoordinationMethod(), request)
+            .getVersion());
   }
 
   @Override

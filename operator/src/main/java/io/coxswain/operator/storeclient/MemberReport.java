@@ -1,5 +1,7 @@
 package io.coxswain.operator.storeclient;
 
+import io.coxswain.api.site.Placement;
+import io.coxswain.api.site.Site;
 import io.coxswain.crd.v1alpha1.StandbyStatus;
 import io.coxswain.tempo.Timing;
 import java.time.Duration;
@@ -44,11 +46,19 @@ public record MemberReport(
     boolean hasTenants,
     List<String> plaintextClients,
     Optional<Duration> warmingUp,
-    StandbyStatus.Role role) {
+    StandbyStatus.Role role,
+    ForSites forSites) {
   public MemberReport {
     links = List.copyOf(links);
     plaintextClients = List.copyOf(plaintextClients);
   }
+
+  /// The part that only a cluster in several sites uses.
+  ///
+  /// @param bootId changes at every start of the member
+  /// @param record as far as the member has applied its Raft log
+  /// @param placement the leader's measurements
+  public record ForSites(long bootId, SiteRecord record, Placement placement) {}
 
   /// Both levels are at least 1.
   ///
@@ -123,9 +133,25 @@ public record MemberReport(
   /// One member of the list.
   ///
   /// @param name empty until it has started once
-  public record Listed(MemberId memberId, String name, List<String> peerUrls, boolean learner) {
+  /// @param site its name is empty if the member has not published one
+  public record Listed(
+      MemberId memberId, String name, List<String> peerUrls, boolean learner, Site site) {
     public Listed {
       peerUrls = List.copyOf(peerUrls);
+    }
+
+    /// Its name, or its ID until it has started.
+    public String label() {
+      return started() ? name : memberId.toString();
+    }
+
+    public boolean isIn(String siteName) {
+      return site.getName().equals(siteName);
+    }
+
+    /// Whether it votes and serves clients.
+    public boolean canLead() {
+      return !learner && site.getRole() != Site.Role.TIE_BREAKER;
     }
 
     /// Whether it has started once: its publication is committed.

@@ -52,7 +52,7 @@ final class MemberTls extends X509ExtendedTrustManager {
   public void checkServerTrusted(X509Certificate[] chain, String authType)
       throws CertificateException {
     path.checkServerTrusted(chain, authType);
-    if (!HostNames.covers(chain[0], serverName)) {
+    if (!HostNames.coversHost(chain[0], serverName)) {
       throw new CertificateException("the member's certificate is not valid for " + serverName);
     }
   }

@@ -4,4 +4,9 @@ package io.coxswain.operator.storeclient;
 ///
 /// @param memberId the member that served it
 /// @param term the term in which it did
-public record ReadProof(MemberId memberId, long term) {}
+public record ReadProof(MemberId memberId, long term) {
+  /// Whether the same member served it in the term of its report.
+  public boolean confirms(MemberReport leader) {
+    return memberId.equals(leader.memberId()) && term == leader.raft().term();
+  }
+}

@@ -1,5 +1,6 @@
 package io.coxswain.operator.storeclient;
 
+import io.coxswain.api.admin.ReadCoordinationResponse;
 import io.coxswain.tempo.Timing;
 import java.util.List;
 import java.util.function.Consumer;
@@ -19,6 +20,15 @@ public interface StoreAdmin extends AutoCloseable {
 
   /// Serves a linearizable read at the member, which proves that its leader still leads.
   Answer<ReadProof> confirm(Endpoint member);
+
+  /// [#describe] at the peer port of a member that has a site.
+  Answer<MemberReport> describePeer(Endpoint member);
+
+  /// A linearizable read of the sites' record. It proves the same as [#confirm], and a tie-breaker serves it too.
+  Answer<ReadCoordinationResponse> readSites(Endpoint member);
+
+  /// Replaces the sites' record if its version is current, and returns the new version.
+  Answer<Long> updateSites(Endpoint member, SiteRecord changed);
 
   /// Tells who leads, as the member sees it: at once and at every change, until it is stopped or the member is lost. Does not block.
   ///

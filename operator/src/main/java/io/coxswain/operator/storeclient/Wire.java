@@ -14,14 +14,18 @@ import io.coxswain.api.admin.SpaceStatus;
 import io.coxswain.api.admin.TimingStatus;
 import io.coxswain.api.admin.UpdatePeerUrls;
 import io.coxswain.api.etcd.AlarmType;
+import io.coxswain.api.site.MemberSite;
+import io.coxswain.api.site.Site;
 import io.coxswain.crd.v1alpha1.StandbyStatus;
 import io.coxswain.tempo.Timing;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.net.ConnectException;
+import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /// Wire types to ours and back; the only place that knows both.
@@ -65,7 +69,12 @@ final class Wire {
           case PRIMARY -> StandbyStatus.Role.PRIMARY;
           case STANDBY -> StandbyStatus.Role.STANDBY;
           case FENCED, UNRECOGNIZED -> StandbyStatus.Role.FENCED;
-        });
+        },
+        new MemberReport.ForSites(
+            response.getIdentity().getBootId(),
+            SiteRecord.of(
+                response.getCoordination(), new MemberId(response.getIdentity().getClusterId())),
+            response.getAssessment().getPlacement()));
   }
 
   private static MemberReport.Space space(SpaceStatus space) {
@@ -165,10 +174,19 @@ final class Wire {
                     new MemberId(member.getID()),
                     member.getName(),
                     member.getPeerURLsList(),
-                    member.getIsLearner()))
+                    member.getIsLearner(),
+                    siteOf(membership, member.getID())))
             .toList();
     return new MemberReport.Membership(
         membership.getMembershipIndex(), members, membership.getChangePending());
+  }
+
+  private static Site siteOf(MembershipStatus membership, long member) {
+    return membership.getSitesList().stream()
+        .filter(site -> site.getMemberId() == member)
+        .map(MemberSite::getSite)
+        .findFirst()
+        .orElse(Site.getDefaultInstance());
   }
 
   static ChangeMembershipRequest request(long expectedIndex, MembershipChange change) {
@@ -289,6 +307,14 @@ final class Wire {
   }
 
   private static String broken(@Nullable Throwable cause) {
+    for (Throwable inner = cause; inner != null; inner = inner.getCause()) {
+      if (inner instanceof UnknownHostException) {
+        return "its host name does not resolve";
+      }
+      if (inner instanceof SSLException) {
+        return "the TLS handshake failed";
+      }
+    }
     return cause instanceof ConnectException ? "cannot connect to it" : "the connection was lost";
   }
 }

@@ -4,10 +4,12 @@ import io.coxswain.crd.v1alpha1.RecoveryStatus;
 import io.coxswain.crd.v1alpha1.StoreTaskSpec;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus.Begun;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus.Phase;
+import io.coxswain.operator.assess.Health;
 import io.coxswain.operator.assess.LastKnownList;
 import io.coxswain.operator.assess.LostData;
 import io.coxswain.operator.assess.NewerFormat;
 import io.coxswain.operator.assess.QuorumMath;
+import io.coxswain.operator.assess.Sites;
 import io.coxswain.operator.assess.TerminatingVolumes;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.decision.Situation;
@@ -26,6 +28,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Gives up a quorum: the member whose log is the longest goes on alone ([io.coxswain.operator.plan.RecoverQuorum]). Only while those that answer can't make a quorum, and
 /// none of the others may still run unheard: it could serve clients beside the survivor.
@@ -61,6 +64,18 @@ record RecoverQuorumTask(StoreTaskSpec.RecoverQuorum asked) implements TaskAct {
     }
     String pod = survivor.get().getKey();
     MemberReport report = survivor.get().getValue();
+    List<String> otherSites =
+        inOtherSites(view, report)
+            .map(member -> member.site().getName())
+            .distinct()
+            .sorted()
+            .toList();
+    if (!Objects.requireNonNullElse(asked.abandonSites(), List.of()).containsAll(otherSites)) {
+      return TaskVerdict.reject(
+          "the other sites may only be cut off, and a recovery would then create a second cluster;"
+              + " once their members are stopped permanently, set recoverQuorum.abandonSites to "
+              + otherSites);
+    }
     return obstacle(view, answering, report)
         .map(TaskVerdict::hold)
         .orElseGet(() ->
@@ -118,6 +133,14 @@ record RecoverQuorumTask(StoreTaskSpec.RecoverQuorum asked) implements TaskAct {
                             .formatted(pod, report.clusterId()))));
   }
 
+  private static Stream<MemberReport.Listed> inOtherSites(ClusterView view, MemberReport survivor) {
+    return survivor.membership().members().stream()
+        .filter(member ->
+            view.site().isPresent()
+                && !member.site().getName().isEmpty()
+                && !member.isIn(Sites.name(view)));
+  }
+
   private static Map<String, String> others(ClusterView view, String survivor) {
     return view.pods().values().stream()
         .filter(pod -> pod.running() && !pod.name().equals(survivor))
@@ -155,12 +178,24 @@ record RecoverQuorumTask(StoreTaskSpec.RecoverQuorum asked) implements TaskAct {
       ClusterView view, Map<String, MemberReport> answering, MemberReport survivor) {
     List<MemberReport.Listed> voters =
         survivor.membership().members().stream().filter(member -> !member.learner()).toList();
+    List<MemberReport.Listed> abandoned = inOtherSites(view, survivor).toList();
+    Optional<MemberReport.Listed> running =
+        abandoned.stream()
+            .filter(member -> view.sites().report(member.memberId()).isPresent())
+            .findFirst();
+    if (running.isPresent()) {
+      return running.map(member ->
+          Health.describe(member)
+              + " is still running; stop it by deleting that site's StoreCluster");
+    }
     List<String> silent =
         voters.stream()
+            .filter(voter -> !abandoned.contains(voter))
             .map(voter -> view.podOf(voter).orElseGet(() -> String.join(",", voter.peerUrls())))
             .filter(pod -> !answering.containsKey(pod))
             .toList();
-    int heard = voters.size() - silent.size();
+    long heard =
+        voters.stream().filter(voter -> !abandoned.contains(voter)).count() - silent.size();
     if (heard >= QuorumMath.quorum(voters.size())) {
       return Optional.of(
           "%d of %d voters respond, which is enough for a quorum without a recovery"

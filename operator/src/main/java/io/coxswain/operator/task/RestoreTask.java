@@ -5,6 +5,7 @@ import io.coxswain.crd.v1alpha1.RestoreStatus;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus.Begun;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus.Phase;
 import io.coxswain.operator.assess.FailedEntries;
+import io.coxswain.operator.assess.Sites;
 import io.coxswain.operator.assess.TerminatingVolumes;
 import io.coxswain.operator.backup.Imports;
 import io.coxswain.operator.backup.RestoreSource;
@@ -34,6 +35,11 @@ record RestoreTask(String uid, RestoreSpec asked) implements TaskAct {
       return TaskVerdict.reject(
           "cannot restore in place because the cluster is not known to have served clients; create"
               + " a StoreCluster with spec.restore instead");
+    }
+    if (!Sites.remoteMembers(view).isEmpty()) {
+      return reject(
+          "the other sites would keep serving the old data; let them leave first, or restore into a"
+              + " new StoreCluster");
     }
     if (Standbys.rejectsWrites(view)) {
       return reject(

@@ -55,7 +55,14 @@ public final class SucceededTasks implements Rule {
     return spec.replaceMember() != null
         || spec.restore() != null
         || spec.recoverQuorum() != null
-        || spec.promote() != null;
+        || newerOperation(spec).isPresent();
+  }
+
+  /// These are hashed apart, so that the records of the other operations stay valid.
+  private static Optional<Object> newerOperation(StoreTaskSpec spec) {
+    boolean aboutSites =
+        spec.giveUpSite() != null || spec.takeOwnership() != null || spec.endTurn() != null;
+    return aboutSites ? Optional.of(spec.act()) : Optional.ofNullable(spec.promote());
   }
 
   private static String identity(TaskView task) {
@@ -64,9 +71,10 @@ public final class SucceededTasks implements Rule {
         .formatted(
             task.name(),
             hash(
-                spec.promote() != null
-                    ? spec.promote()
-                    : Arrays.asList(spec.replaceMember(), spec.restore(), spec.recoverQuorum())));
+                newerOperation(spec)
+                    .orElseGet(() ->
+                        Arrays.asList(
+                            spec.replaceMember(), spec.restore(), spec.recoverQuorum()))));
   }
 
   private static String hash(Object content) {

@@ -15,7 +15,8 @@ sealed interface TaskAct
         RecoverQuorumTask,
         RestoreTask,
         FinishImportTask,
-        PromoteTask {
+        PromoteTask,
+        SiteTask {
   /// Whether it can begin. Nothing was done for it yet.
   TaskVerdict begin(Situation situation);
 
@@ -32,6 +33,15 @@ sealed interface TaskAct
     }
     if (spec.promote() != null) {
       return new PromoteTask(task.uid(), spec.promote());
+    }
+    if (spec.giveUpSite() != null) {
+      return new GiveUpSiteTask(spec.giveUpSite().site());
+    }
+    if (spec.takeOwnership() != null) {
+      return new TakeOwnershipTask(spec.takeOwnership());
+    }
+    if (spec.endTurn() != null) {
+      return new EndTurnTask(spec.endTurn().site());
     }
     if (spec.moveLeader() != null) {
       return new MoveLeaderTask(spec.moveLeader());

@@ -1,5 +1,6 @@
 package io.coxswain.operator.view;
 
+import io.coxswain.crd.v1alpha1.SiteSpec;
 import io.coxswain.crd.v1alpha1.StoreClusterSpec;
 import io.coxswain.crd.v1alpha1.TlsSpec;
 import java.util.List;
@@ -27,8 +28,17 @@ public record CertificateSources(Map<String, SecretView> secrets, Map<String, St
   public static List<String> secretNames(ClusterNames names, StoreClusterSpec spec) {
     return Stream.concat(
             Stream.of(Plane.values()).flatMap(plane -> plane.sourceSecret(names, spec).stream()),
-            Optional.ofNullable(spec.tls()).map(TlsSpec::clientCASecretName).stream())
+            Stream.concat(
+                Optional.ofNullable(spec.tls()).map(TlsSpec::clientCASecretName).stream(),
+                joinSecret(spec).stream()))
         .distinct()
         .toList();
+  }
+
+  /// The Secret with which a joining site first calls the others.
+  public static Optional<String> joinSecret(StoreClusterSpec spec) {
+    return Optional.ofNullable(spec.site())
+        .map(SiteSpec::join)
+        .map(SiteSpec.Join::credentialsSecretName);
   }
 }

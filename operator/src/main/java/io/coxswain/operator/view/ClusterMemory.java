@@ -14,7 +14,7 @@ import java.util.Set;
 ///
 /// @param votersHealthy since when every voter is healthy, and its pod ready; empty: not all are
 /// @param leaderMissed whether no leader was confirmed when the cluster was last looked at
-/// @param silentSinceMillis the pods whose members don't answer, by UID, and since when
+/// @param silentSinceMillis the pods whose members don't answer, by UID, and the learners that the leader does not hear from, by ID; and since when
 /// @param caughtUp the learner that has caught up, and since when
 /// @param refused the steps that were refused last, by their keys: trying them again at once would keep
 ///     every later rule waiting

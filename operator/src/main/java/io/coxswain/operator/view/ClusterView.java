@@ -1,6 +1,7 @@
 package io.coxswain.operator.view;
 
 import io.coxswain.crd.v1alpha1.RecoveryStatus;
+import io.coxswain.crd.v1alpha1.SiteSpec;
 import io.coxswain.crd.v1alpha1.StoreClusterSpec;
 import io.coxswain.crd.v1alpha1.StoreClusterStatus;
 import io.coxswain.operator.storeclient.Answer;
@@ -14,7 +15,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Everything one pass decides from: the world at one moment, read live.
 ///
@@ -45,6 +48,7 @@ import java.util.stream.Collectors;
 /// @param leader the member that leads; empty: none is known, which is not the same as none
 /// @param memory since when things are so
 /// @param helpers the pods that back up, restore and import
+/// @param sites the other sites
 public record ClusterView(
     Instant now,
     long upMillis,
@@ -71,7 +75,8 @@ public record ClusterView(
     SortedMap<String, Answer<MemberReport>> answers,
     Optional<LeaderView> leader,
     ClusterMemory memory,
-    AuxiliaryView helpers) {
+    AuxiliaryView helpers,
+    SitesView sites) {
   public ClusterView {
     pods = new TreeMap<>(pods);
     hindrances = new TreeMap<>(hindrances);
@@ -87,6 +92,16 @@ public record ClusterView(
 
   /// The same world after some time in which nothing has changed.
   public ClusterView later(Duration passed, ClusterMemory remembered) {
+    return with(passed, remembered, leader, sites);
+  }
+
+  /// The same with the leader and the other sites as a poll of all sites found them.
+  public ClusterView withSites(Optional<LeaderView> leading, SitesView found) {
+    return with(Duration.ZERO, memory, leading, found);
+  }
+
+  private ClusterView with(
+      Duration passed, ClusterMemory remembered, Optional<LeaderView> leading, SitesView found) {
     return new ClusterView(
         now,
         upMillis + passed.toMillis(),
@@ -111,9 +126,15 @@ public record ClusterView(
         sources,
         unreadable,
         answers,
-        leader,
+        leading,
         remembered,
-        helpers);
+        helpers,
+        found);
+  }
+
+  /// `spec.site`.
+  public Optional<SiteSpec> site() {
+    return Optional.ofNullable(spec.site());
   }
 
   /// How its members are reached.
@@ -145,6 +166,9 @@ public record ClusterView(
 
   /// The pod of a member; empty if its peer URL isn't one of ours.
   public Optional<String> podOf(MemberReport.Listed member) {
+    if (spec.site() != null) {
+      return SiteUrls.podOf(this, spec.site(), member);
+    }
     for (String url : member.peerUrls()) {
       Optional<String> pod = names.podOfPeerUrl(url);
       if (pod.isPresent()) {
@@ -154,13 +178,18 @@ public record ClusterView(
     return Optional.empty();
   }
 
-  /// The members whose peer URL is none of ours: added by hand, or moved. They count, and the operator
+  /// The members whose peer URL is none of ours: in another site, added by hand, or moved. They count, and the operator
   /// never changes them. Empty if the list is unknown.
   public List<MemberReport.Listed> membersElsewhere() {
     return membership().stream()
         .flatMap(list -> list.members().stream())
         .filter(member -> podOf(member).isEmpty())
         .toList();
+  }
+
+  /// The reports of the listed members in other sites that respond.
+  public Stream<MemberReport> remoteReports() {
+    return membersElsewhere().stream().flatMap(member -> sites.report(member.memberId()).stream());
   }
 
   /// What the member in a pod says of itself; empty: it doesn't answer.
@@ -226,12 +255,20 @@ public record ClusterView(
   }
 
   /// Tells a voter that was restarted between two looks from one that was not: the UID of its pod, and how often its container was
-  /// started, of each voter that has a pod.
+  /// started, of each voter that has a pod. With sites, also the boot IDs of remote members, and all peer URLs.
   public Set<String> voterStarts() {
-    return membersByPod().entrySet().stream()
-        .filter(member -> !member.getValue().learner())
-        .flatMap(member -> Optional.ofNullable(pods.get(member.getKey())).stream())
-        .map(pod -> pod.uid() + "/" + pod.restarts())
+    Stream<String> local =
+        membersByPod().entrySet().stream()
+            .filter(member -> !member.getValue().learner())
+            .flatMap(member -> Optional.ofNullable(pods.get(member.getKey())).stream())
+            .map(pod -> pod.uid() + "/" + pod.restarts());
+    Stream<String> urls =
+        site().flatMap(_ -> membership()).stream()
+            .flatMap(list -> list.members().stream())
+            .flatMap(member -> member.peerUrls().stream());
+    return Stream.of(
+            local, remoteReports().map(report -> "boot/" + report.forSites().bootId()), urls)
+        .flatMap(Function.identity())
         .collect(Collectors.toSet());
   }
 

@@ -8,7 +8,7 @@ import java.util.Optional;
 
 /// The member that leads.
 ///
-/// @param pod its pod
+/// @param pod its pod, which may be in another site
 /// @param report what it says; the one answer from which health is judged
 /// @param confirmed it has served a linearizable read in the same term after that answer: a quorum
 ///     still follows it

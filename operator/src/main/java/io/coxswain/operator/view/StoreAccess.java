@@ -17,13 +17,26 @@ public record StoreAccess(Optional<ClientIdentity> identity) {
     return new StoreAccess(
         Optional.ofNullable(secrets.get(names.operatorSecret()))
             // A damaged one is made anew.
-            .filter(secret -> secret.keyed().isPresent() && !secret.trusted().isEmpty())
-            .map(secret ->
-                new ClientIdentity(
-                    names.clientHost(),
-                    secret.entry(SecretView.TRUSTED),
-                    secret.entry(SecretView.CERTIFICATE),
-                    secret.entry(SecretView.KEY))));
+            .flatMap(secret -> identity(secret, names.clientHost())));
+  }
+
+  /// A peer port, whose certificate must have the URL's host, as it must for members. Empty if the URL or the Secret is unusable.
+  public static Optional<Endpoint> peer(String url, SecretView secret) {
+    return SiteUrls.parse(url)
+        .map(plain -> new Endpoint(plain.host(), plain.port(), identity(secret, plain.host())))
+        .filter(endpoint -> endpoint.identity().isPresent());
+  }
+
+  private static Optional<ClientIdentity> identity(SecretView secret, String serverName) {
+    return secret
+        .keyed()
+        .filter(_ -> !secret.trusted().isEmpty())
+        .map(_ ->
+            new ClientIdentity(
+                serverName,
+                secret.entry(SecretView.TRUSTED),
+                secret.entry(SecretView.CERTIFICATE),
+                secret.entry(SecretView.KEY)));
   }
 
   /// Where a pod's member answers; empty while its container does not run.

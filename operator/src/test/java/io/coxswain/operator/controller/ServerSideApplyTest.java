@@ -32,6 +32,7 @@ import io.coxswain.operator.view.ClusterNames;
 import io.coxswain.operator.view.ClusterView;
 import io.coxswain.operator.view.ObjectView;
 import io.coxswain.operator.view.Platform;
+import io.coxswain.operator.view.SitesView;
 import io.coxswain.operator.view.StatefulSetView;
 import io.coxswain.operator.view.UserAnnotations;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -427,7 +428,8 @@ class ServerSideApplyTest {
         new TreeMap<>(),
         Optional.empty(),
         memory,
-        AuxiliaryView.NONE);
+        AuxiliaryView.NONE,
+        SitesView.NONE);
   }
 
   private static ClusterMemory apply(ClusterView view) {

@@ -78,12 +78,13 @@ class ReasonTest {
       | `Progressing` | Is the operator changing anything? | False, `Reconciled` |
       | `Degraded` | Does something need attention, even if the cluster still works? | False |
       | `HeartbeatHealthy` | Do heartbeats arrive in time? If not, the reason names the cause. | True |
-      | `TopologyHealthy` | Does the quorum survive the loss of any one node or zone? | True |
+      | `TopologyHealthy` | Does the quorum survive the loss of any one site, node or zone? | True |
       | `VolumesReady` | Are the members' PVCs bound and as the spec asks? | True |
       | `CertificatesReady` | Are the TLS certificates issued? | True; False, `NoTls`, without `spec.tls` |
       | `AuthReady` | Is authentication enabled, and do all users exist? | True; False, `NoAuth`, without `spec.auth` |
       | `BackupReady` | Is there a current backup to restore from? | True; False, `NoBackup`, without `spec.backup` |
       | `ReplicationHealthy` | Is the replicator running, and is a [standby](standby.md) current? Only with `spec.standby`. | True |
+      | `SitesHealthy` | Has this [site](sites.md) joined, does it reach the others, and is there an owner? Only with `spec.site`. | True |
       | `MembersUpToDate` | Does every member pod match the spec? | True |
       | `DataLossPossible` | Does a quorum recovery or an in-place restore await acknowledgement? | False |
       | `SpecAccepted` | Is the spec valid? | True |

@@ -99,6 +99,7 @@ public final class ModelActs {
         yield new Outcome.Done();
       }
       case Step.EvictPod(PodView pod) -> evict(pod);
+      case Step.UpdateSites _ -> throw new AssertionError("a cluster without sites has no record");
       case Step.DeletePod(PodView pod) -> {
         boolean givenUp = cluster.status.openRecovery().isPresent() && !cluster.hasQuorum();
         boolean works =

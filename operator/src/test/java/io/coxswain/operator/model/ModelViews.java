@@ -1,12 +1,17 @@
 package io.coxswain.operator.model;
 
+import io.coxswain.api.site.CoordinationRecord;
+import io.coxswain.api.site.Placement;
+import io.coxswain.api.site.Site;
 import io.coxswain.operator.assess.ByteSize;
 import io.coxswain.operator.storeclient.Answer;
 import io.coxswain.operator.storeclient.MemberId;
 import io.coxswain.operator.storeclient.MemberReport;
+import io.coxswain.operator.storeclient.SiteRecord;
 import io.coxswain.operator.view.ClusterView;
 import io.coxswain.operator.view.LeaderView;
 import io.coxswain.operator.view.PodView;
+import io.coxswain.operator.view.SitesView;
 import io.coxswain.operator.view.StatefulSetView;
 import io.coxswain.operator.view.UserAnnotations;
 import java.util.List;
@@ -77,7 +82,8 @@ public final class ModelViews {
         answers,
         leader(cluster, answers),
         cluster.memory,
-        cluster.helpers.view(!failed.equals(FailedRead.BACKUPS)));
+        cluster.helpers.view(!failed.equals(FailedRead.BACKUPS)),
+        SitesView.NONE);
   }
 
   private static PodView pod(ModelCluster cluster, String name, boolean ready) {
@@ -184,7 +190,11 @@ public final class ModelViews {
         !cluster.tenants.stored.isEmpty(),
         self.plaintextClients,
         self.warmingUp,
-        cluster.helpers.role);
+        cluster.helpers.role,
+        new MemberReport.ForSites(
+            0,
+            SiteRecord.of(CoordinationRecord.getDefaultInstance(), cluster.clusterId),
+            Placement.getDefaultInstance()));
   }
 
   private static List<MemberReport.Progress> progress(ModelCluster cluster, ModelMember self) {
@@ -222,7 +232,8 @@ public final class ModelViews {
                         member.elsewhere
                             ? (member.tls ? "https" : "http") + "://10.0.0.9:2380"
                             : cluster.names.peerUrl(member.pod, member.tls)),
-                    member.learner))
+                    member.learner,
+                    Site.getDefaultInstance()))
             .toList(),
         cluster.membershipChanging);
   }

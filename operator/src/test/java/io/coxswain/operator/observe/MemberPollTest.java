@@ -2,6 +2,7 @@ package io.coxswain.operator.observe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coxswain.api.admin.ReadCoordinationResponse;
 import io.coxswain.operator.model.ModelCluster;
 import io.coxswain.operator.model.ModelViews;
 import io.coxswain.operator.storeclient.Answer;
@@ -14,6 +15,7 @@ import io.coxswain.operator.storeclient.MemberId;
 import io.coxswain.operator.storeclient.MemberReport;
 import io.coxswain.operator.storeclient.MembershipChange;
 import io.coxswain.operator.storeclient.ReadProof;
+import io.coxswain.operator.storeclient.SiteRecord;
 import io.coxswain.operator.storeclient.SpaceSettings;
 import io.coxswain.operator.storeclient.StoreAdmin;
 import io.coxswain.operator.storeclient.Tenant;
@@ -142,6 +144,21 @@ class MemberPollTest {
         Thread.currentThread().interrupt();
       }
       return new Answer.Unreachable<>("too late");
+    }
+
+    @Override
+    public Answer<MemberReport> describePeer(Endpoint member) {
+      throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public Answer<ReadCoordinationResponse> readSites(Endpoint member) {
+      throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public Answer<Long> updateSites(Endpoint member, SiteRecord changed) {
+      throw new UnsupportedOperationException();
     }
 
     @Override

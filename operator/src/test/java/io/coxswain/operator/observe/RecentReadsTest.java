@@ -41,7 +41,8 @@ class RecentReadsTest {
             CertificateSources.NONE,
             Map.of(),
             Optional.empty(),
-            AuxiliaryView.NONE));
+            AuxiliaryView.NONE,
+            Optional.empty()));
   }
 
   private void read() {

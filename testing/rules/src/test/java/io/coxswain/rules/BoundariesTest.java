@@ -149,6 +149,7 @@ class BoundariesTest {
                 "io.coxswain.operator.assess..",
                 "io.coxswain.operator.decision..",
                 "io.coxswain.operator.operation..",
+                "io.coxswain.operator.site..",
                 "io.coxswain.operator.task..",
                 "io.coxswain.operator.plan..")
             .should()

@@ -1,0 +1,62 @@
+package io.coxswain.operator.assess;
+
+import io.coxswain.operator.storeclient.MemberId;
+import io.coxswain.operator.storeclient.MemberReport;
+import io.coxswain.operator.view.ClusterView;
+import io.coxswain.operator.view.StatefulSetView;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/// The `minAvailable` of one site's PodDisruptionBudget. Kubernetes sees only this site's pods, so the budget allows no eviction except
+/// during the site's turn.
+public final class SiteBudget {
+  private SiteBudget() {}
+
+  public static int minAvailable(ClusterView view) {
+    return Health.of(view)
+        .filter(_ -> Sites.hasOpenTurn(view))
+        .map(health -> open(view, health))
+        .orElseGet(() -> closed(view));
+  }
+
+  /// Whether Kubernetes enforces [#minAvailable].
+  public static boolean isInForce(ClusterView view) {
+    return view.sites().minAvailable().equals(Optional.of(minAvailable(view)));
+  }
+
+  private static int closed(ClusterView view) {
+    return Math.max(
+        view.pods().size(), view.statefulSet().map(StatefulSetView::replicas).orElse(0));
+  }
+
+  /// One voter may be down here, if the healthy voters of all sites form a quorum without it.
+  private static int open(ClusterView view, Health health) {
+    Map<String, MemberReport.Listed> local = view.membersByPod();
+    // A learner counts from just before its promotion.
+    Set<MemberId> voters = new HashSet<>(health.voters());
+    MemoryUpdate.caughtUp(view).ifPresent(voters::add);
+    if (voters.size() == 1) {
+      return 0;
+    }
+    long here =
+        local.values().stream().map(MemberReport.Listed::memberId).filter(voters::contains).count();
+    long healthyElsewhere =
+        view.membersElsewhere().stream()
+            .map(MemberReport.Listed::memberId)
+            .filter(health.healthy()::contains)
+            .count();
+    // Kubernetes counts a removed or disconnected member until its readiness probe fails.
+    long miscounted =
+        view.pods().keySet().stream()
+            .filter(view::isReady)
+            .filter(pod ->
+                Optional.ofNullable(local.get(pod))
+                    .filter(member -> health.healthy().contains(member.memberId()))
+                    .isEmpty())
+            .count();
+    long needed = Math.max(here - 1, QuorumMath.quorum(voters.size()) - healthyElsewhere);
+    return (int) (Math.max(0, needed) + miscounted);
+  }
+}

@@ -1,0 +1,55 @@
+package io.coxswain.operator.assess;
+
+import io.coxswain.operator.view.ClusterView;
+import java.util.Optional;
+
+/// Why a StoreCluster must not act as the site that its spec names.
+public final class SiteConflicts {
+  private SiteConflicts() {}
+
+  /// Another StoreCluster has registered this site's name, or has the same pod names.
+  public static Optional<String> nameTaken(ClusterView view) {
+    String name = Sites.name(view);
+    return view.sites()
+        .record()
+        .flatMap(record ->
+            record
+                .sitesOtherThan(name)
+                .filter(other -> other.getStoreCluster().equals(view.names().name()))
+                .findFirst()
+                .map(other ->
+                    "the StoreCluster of site %s is also named %s, so their members would have the same names; create this one again under another name"
+                        .formatted(other.getName(), other.getStoreCluster()))
+                .or(() ->
+                    record
+                        .site(name)
+                        .filter(site -> !site.getUid().equals(view.uid()) && !hasData(view))
+                        .filter(site -> !site.getGivenUp() || isListed(view, name))
+                        .map(_ ->
+                            "another StoreCluster has registered as site %s; choose another site name, or, if that one is permanently gone, create a StoreTask with giveUpSite in another site"
+                                .formatted(name))));
+  }
+
+  /// The other sites have given this one up.
+  public static Optional<String> givenUp(ClusterView view) {
+    return view.sites()
+        .record()
+        .flatMap(record -> record.site(Sites.name(view)))
+        .filter(site -> site.getGivenUp() && site.getUid().equals(view.uid()))
+        .map(site ->
+            "site %s was given up; delete this StoreCluster and its PVCs, and add the site again if you need it"
+                .formatted(site.getName()));
+  }
+
+  /// A StoreCluster that has adopted the site's volumes is its successor.
+  private static boolean hasData(ClusterView view) {
+    return view.volumes().values().stream().anyMatch(volume -> volume.memberId().isPresent());
+  }
+
+  private static boolean isListed(ClusterView view, String site) {
+    return view.sites().answers().values().stream()
+        .flatMap(answer -> answer.answer().stream())
+        .flatMap(report -> report.membership().members().stream())
+        .anyMatch(member -> member.isIn(site));
+  }
+}

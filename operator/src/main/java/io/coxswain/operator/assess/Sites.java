@@ -1,0 +1,114 @@
+package io.coxswain.operator.assess;
+
+import io.coxswain.api.site.Turn;
+import io.coxswain.crd.v1alpha1.SiteSpec;
+import io.coxswain.crd.v1alpha1.SitesStatus;
+import io.coxswain.operator.storeclient.MemberReport;
+import io.coxswain.operator.storeclient.SiteRecord;
+import io.coxswain.operator.view.ClusterView;
+import io.coxswain.operator.view.SiteUrls;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/// The sites of a cluster and their members: from the confirmed leader, or else as the status remembers them.
+public final class Sites {
+  private Sites() {}
+
+  /// This site's name; empty text without `spec.site`.
+  public static String name(ClusterView view) {
+    return view.site().map(SiteSpec::name).orElse("");
+  }
+
+  /// The sites' record, if a quorum has just confirmed it.
+  public static Optional<SiteRecord> current(ClusterView view) {
+    return view.confirmedLeader().flatMap(_ -> view.sites().record());
+  }
+
+  /// Whether the record has this very StoreCluster.
+  public static boolean isRegistered(ClusterView view) {
+    return view.sites()
+        .record()
+        .flatMap(record -> record.site(name(view)))
+        .filter(site -> site.getUid().equals(view.uid()))
+        .isPresent();
+  }
+
+  /// The members of all sites; empty without `spec.site`.
+  public static List<SitesStatus.Member> members(ClusterView view) {
+    if (view.site().isEmpty()) {
+      return List.of();
+    }
+    return view.membership()
+        .map(list ->
+            list.members().stream()
+                .map(member -> entry(view, member))
+                .sorted(Comparator.comparing(SitesStatus.Member::name))
+                .toList())
+        .orElseGet(() -> SiteUrls.remembered(view));
+  }
+
+  private static SitesStatus.Member entry(ClusterView view, MemberReport.Listed member) {
+    Optional<String> pod = view.podOf(member);
+    String site = pod.isPresent() ? name(view) : member.site().getName();
+    return new SitesStatus.Member(
+        pod.orElseGet(member::label), site.isEmpty() ? null : site, member.peerUrls().getFirst());
+  }
+
+  public static List<SitesStatus.Member> localMembers(ClusterView view) {
+    return members(view).stream().filter(member -> name(view).equals(member.site())).toList();
+  }
+
+  /// The members that have published another site.
+  public static List<SitesStatus.Member> remoteMembers(ClusterView view) {
+    return members(view).stream()
+        .filter(member -> member.site() != null && !name(view).equals(member.site()))
+        .toList();
+  }
+
+  public static boolean hasMembers(ClusterView view, String site) {
+    return members(view).stream().anyMatch(member -> site.equals(member.site()));
+  }
+
+  /// The members of other sites that do not respond to the operator, each with the reason.
+  public static List<String> silent(ClusterView view) {
+    return remoteMembers(view).stream()
+        .filter(member -> view.sites().at(member.peerURL()).answer().isEmpty())
+        .map(member ->
+            "%s in site %s (%s)"
+                .formatted(
+                    member.name(), member.site(), view.sites().at(member.peerURL()).silence()))
+        .toList();
+  }
+
+  /// The listed members that belong neither to this StoreCluster nor to another site. A new learner has not published its site yet.
+  public static List<MemberReport.Listed> unmanagedMembers(ClusterView view) {
+    return view.membersElsewhere().stream()
+        .filter(member ->
+            view.site().isEmpty() || (member.site().getName().isEmpty() && !member.learner()))
+        .toList();
+  }
+
+  /// Whether another site has members, or may add one at any time.
+  public static boolean areSeveral(ClusterView view) {
+    return !remoteMembers(view).isEmpty()
+        || view.sites()
+            .record()
+            .flatMap(record -> record.sitesOtherThan(name(view)).findAny())
+            .isPresent();
+  }
+
+  /// The turn that is in progress. That of a site without members is void.
+  public static Optional<Turn> turn(ClusterView view) {
+    return current(view)
+        .map(record -> record.content().getTurn())
+        .filter(turn -> turn.getState() != Turn.State.ENDED && hasMembers(view, turn.getSite()));
+  }
+
+  /// Whether this site may stop a voter.
+  public static boolean hasOpenTurn(ClusterView view) {
+    return turn(view)
+        .filter(turn -> turn.getSite().equals(name(view)) && turn.getState() == Turn.State.OPEN)
+        .isPresent();
+  }
+}

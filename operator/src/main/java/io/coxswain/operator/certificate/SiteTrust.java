@@ -1,0 +1,88 @@
+package io.coxswain.operator.certificate;
+
+import io.coxswain.api.site.RegisteredSite;
+import io.coxswain.operator.assess.Sites;
+import io.coxswain.operator.view.ClusterNames;
+import io.coxswain.operator.view.ClusterView;
+import io.coxswain.operator.view.SecretView;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/// Trust between sites. Each site keeps its own CAs, publishes their certificates in the store, and adds those of the others to `ca.crt`.
+public final class SiteTrust {
+  /// The entry of a Secret with this site's part of `ca.crt`.
+  private static final String OWN = "site-ca.crt";
+
+  private SiteTrust() {}
+
+  /// A site's entry with this site's CAs; empty until its Secrets have them.
+  public static Optional<RegisteredSite.Builder> publish(
+      ClusterView view, RegisteredSite.Builder site) {
+    ClusterNames names = view.names();
+    site.setPeerCa(own(view, names.peerSecret()))
+        .setServerCa(own(view, names.clientSecret()))
+        .setClientCa(own(view, names.serverSecret()));
+    return Optional.of(site)
+        .filter(_ ->
+            Stream.of(site.getPeerCa(), site.getServerCa(), site.getClientCa())
+                .noneMatch(String::isEmpty));
+  }
+
+  private static String own(ClusterView view, String secret) {
+    return Optional.ofNullable(view.secrets().get(secret))
+        .map(found -> found.entry(OWN))
+        .orElse("");
+  }
+
+  /// The CAs in a Secret, without those of other sites.
+  static List<X509Certificate> own(SecretView secret) {
+    return secret.data().containsKey(OWN) ? secret.certificates(OWN) : secret.trusted();
+  }
+
+  /// Adds the other sites' CAs to the content of a Secret.
+  static SecretView extend(ClusterView view, String name, SecretView content) {
+    ClusterNames names = view.names();
+    if (view.site().isEmpty()
+        || name.equals(names.memberAuthoritySecret())
+        || name.equals(names.clientAuthoritySecret())) {
+      return content;
+    }
+    List<X509Certificate> published =
+        view.sites().record().stream()
+            .flatMap(record -> record.sitesOtherThan(Sites.name(view)))
+            .flatMap(site ->
+                new SecretView(Map.of(SecretView.TRUSTED, bundle(names, name, site)))
+                    .trusted().stream())
+            .toList();
+    // A record that no quorum has confirmed may be outdated, so it can only add trust.
+    List<X509Certificate> others =
+        Sites.current(view).isPresent()
+            ? published
+            : Chains.union(trustedBefore(view, name), published);
+    return content.with(
+        Map.of(
+            OWN,
+            content.entry(SecretView.TRUSTED),
+            SecretView.TRUSTED,
+            Chains.pem(Chains.union(content.trusted(), others))));
+  }
+
+  /// The CAs of those who connect to the holder of this Secret, or to whom it connects.
+  private static String bundle(ClusterNames names, String secret, RegisteredSite site) {
+    if (secret.equals(names.peerSecret())) {
+      return site.getPeerCa();
+    }
+    return secret.equals(names.serverSecret()) ? site.getClientCa() : site.getServerCa();
+  }
+
+  private static List<X509Certificate> trustedBefore(ClusterView view, String name) {
+    SecretView secret = view.secrets().get(name);
+    return secret == null
+        ? List.of()
+        : secret.trusted().stream().filter(Predicate.not(own(secret)::contains)).toList();
+  }
+}

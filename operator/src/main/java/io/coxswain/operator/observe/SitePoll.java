@@ -1,0 +1,206 @@
+package io.coxswain.operator.observe;
+
+import io.coxswain.crd.v1alpha1.SiteSpec;
+import io.coxswain.crd.v1alpha1.TimingStatus;
+import io.coxswain.operator.assess.SiteConflicts;
+import io.coxswain.operator.assess.Sites;
+import io.coxswain.operator.storeclient.Answer;
+import io.coxswain.operator.storeclient.Endpoint;
+import io.coxswain.operator.storeclient.MemberId;
+import io.coxswain.operator.storeclient.MemberReport;
+import io.coxswain.operator.storeclient.ReadProof;
+import io.coxswain.operator.storeclient.SiteRecord;
+import io.coxswain.operator.view.CertificateSources;
+import io.coxswain.operator.view.ClusterView;
+import io.coxswain.operator.view.PodView;
+import io.coxswain.operator.view.SecretView;
+import io.coxswain.operator.view.SiteUrls;
+import io.coxswain.operator.view.SitesView;
+import io.coxswain.operator.view.StoreAccess;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Asks the members of the other sites at their peer URLs, and confirms the leader wherever it is.
+public final class SitePoll {
+  private final MemberPoll members;
+  private final ClusterView view;
+  private final MemberPoll.Known known;
+
+  private SitePoll(MemberPoll members, ClusterView view) {
+    this.members = members;
+    this.view = view;
+    this.known = MemberPoll.Known.of(view.annotations(), view.status(), view.memory());
+  }
+
+  /// Adds the leader and the other sites to a view that has the responses of its own pods.
+  ///
+  /// @param minAvailable see [SitesView]
+  public static ClusterView complete(
+      MemberPoll members, ClusterView local, Optional<Integer> minAvailable) {
+    return new SitePoll(members, local).poll(minAvailable);
+  }
+
+  /// A member that responded.
+  private record Responder(String name, MemberReport report, Endpoint endpoint, boolean remote) {}
+
+  /// The result of calling peer URLs with one certificate.
+  private record Round(Map<String, Answer<MemberReport>> answers, List<Responder> remote) {}
+
+  private ClusterView poll(Optional<Integer> minAvailable) {
+    List<Responder> responders = new ArrayList<>(local());
+    Round round =
+        askWith(Optional.ofNullable(view.secrets().get(view.names().peerSecret())), responders);
+    Optional<SecretView> invitation =
+        CertificateSources.joinSecret(view.spec()).map(view.sources().secrets()::get);
+    boolean invited = false;
+    if (round.remote().isEmpty() && invitation.isPresent()) {
+      Round second = askWith(invitation, responders);
+      invited = !second.remote().isEmpty();
+      round = invited ? second : round;
+    }
+    responders.addAll(round.remote());
+
+    Optional<Responder> leader =
+        responders.stream()
+            .filter(one -> one.report().raft().leading())
+            .max(Comparator.comparing(Responder::report, known.leaderOrder()));
+    Optional<SiteRecord> confirmed = leader.flatMap(this::confirm);
+    Optional<SiteRecord> record =
+        confirmed.or(() ->
+            responders.stream()
+                .map(one -> one.report().forSites().record())
+                .max(Comparator.comparingLong(SiteRecord::version)));
+    SitesView sites =
+        new SitesView(
+            record,
+            round.answers(),
+            leader.filter(Responder::remote).map(Responder::endpoint),
+            invited,
+            minAvailable);
+    ClusterView leaderless = view.withSites(Optional.empty(), sites);
+    // Otherwise the members of another StoreCluster would be taken for this one's.
+    return SiteConflicts.nameTaken(leaderless).isPresent()
+        ? leaderless
+        : view.withSites(
+            leader.map(one ->
+                members.leaderView(
+                    one.name(), one.report(), confirmed.map(_ -> one.endpoint()), known)),
+            sites);
+  }
+
+  private List<Responder> local() {
+    List<Responder> found = new ArrayList<>();
+    for (PodView pod : view.pods().values()) {
+      view.report(pod.name())
+          .flatMap(report ->
+              members
+                  .endpoint(view.access(), pod)
+                  .map(endpoint -> new Responder(pod.name(), report, endpoint, false)))
+          .ifPresent(found::add);
+    }
+    return found;
+  }
+
+  /// A quorum recovery has abandoned the other sites, so they are not asked during one.
+  private Round askWith(Optional<SecretView> certificate, List<Responder> local) {
+    Round round = new Round(new HashMap<>(), new ArrayList<>());
+    if (certificate.isEmpty() || view.status().openRecovery().isPresent()) {
+      return round;
+    }
+    Set<String> urls = urlsListedBy(local);
+    Sites.remoteMembers(view).forEach(member -> urls.add(member.peerURL()));
+    if (local.isEmpty()) {
+      view.site().map(SiteSpec::join).ifPresent(join -> urls.addAll(join.endpoints()));
+    }
+    ask(urls, certificate.get(), round);
+    // The leader may be a member that only those know.
+    ask(urlsListedBy(round.remote()), certificate.get(), round);
+    return round;
+  }
+
+  private Set<String> urlsListedBy(List<Responder> responders) {
+    return responders.stream()
+        .map(one -> one.report().membership())
+        .max(Comparator.comparingLong(MemberReport.Membership::index))
+        .stream()
+        .flatMap(list -> list.members().stream())
+        .filter(MemberReport.Listed::started)
+        .flatMap(member ->
+            view.podOf(member)
+                .map(pod ->
+                    Stream.of(SiteUrls.wanted(view, pod))
+                        .filter(url -> !member.peerUrls().contains(url)))
+                .orElseGet(() -> member.peerUrls().stream().limit(1)))
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  private void ask(Set<String> urls, SecretView certificate, Round round) {
+    long electionMillis =
+        Optional.ofNullable(view.status().timing()).map(TimingStatus::electionMillis).orElse(0);
+    Map<String, Endpoint> endpoints = new TreeMap<>();
+    urls.stream()
+        .filter(url -> !round.answers().containsKey(url))
+        .forEach(url ->
+            StoreAccess.peer(url, certificate).ifPresent(endpoint -> endpoints.put(url, endpoint)));
+    members
+        .askPeers(endpoints, electionMillis)
+        .forEach((url, received) -> {
+          Answer<MemberReport> answer = ofThisCluster(received);
+          round.answers().put(url, answer);
+          answer
+              .answer()
+              .filter(report -> !isLocal(report))
+              .ifPresent(report ->
+                  round
+                      .remote()
+                      .add(
+                          new Responder(
+                              report.name(),
+                              report,
+                              Objects.requireNonNull(endpoints.get(url)),
+                              true)));
+        });
+  }
+
+  private boolean isLocal(MemberReport report) {
+    return view.report(report.name())
+        .filter(own -> own.memberId().equals(report.memberId()))
+        .isPresent();
+  }
+
+  private Answer<MemberReport> ofThisCluster(Answer<MemberReport> answer) {
+    return answer
+        .answer()
+        .map(report -> report.clusterId().toString())
+        .filter(id -> !known.clusterId().orElse(id).equals(id))
+        .<Answer<MemberReport>>map(id ->
+            new Answer.Refused<>(Answer.Refusal.OTHER, "it belongs to another cluster, " + id))
+        .orElse(answer);
+  }
+
+  /// The current record, if a quorum still follows this leader.
+  private Optional<SiteRecord> confirm(Responder leader) {
+    MemberReport report = leader.report();
+    if (report.featureLevel().supported() < SiteRecord.FEATURE_LEVEL) {
+      return Optional.of(report.forSites().record())
+          .filter(_ -> members.proven(report, leader.endpoint()));
+    }
+    return members
+        .following(report)
+        .readSites(leader.endpoint())
+        .answer()
+        .filter(read ->
+            new ReadProof(new MemberId(read.getMemberId()), read.getTerm()).confirms(report))
+        .map(read -> SiteRecord.of(read.getRecord(), report.clusterId()));
+  }
+}

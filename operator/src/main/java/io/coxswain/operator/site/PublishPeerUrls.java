@@ -1,0 +1,98 @@
+package io.coxswain.operator.site;
+
+import io.coxswain.operator.assess.Sites;
+import io.coxswain.operator.decision.Decision;
+import io.coxswain.operator.decision.Rule;
+import io.coxswain.operator.decision.Situation;
+import io.coxswain.operator.decision.Step;
+import io.coxswain.operator.event.Reason;
+import io.coxswain.operator.operation.StabilityGate;
+import io.coxswain.operator.storeclient.Answer;
+import io.coxswain.operator.storeclient.MemberReport;
+import io.coxswain.operator.view.ClusterView;
+import io.coxswain.operator.view.SiteUrls;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Changes the members' peer URLs to `spec.site.peerURL`, one at a time. A wrong URL would cut a member off, so the member must first
+/// respond at the new one.
+public final class PublishPeerUrls implements Rule {
+  @Override
+  public Optional<Decision> consider(Situation situation) {
+    ClusterView view = situation.view();
+    if (view.site().isEmpty() || view.membership().filter(list -> !list.changing()).isEmpty()) {
+      return Optional.empty();
+    }
+    // The change may be what brings an unhealthy member back.
+    return outdated(view)
+        .filter(member -> isProven(view, member))
+        .min(Comparator.comparing(member -> situation.isHealthy(member.getValue())))
+        .map(member -> change(situation, member.getKey(), member.getValue()))
+        .or(() -> pending(view).map(RegisterSite::hold));
+  }
+
+  /// Describes the first member that lacks its URL.
+  static Optional<String> pending(ClusterView view) {
+    return outdated(view)
+        .findFirst()
+        .map(member -> {
+          String url = SiteUrls.wanted(view, member.getKey());
+          Answer<MemberReport> answer = view.sites().at(url);
+          return isProven(view, member)
+              ? changing(member.getKey(), url)
+              : "%s keeps its peer URL until it responds at %s (%s); route that URL to port 2380 of its pod, or correct spec.site.peerURL"
+                  .formatted(
+                      member.getKey(),
+                      url,
+                      answer
+                          .answer()
+                          .map(other -> other.name() + " responds there")
+                          .orElseGet(answer::silence));
+        });
+  }
+
+  private static Stream<Map.Entry<String, MemberReport.Listed>> outdated(ClusterView view) {
+    return view.membersByPod().entrySet().stream()
+        .filter(member ->
+            !member.getValue().peerUrls().contains(SiteUrls.wanted(view, member.getKey())));
+  }
+
+  /// A learner that has not started under an earlier `peerURL` cannot respond, and has nothing to lose.
+  private static boolean isProven(ClusterView view, Map.Entry<String, MemberReport.Listed> member) {
+    MemberReport.Listed listed = member.getValue();
+    return (listed.learner() && !listed.started() && Sites.isRegistered(view))
+        || view.sites()
+            .at(SiteUrls.wanted(view, member.getKey()))
+            .answer()
+            .filter(report -> report.memberId().equals(listed.memberId()))
+            .isPresent();
+  }
+
+  private static Decision change(Situation situation, String pod, MemberReport.Listed member) {
+    ClusterView view = situation.view();
+    String url = SiteUrls.wanted(view, pod);
+    return risk(situation, member)
+        .map(RegisterSite::hold)
+        .orElseGet(() ->
+            new Decision.Act(
+                new Step.ChangePeerUrl(
+                    pod, member.memberId(), url, view.membership().orElseThrow().index()),
+                Reason.JOINING_SITES,
+                changing(pod, url)));
+  }
+
+  /// This operator cannot try a URL from the other sites, so their members must have connected to the previous one.
+  private static Optional<String> risk(Situation situation, MemberReport.Listed member) {
+    return Sites.remoteMembers(situation.view()).isEmpty() || !situation.isHealthy(member)
+        ? Optional.empty()
+        : StabilityGate.forRepair(situation, "the next peer URL changes")
+            .or(() ->
+                StabilityGate.linksWithout(situation, member.name(), "gets its new peer URL"));
+  }
+
+  private static String changing(String pod, String url) {
+    return "changing the peer URL of %s to %s".formatted(pod, url);
+  }
+}

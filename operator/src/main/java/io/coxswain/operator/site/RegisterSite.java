@@ -1,0 +1,120 @@
+package io.coxswain.operator.site;
+
+import io.coxswain.api.site.RegisteredSite;
+import io.coxswain.operator.assess.SiteOwner;
+import io.coxswain.operator.assess.Sites;
+import io.coxswain.operator.certificate.SiteTrust;
+import io.coxswain.operator.decision.Decision;
+import io.coxswain.operator.decision.Rule;
+import io.coxswain.operator.decision.Situation;
+import io.coxswain.operator.decision.Step;
+import io.coxswain.operator.event.Reason;
+import io.coxswain.operator.storeclient.SiteRecord;
+import io.coxswain.operator.view.CertificateSources;
+import io.coxswain.operator.view.ClusterView;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/// Keeps this site's entry in the sites' record up to date, and the shared settings if it is the owner.
+public final class RegisterSite implements Rule {
+  private static final Duration RECHECK = Duration.ofSeconds(2);
+
+  @Override
+  public Optional<Decision> consider(Situation situation) {
+    ClusterView view = situation.view();
+    if (view.site().isEmpty()) {
+      return Optional.empty();
+    }
+    return Sites.current(view)
+        .flatMap(record -> update(view, record))
+        .or(() -> pending(view).map(RegisterSite::hold));
+  }
+
+  /// Why this site is not a part of the cluster yet; empty if it is, or may add its members.
+  public static Optional<String> pending(ClusterView view) {
+    Optional<SiteRecord> record = Sites.current(view);
+    if (record.isPresent() && !Sites.isRegistered(view)) {
+      return obstacle(view, record.get())
+          .or(() -> Optional.of("registering site " + Sites.name(view)));
+    }
+    if (!view.spec().joinsSites() || !Sites.localMembers(view).isEmpty() || view.bootstrapped()) {
+      return Optional.empty();
+    }
+    if (view.sites().record().isEmpty()) {
+      return Optional.of(noContact(view));
+    }
+    return record.isEmpty() || view.sites().invited() || !Sites.silent(view).isEmpty()
+        ? Optional.of(
+            "waiting for the members of all other sites to trust this site's CA, which takes up to"
+                + " two minutes if they and their operators are running")
+        : Optional.empty();
+  }
+
+  private static String noContact(ClusterView view) {
+    Optional<String> secret = CertificateSources.joinSecret(view.spec());
+    if (secret
+        .map(view.sources().secrets()::get)
+        .filter(found -> found.keyed().isPresent() && !found.trusted().isEmpty())
+        .isEmpty()) {
+      return "cannot join: spec.site.join.credentialsSecretName must name a Secret with ca.crt,"
+          + " tls.crt and tls.key of another site; see docs/sites.md";
+    }
+    return "cannot join, because no member of another site responds; check spec.site.join and the"
+        + " network path from the operator: "
+        + view.sites().answers().entrySet().stream()
+            .map(one -> "%s (%s)".formatted(one.getKey(), one.getValue().silence()))
+            .sorted()
+            .collect(Collectors.joining(", "));
+  }
+
+  /// The first registration allows other sites to join, so this site's members must be reachable before it.
+  private static Optional<String> obstacle(ClusterView view, SiteRecord record) {
+    if (!record.isEmpty()) {
+      return Optional.empty();
+    }
+    if (view.confirmedLeader().orElseThrow().report().featureLevel().inForce()
+        < SiteRecord.FEATURE_LEVEL) {
+      return Optional.of(
+          "spec.site takes effect at feature level 2, which needs version 0.3 or later; see"
+              + " status.version.featureLevel");
+    }
+    if (view.pods().isEmpty() || view.membersByPod().isEmpty()) {
+      return Optional.of(
+          "waiting for the operator of the first site to register it; check its StoreCluster");
+    }
+    return view.membersByPod().entrySet().stream()
+        .filter(member -> !member.getValue().isIn(Sites.name(view)))
+        .findFirst()
+        .map(member ->
+            "waiting for %s to start with the flags of spec.site".formatted(member.getKey()))
+        .or(() -> PublishPeerUrls.pending(view));
+  }
+
+  private static Optional<Decision> update(ClusterView view, SiteRecord record) {
+    if (obstacle(view, record).isPresent()) {
+      return Optional.empty();
+    }
+    String name = Sites.name(view);
+    RegisteredSite.Builder entry =
+        record.site(name).orElse(RegisteredSite.getDefaultInstance()).toBuilder()
+            .setName(name)
+            .setStoreCluster(view.names().name())
+            .setUid(view.uid())
+            .setGivenUp(false);
+    return SiteTrust.publish(view, entry)
+        .map(site -> record.with(site.build()))
+        .map(changed ->
+            SiteOwner.isHere(view) ? SiteOwner.publish(view, changed.withOwner(name)) : changed)
+        .filter(changed -> !changed.equals(record))
+        .map(changed ->
+            new Decision.Act(
+                new Step.UpdateSites("site", changed),
+                Sites.isRegistered(view) ? Reason.CONFIGURING : Reason.JOINING_SITES,
+                "publishing the CAs and settings of site " + name));
+  }
+
+  static Decision hold(String message) {
+    return new Decision.Wait(Reason.JOINING_SITES, message, RECHECK);
+  }
+}

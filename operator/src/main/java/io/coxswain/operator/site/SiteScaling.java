@@ -1,0 +1,77 @@
+package io.coxswain.operator.site;
+
+import io.coxswain.crd.v1alpha1.SiteSpec;
+import io.coxswain.operator.assess.Health;
+import io.coxswain.operator.assess.SiteOwner;
+import io.coxswain.operator.assess.Sites;
+import io.coxswain.operator.decision.Decision;
+import io.coxswain.operator.decision.Situation;
+import io.coxswain.operator.decision.Step;
+import io.coxswain.operator.event.Reason;
+import io.coxswain.operator.storeclient.MemberReport;
+import io.coxswain.operator.view.ClusterView;
+import java.time.Duration;
+import java.util.Optional;
+
+/// The checks that a site makes before it adds or removes one of its members.
+public final class SiteScaling {
+  private static final Duration RECHECK = Duration.ofSeconds(2);
+
+  private SiteScaling() {}
+
+  /// What has to happen before a learner is added; empty if nothing does.
+  public static Optional<Decision> beforeAdding(Situation situation, String pod) {
+    ClusterView view = situation.view();
+    if (view.site().isEmpty() || view.membersElsewhere().isEmpty()) {
+      return Optional.empty();
+    }
+    return view.membersElsewhere().stream()
+        .filter(MemberReport.Listed::learner)
+        .findFirst()
+        .filter(_ -> Sites.isRegistered(view))
+        .map(learner -> awaitOrRemove(situation, learner, pod))
+        .or(() -> RegisterSite.pending(view).map(RegisterSite::hold));
+  }
+
+  /// The cluster has room for one learner. Its own operator removes it after the join deadline, so twice that time shows that it is down.
+  private static Decision awaitOrRemove(
+      Situation situation, MemberReport.Listed learner, String pod) {
+    ClusterView view = situation.view();
+    long since =
+        view.memory()
+            .silentSinceMillis()
+            .getOrDefault(learner.memberId().toString(), view.upMillis());
+    return view.upMillis() - since > 2 * situation.settings().joinDeadline().toMillis()
+        ? new Decision.Act(
+            new Step.RemoveMember(
+                learner.label(), learner.memberId(), view.membership().orElseThrow().index()),
+            Reason.DEADLINE_EXCEEDED,
+            "removing the abandoned learner (%s), which keeps %s from joining"
+                .formatted(Health.describe(learner), pod))
+        : new Decision.Wait(
+            Reason.SCALING_OUT,
+            "%s is added when the learner of another site (%s) has joined"
+                .formatted(pod, Health.describe(learner)),
+            RECHECK);
+  }
+
+  /// Why `spec.site.leave` cannot be carried out; empty if it can, or is not set.
+  public static Optional<Decision> beforeRemoving(ClusterView view) {
+    if (view.site().filter(SiteSpec::leaves).isEmpty()) {
+      return Optional.empty();
+    }
+    if (view.membersElsewhere().stream().noneMatch(MemberReport.Listed::canLead)) {
+      return blocked(
+          "no other site has a voter that serves clients; add a site first, or unset"
+              + " spec.site.leave");
+    }
+    return SiteOwner.isHere(view)
+        ? blocked("it is the owner; create a StoreTask with takeOwnership in a site that stays")
+        : Optional.empty();
+  }
+
+  private static Optional<Decision> blocked(String why) {
+    return Optional.of(
+        new Decision.Blocked(Reason.SITE_CANNOT_LEAVE, "this site cannot leave because " + why));
+  }
+}

@@ -1,0 +1,26 @@
+package io.coxswain.operator.site;
+
+import io.coxswain.operator.assess.SiteConflicts;
+import io.coxswain.operator.decision.Decision;
+import io.coxswain.operator.decision.Rule;
+import io.coxswain.operator.decision.Situation;
+import io.coxswain.operator.event.Reason;
+import io.coxswain.operator.view.ClusterView;
+import java.util.Optional;
+
+/// Changes nothing while this StoreCluster must not act as its site.
+public final class StopAtSiteConflict implements Rule {
+  @Override
+  public Optional<Decision> consider(Situation situation) {
+    ClusterView view = situation.view();
+    return SiteConflicts.givenUp(view)
+        .<Decision>map(why -> new Decision.Blocked(Reason.SITE_GIVEN_UP, why))
+        .or(() ->
+            SiteConflicts.nameTaken(view).map(why -> new Decision.Blocked(Reason.NAME_TAKEN, why)));
+  }
+
+  @Override
+  public boolean lastWord() {
+    return true;
+  }
+}

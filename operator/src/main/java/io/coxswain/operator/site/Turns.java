@@ -1,0 +1,176 @@
+package io.coxswain.operator.site;
+
+import io.coxswain.api.site.Turn;
+import io.coxswain.operator.assess.SiteBudget;
+import io.coxswain.operator.assess.Sites;
+import io.coxswain.operator.decision.Decision;
+import io.coxswain.operator.decision.Refusals;
+import io.coxswain.operator.decision.Situation;
+import io.coxswain.operator.decision.Step;
+import io.coxswain.operator.event.Reason;
+import io.coxswain.operator.operation.FreshVolume;
+import io.coxswain.operator.storeclient.MemberReport;
+import io.coxswain.operator.view.ClusterView;
+import io.coxswain.operator.view.NodeView;
+import io.coxswain.operator.view.PodView;
+import java.time.Duration;
+import java.util.Optional;
+
+/// The sites take turns at stopping and removing voters, so that each can trust the health that it sees.
+///
+/// 1. A site opens its turn by a compare-and-swap. Its next reconcile checks the health again, and opens the PodDisruptionBudget.
+/// 2. When no step or drain needs the turn, the site starts closing it, and closes the budget.
+/// 3. The turn ends once the budget is closed and the leader's view of this site's voters is true again.
+///
+/// A turn never expires, because the budget of a site whose operator is down stays open.
+public final class Turns {
+  /// After this time, a turn that is kept for a drain yields to a waiting site. A drain retries its eviction every five seconds.
+  private static final Duration SLICE = Duration.ofSeconds(30);
+
+  /// A site that was asked for the turn leaves it to the others for this long.
+  private static final Duration YIELD = Duration.ofSeconds(15);
+
+  /// A voter that is not back by then is known to all sites as unhealthy, and must not hold up their repairs.
+  private static final Duration RETURN_MAX = Duration.ofMinutes(2);
+
+  private static final Duration RECHECK = Duration.ofSeconds(1);
+
+  private Turns() {}
+
+  /// What has to happen before a step; empty if it may be taken now.
+  public static Optional<Decision> before(Situation situation, Decision.Act act) {
+    ClusterView view = situation.view();
+    if (!Sites.areSeveral(view) || !endangersQuorum(situation, act.step())) {
+      return Optional.empty();
+    }
+    if (!Sites.hasOpenTurn(view)) {
+      return Optional.of(request(view, act.message()));
+    }
+    return act.step() instanceof Step.EvictPod && !SiteBudget.isInForce(view)
+        ? Optional.of(hold("waiting for the PodDisruptionBudget to open before " + act.message()))
+        : Optional.empty();
+  }
+
+  private static boolean endangersQuorum(Situation situation, Step step) {
+    return switch (step) {
+      case Step.EvictPod _ -> true;
+      case Step.DeletePod(PodView pod) -> pod.running() && isHealthy(situation, pod.name());
+      case Step.RemoveMember remove ->
+          situation.health().orElseThrow().voters().contains(remove.member());
+      case Step.ChangePeerUrl change -> isHealthy(situation, change.pod());
+      // The store could move the leader back while the restart waits for its turn.
+      case Step.MoveLeader move -> !situation.isOurs(move.to());
+      default -> false;
+    };
+  }
+
+  /// Takes the turn for a drain, or gives it back. For a reconcile in which no rule takes a step.
+  ///
+  /// @param awaited whether a rule's step is waiting for the turn
+  public static Optional<Decision> whenIdle(Situation situation, boolean awaited) {
+    ClusterView view = situation.view();
+    if (Sites.current(view).isEmpty()) {
+      return Optional.empty();
+    }
+    Optional<String> drain = drain(view);
+    Optional<Turn> own = Sites.turn(view).filter(turn -> turn.getSite().equals(Sites.name(view)));
+    if (own.isEmpty()) {
+      return drain.map(purpose -> request(view, purpose));
+    }
+    Turn turn = own.get();
+    if (turn.getState() == Turn.State.OPEN) {
+      boolean keep =
+          (awaited || drain.isPresent()) && !(turn.getContended() && hasLasted(view, turn, SLICE));
+      return keep
+          ? Optional.empty()
+          : Optional.of(
+              write(view, enter(view, turn, Turn.State.CLOSING), "closing this site's turn"));
+    }
+    return Optional.of(
+        mayEnd(situation, turn)
+            ? write(view, enter(view, turn, Turn.State.ENDED), "ending this site's turn")
+            : hold(
+                "this site's turn ends when its PodDisruptionBudget is closed and its voters are"
+                    + " back"));
+  }
+
+  private static Optional<String> drain(ClusterView view) {
+    return view.pods().values().stream()
+        .filter(pod -> !pod.deleting() && view.membersByPod().containsKey(pod.name()))
+        .flatMap(pod -> pod.node().map(view.nodes()::get).stream())
+        .filter(NodeView::cordoned)
+        .findFirst()
+        .filter(_ -> Sites.areSeveral(view))
+        .map(node -> "allowing the drain of node " + node.name());
+  }
+
+  private static Decision request(ClusterView view, String purpose) {
+    Optional<Turn> last = Sites.current(view).map(record -> record.content().getTurn());
+    if (last.isEmpty()) {
+      return hold("waiting for a confirmed leader before " + purpose);
+    }
+    Turn turn = last.get();
+    boolean running = Sites.turn(view).isPresent();
+    if (turn.getSite().equals(Sites.name(view))
+        && (running || (turn.getContended() && !hasLasted(view, turn, YIELD)))) {
+      return hold("waiting for this site's next turn before " + purpose);
+    }
+    if (running) {
+      String message =
+          "waiting for the turn of site %s (%s) to end before %s"
+              .formatted(turn.getSite(), turn.getPurpose(), purpose);
+      return turn.getContended()
+          ? hold(message)
+          : write(view, turn.toBuilder().setContended(true).build(), message);
+    }
+    Turn next = Turn.newBuilder().setSite(Sites.name(view)).setPurpose(purpose).build();
+    return write(
+        view, enter(view, next, Turn.State.OPEN), "taking this site's turn before " + purpose);
+  }
+
+  private static boolean mayEnd(Situation situation, Turn turn) {
+    ClusterView view = situation.view();
+    return (SiteBudget.isInForce(view) || !Sites.areSeveral(view))
+        && !view.membership().orElseThrow().changing()
+        && situation.members().entrySet().stream()
+            .filter(member -> !member.getValue().learner())
+            .allMatch(member -> isSettled(situation, turn, member.getKey()));
+  }
+
+  /// A terminating member still responds to the leader, so the other sites would count on it.
+  private static boolean isSettled(Situation situation, Turn turn, String name) {
+    ClusterView view = situation.view();
+    Optional<PodView> pod = Optional.ofNullable(view.pods().get(name));
+    boolean stopping =
+        pod.filter(found -> found.deleting() && !FreshVolume.isStuck(view, found)).isPresent();
+    return !stopping
+        && ((view.isReady(name) && isHealthy(situation, name))
+            || hasLasted(view, turn, RETURN_MAX));
+  }
+
+  private static boolean isHealthy(Situation situation, String pod) {
+    MemberReport.Listed member = situation.members().get(pod);
+    return member != null && situation.isHealthy(member);
+  }
+
+  private static boolean hasLasted(ClusterView view, Turn turn, Duration duration) {
+    return view.now().toEpochMilli() - turn.getSinceEpochMillis() >= duration.toMillis();
+  }
+
+  private static Turn enter(ClusterView view, Turn turn, Turn.State state) {
+    return turn.toBuilder().setState(state).setSinceEpochMillis(view.now().toEpochMilli()).build();
+  }
+
+  private static Decision write(ClusterView view, Turn turn, String message) {
+    return Refusals.orRest(
+        view,
+        new Decision.Act(
+            new Step.UpdateSites("turn", Sites.current(view).orElseThrow().with(turn)),
+            Reason.WAITING_FOR_TURN,
+            message));
+  }
+
+  private static Decision hold(String message) {
+    return new Decision.Wait(Reason.WAITING_FOR_TURN, message, RECHECK);
+  }
+}

@@ -1,0 +1,93 @@
+package io.coxswain.operator.status;
+
+import io.coxswain.crd.v1alpha1.SitesStatus;
+import io.coxswain.operator.assess.SiteConflicts;
+import io.coxswain.operator.assess.SiteOwner;
+import io.coxswain.operator.assess.Sites;
+import io.coxswain.operator.event.Reason;
+import io.coxswain.operator.site.RegisterSite;
+import io.coxswain.operator.view.ClusterView;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/// `SitesHealthy`: has this site joined, does it reach all others, and is there an owner with the same settings?
+final class SitesHealthyCheck implements ConditionCheck {
+  @Override
+  public String type() {
+    return "SitesHealthy";
+  }
+
+  @Override
+  public boolean appliesTo(ClusterView view) {
+    return view.site().isPresent();
+  }
+
+  @Override
+  public Finding check(StatusInput input) {
+    ClusterView view = input.view();
+    return SiteConflicts.givenUp(view)
+        .map(why -> Finding.no(Reason.SITE_GIVEN_UP, why))
+        .or(() ->
+            SiteConflicts.nameTaken(view)
+                .or(() -> RegisterSite.pending(view))
+                .map(why -> Finding.no(Reason.JOINING_SITES, why)))
+        .or(() -> unreachable(view))
+        .orElseGet(() -> ofOwner(view));
+  }
+
+  /// A site of one member is silent during each restart, which `Degraded` reports if it takes too long.
+  private static Optional<Finding> unreachable(ClusterView view) {
+    Set<String> silent = new TreeSet<>();
+    List<SitesStatus.Member> remote = Sites.remoteMembers(view);
+    remote.forEach(member -> silent.add(Objects.requireNonNull(member.site())));
+    remote.stream()
+        .filter(member -> view.sites().at(member.peerURL()).answer().isPresent())
+        .forEach(member -> silent.remove(member.site()));
+    Sites.turn(view)
+        .filter(_ -> !Earlier.of(view, "Degraded").isAnyOf(Summary.MEMBER_FAULTS))
+        .ifPresent(turn -> silent.remove(turn.getSite()));
+    return silent.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            Finding.no(
+                Reason.SITE_UNREACHABLE,
+                "no member in %s responds to this operator; see docs/sites.md#when-a-site-is-lost. Not responding: %s"
+                    .formatted(
+                        String.join(" or ", silent), String.join(", ", Sites.silent(view)))));
+  }
+
+  private static Finding ofOwner(ClusterView view) {
+    Optional<String> owner = SiteOwner.name(view);
+    if (owner.isEmpty()) {
+      return Finding.no(Reason.JOINING_SITES, "the site registers when the cluster has a leader");
+    }
+    if (!Sites.hasMembers(view, owner.get())) {
+      return Finding.no(
+          Reason.NO_OWNER_SITE,
+          "no site manages the users, settings and backups; create a StoreTask with takeOwnership"
+              + " in one site");
+    }
+    List<String> ignored = SiteOwner.ignoredFields(view);
+    if (!ignored.isEmpty()) {
+      return Finding.no(
+          Reason.SITE_SPEC_DIFFERS,
+          "this site differs from %s in %s, and the owner's users, limits, timing, quota and backups apply; make the specs equal"
+              .formatted(SiteOwner.describe(view), String.join(", ", ignored)));
+    }
+    return Finding.yes(
+        Reason.SITES_CONNECTED,
+        "sites with members: %s; the owner is %s"
+            .formatted(
+                Sites.members(view).stream()
+                    .map(SitesStatus.Member::site)
+                    .filter(Objects::nonNull)
+                    .distinct()
+                    .sorted()
+                    .collect(Collectors.joining(", ")),
+                owner.get()));
+  }
+}

@@ -1,0 +1,75 @@
+package io.coxswain.operator.storeclient;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.coxswain.api.site.Coordination;
+import io.coxswain.api.site.CoordinationRecord;
+import io.coxswain.api.site.OwnerSettings;
+import io.coxswain.api.site.RegisteredSite;
+import io.coxswain.api.site.Turn;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/// The record that the operators of all sites share through the store. Changes keep the version that they are based on, and the store
+/// rejects them if it is outdated. The content stays a protobuf message, so that the fields of a newer operator survive a change.
+public record SiteRecord(long version, Coordination content) {
+  /// The feature level at which members store it.
+  public static final int FEATURE_LEVEL = 2;
+
+  /// Content that is unreadable or belongs to another cluster counts as empty, and the sites register again.
+  public static SiteRecord of(CoordinationRecord stored, MemberId clusterId) {
+    Coordination empty = Coordination.newBuilder().setClusterId(clusterId.value()).build();
+    try {
+      Coordination content = Coordination.parseFrom(stored.getContent());
+      return new SiteRecord(
+          stored.getVersion(), content.getClusterId() == clusterId.value() ? content : empty);
+    } catch (InvalidProtocolBufferException unreadable) {
+      return new SiteRecord(stored.getVersion(), empty);
+    }
+  }
+
+  /// Whether no site has registered.
+  public boolean isEmpty() {
+    return content.getSitesCount() == 0;
+  }
+
+  public Optional<RegisteredSite> site(String name) {
+    return content.getSitesList().stream().filter(site -> site.getName().equals(name)).findFirst();
+  }
+
+  /// The other sites, without those that were given up.
+  public Stream<RegisteredSite> sitesOtherThan(String name) {
+    return content.getSitesList().stream()
+        .filter(site -> !site.getName().equals(name) && !site.getGivenUp());
+  }
+
+  /// Adds a site, or replaces the one of that name.
+  public SiteRecord with(RegisteredSite site) {
+    SortedMap<String, RegisteredSite> sites = new TreeMap<>();
+    content.getSitesList().forEach(other -> sites.put(other.getName(), other));
+    sites.put(site.getName(), site);
+    return new SiteRecord(
+        version, content.toBuilder().clearSites().addAllSites(sites.values()).build());
+  }
+
+  public SiteRecord with(Turn turn) {
+    return new SiteRecord(version, content.toBuilder().setTurn(turn).build());
+  }
+
+  public SiteRecord with(OwnerSettings settings) {
+    return new SiteRecord(version, content.toBuilder().setSettings(settings).build());
+  }
+
+  public SiteRecord withOwner(String site) {
+    return new SiteRecord(version, content.toBuilder().setOwner(site).build());
+  }
+
+  /// Ends the turn if that site has it.
+  public SiteRecord withoutTurnOf(String site) {
+    Turn turn = content.getTurn();
+    return turn.getSite().equals(site)
+        ? with(turn.toBuilder().setState(Turn.State.ENDED).build())
+        : this;
+  }
+}

@@ -1,0 +1,25 @@
+package io.coxswain.operator.task;
+
+import io.coxswain.crd.v1alpha1.StoreTaskStatus.Phase;
+import io.coxswain.operator.decision.Situation;
+import io.coxswain.operator.storeclient.SiteRecord;
+import java.util.Optional;
+
+/// Ends the turn of a site whose operator is down.
+record EndTurnTask(String site) implements SiteTask {
+  @Override
+  public Optional<String> objection(Situation situation, SiteRecord record) {
+    return SiteTask.unlessOtherSite(situation.view(), record, site)
+        .or(() ->
+            Optional.of("site %s does not have the turn".formatted(site))
+                .filter(_ -> record.withoutTurnOf(site).equals(record)));
+  }
+
+  @Override
+  public TaskVerdict next(Situation situation, SiteRecord record) {
+    SiteRecord ended = record.withoutTurnOf(site);
+    return ended.equals(record)
+        ? new TaskVerdict.End(Phase.SUCCEEDED, "the turn of site %s has ended".formatted(site))
+        : SiteTask.write(ended, "ending the turn of site " + site);
+  }
+}

@@ -1,0 +1,64 @@
+package io.coxswain.operator.view;
+
+import io.coxswain.crd.v1alpha1.SiteSpec;
+import io.coxswain.crd.v1alpha1.SitesStatus;
+import io.coxswain.operator.storeclient.Endpoint;
+import io.coxswain.operator.storeclient.MemberReport;
+import java.net.URI;
+import java.util.List;
+import java.util.Optional;
+
+/// The peer URLs of a site's members, and which members belong to the site.
+public final class SiteUrls {
+  /// Nine members, and one more while volumes are migrated.
+  public static final int PODS_MAX = 10;
+
+  private SiteUrls() {}
+
+  /// The URL that `spec.site.peerURL` gives a pod.
+  public static String wanted(ClusterView view, String pod) {
+    return view.site().orElseThrow().peerUrlOf(pod, view.names().ordinal(pod).orElseThrow());
+  }
+
+  /// The DNS name by which members recognize the certificate of a peer.
+  public static String certificateName(ClusterView view) {
+    return view.site().map(SiteSpec::peerCertificateName).orElseGet(view.names()::peerHost);
+  }
+
+  /// Empty unless it is an https URL with a host and a port.
+  public static Optional<Endpoint> parse(String url) {
+    try {
+      URI parsed = URI.create(url);
+      return Optional.ofNullable(parsed.getHost())
+          .filter(_ -> "https".equals(parsed.getScheme()))
+          .map(host -> new Endpoint(host, parsed.getPort()));
+    } catch (IllegalArgumentException invalid) {
+      return Optional.empty();
+    }
+  }
+
+  /// The members of all sites as the status has them.
+  public static List<SitesStatus.Member> remembered(ClusterView view) {
+    return Optional.ofNullable(view.status().sites())
+        .map(SitesStatus::knownMembers)
+        .orElse(List.of());
+  }
+
+  /// A member that has published its site is known by its name, so that its URL can change. Any other is known by its whole URL.
+  static Optional<String> podOf(ClusterView view, SiteSpec site, MemberReport.Listed member) {
+    ClusterNames names = view.names();
+    if (!member.site().getName().isEmpty()) {
+      return Optional.of(member.name())
+          .filter(name -> member.isIn(site.name()) && names.ordinal(name).isPresent());
+    }
+    return names.pods(PODS_MAX).stream()
+        .filter(pod ->
+            member.peerUrls().stream()
+                .anyMatch(url ->
+                    url.equals(wanted(view, pod))
+                        || url.equals(names.peerUrl(pod, url.startsWith("https:")))
+                        || remembered(view)
+                            .contains(new SitesStatus.Member(pod, site.name(), url))))
+        .findFirst();
+  }
+}

@@ -1,0 +1,43 @@
+package io.coxswain.operator.view;
+
+import io.coxswain.operator.storeclient.Answer;
+import io.coxswain.operator.storeclient.Endpoint;
+import io.coxswain.operator.storeclient.MemberId;
+import io.coxswain.operator.storeclient.MemberReport;
+import io.coxswain.operator.storeclient.SiteRecord;
+import java.util.Map;
+import java.util.Optional;
+
+/// What the operator saw of the other sites.
+///
+/// @param record current if the leader is confirmed; otherwise the newest that a member reported
+/// @param answers by peer URL: of the members in other sites, and of the URLs that this site's members are about to get
+/// @param remoteLeader the leader's peer port, if it is in another site
+/// @param invited whether the other sites responded only to the certificate of `spec.site.join`
+/// @param minAvailable of this site's PodDisruptionBudget; empty until Kubernetes has processed its latest change
+public record SitesView(
+    Optional<SiteRecord> record,
+    Map<String, Answer<MemberReport>> answers,
+    Optional<Endpoint> remoteLeader,
+    boolean invited,
+    Optional<Integer> minAvailable) {
+  /// For a cluster without `spec.site`.
+  public static final SitesView NONE =
+      new SitesView(Optional.empty(), Map.of(), Optional.empty(), false, Optional.empty());
+
+  public SitesView {
+    answers = Map.copyOf(answers);
+  }
+
+  public Answer<MemberReport> at(String peerUrl) {
+    return answers.getOrDefault(peerUrl, new Answer.NotAsked<>("it was not queried"));
+  }
+
+  /// Empty if the member did not respond at a peer URL.
+  public Optional<MemberReport> report(MemberId member) {
+    return answers.values().stream()
+        .flatMap(answer -> answer.answer().stream())
+        .filter(report -> report.memberId().equals(member))
+        .findFirst();
+  }
+}
