@@ -19,13 +19,14 @@ import org.junit.jupiter.params.provider.EnumSource;
 class CrashAtEveryWriteTest {
   private static final CrashingOperator OPERATOR = new CrashingOperator();
 
-  /// But those of an import, whose life is broken at every write by `RestoresIT`.
+  /// Except the steps of an import, which `RestoresIT` covers, and the one that only a cluster in several sites takes.
   @Test
   void theStoryTakesEveryKindOfStep() {
     assertThat(OPERATOR.steps())
         .containsExactlyInAnyOrderElementsOf(
             Stream.of(Step.class.getPermittedSubclasses())
                 .filter(step -> !ModelHelpers.STEPS.contains(step))
+                .filter(step -> step != Step.UpdateSites.class)
                 .toList());
   }
 
