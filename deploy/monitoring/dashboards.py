@@ -45,12 +45,12 @@ def quota_used():
 
 def overview():
     in_touch = f'sum({of("etcd_server_has_leader")})'
-    listed = f'max(count by (instance) ({of("etcd_network_known_peers")}))'
+    listed = f'(max({of("coxswain_site_members")} > 0) or max(count by (instance) ({of("etcd_network_known_peers")})))'
     snapshot = of("coxswain_backup_last_snapshot_timestamp_seconds", scope=CLUSTER)
     certificate = of("coxswain_certificate_expires_timestamp_seconds")
     return [
         [
-            stat("Leader", "The current leader.", f'{of("etcd_server_is_leader")} == 1', label="instance", colours={None: "red", 1: "green"}, empty="None"),
+            stat("Leader", "The current leader, unless it is in another site.", f'{of("etcd_server_is_leader")} == 1', label="instance", colours={None: "red", 1: "green"}, empty="None"),
             stat("Members missing", "Members that are down, not scraped, or without a leader.", f"{listed} - {in_touch}", colours=BAD_FROM_ONE),
             stat("Election timeout", "The election timeout in effect.", f'max({of("coxswain_timing_election_seconds")})', "s"),
             stat("Quota used", "Writes are rejected at 100 %.", quota_used(), "percentunit", FILLING),

@@ -277,6 +277,24 @@ stories:
     by: 15
     fires: {CoxswainReplicationFailing: {namespace: ops, release: coxswain}}
 
+  - story: Two members are in another site, which is lost after an hour
+    members:
+      etcd_network_known_peers{Remote="d"}: 1+0x120
+      etcd_network_known_peers{Remote="e"}: 1+0x120
+      coxswain_site_members: 3+0x120
+    operator:
+      coxswain_operator_clusters{condition="SitesHealthy", status="False"}: 0+0x59 1+0x60
+    quiet until: 74
+    by: 75
+    fires: {CoxswainSitesUnhealthy: {namespace: ops, release: coxswain}}
+
+  - story: A member of this site is missing
+    members:
+      coxswain_site_members: 4+0x120
+    quiet until: 9
+    by: 10
+    fires: {CoxswainMemberMissing: {namespace: shop, storecluster: config}}
+
   - story: The agent does not run
     without: [agent]
     operator:

@@ -13,9 +13,10 @@ groups:
           runbook: docs/monitoring.md#coxswainnoleader
 
       - alert: CoxswainMemberMissing
-        # Pods that don't run are no targets, so the member list says how many there should be.
+        # Pods that don't run are no targets, so the member list says how many there should be in this site.
         expr: |
-          max by (namespace, storecluster) (count by (namespace, storecluster, instance) (etcd_network_known_peers{job=~"coxswain-etcd/.+"}))
+          (max by (namespace, storecluster) (coxswain_site_members > 0)
+            or max by (namespace, storecluster) (count by (namespace, storecluster, instance) (etcd_network_known_peers{job=~"coxswain-etcd/.+"})))
             - (sum by (namespace, storecluster) (etcd_server_has_leader{job=~"coxswain-etcd/.+"}) > 0)
             > 0
         for: 10m
@@ -217,6 +218,17 @@ groups:
           summary: "{{ $value }} of the StoreClusters of operator {{ $labels.namespace }}/{{ $labels.release }} have failing replication."
           description: A replicator may be down. Check the condition ReplicationHealthy in `kubectl describe stc -A`.
           runbook: docs/monitoring.md#coxswainreplicationfailing
+
+  - name: coxswain-sites
+    rules:
+      - alert: CoxswainSitesUnhealthy
+        expr: max by (namespace, release) (coxswain_operator_clusters{condition="SitesHealthy", status="False"}) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $value }} of the StoreClusters of operator {{ $labels.namespace }}/{{ $labels.release }} have a problem with their other sites."
+          description: A site may be lost. Check the condition SitesHealthy in `kubectl describe stc -A`.
+          runbook: docs/monitoring.md#coxswainsitesunhealthy
 
   - name: coxswain-operator
     rules:

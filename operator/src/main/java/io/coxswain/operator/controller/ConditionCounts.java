@@ -7,17 +7,20 @@ import io.coxswain.operator.schema.UntypedStoreCluster;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// How many StoreClusters are available, and the like: counted at every scrape in what the informer holds, so that a
 /// deleted one is gone at once, and one that no pass has reached yet is `Unknown`. One that hibernates is not counted:
-/// nobody need be called for it. Nor is one for `BackupReady` that asks for no backups, or for `ReplicationHealthy` without `spec.standby`.
+/// nobody need be called for it. Nor is one for `BackupReady` that asks for no backups, or for `ReplicationHealthy` without `spec.standby`,
+/// or for `SitesHealthy` without `spec.site`.
 final class ConditionCounts {
   private static final String BACKUP = "BackupReady";
   private static final String REPLICATION = "ReplicationHealthy";
+  private static final String SITES = "SitesHealthy";
 
   /// Those by which a person is called.
   private static final List<String> CONDITIONS =
-      List.of("Available", "Ready", "Degraded", "Stalled", BACKUP, REPLICATION);
+      List.of("Available", "Ready", "Degraded", "Stalled", BACKUP, REPLICATION, SITES);
 
   private static final String UNKNOWN = "Unknown";
   private static final List<String> STATUSES = List.of("True", "False", UNKNOWN);
@@ -37,17 +40,26 @@ final class ConditionCounts {
     return clusters
         .filter(cluster -> !hibernates(cluster) && status(cluster, type).equals(status))
         .filter(cluster -> !type.equals(BACKUP) || wantsBackups(cluster))
-        .filter(cluster -> !type.equals(REPLICATION) || isPaired(cluster))
+        .filter(cluster -> !type.equals(REPLICATION) || has(cluster, "standby"))
+        .filter(cluster -> !type.equals(SITES) || has(cluster, "site"))
         .count();
   }
 
   private static boolean wantsBackups(UntypedStoreCluster cluster) {
     JsonNode spec = cluster.getSpec();
-    return spec != null && spec.hasNonNull("backup") && !spec.at("/backup/paused").asBoolean();
+    return spec != null
+        && spec.hasNonNull("backup")
+        && !spec.at("/backup/paused").asBoolean()
+        && isOwner(spec, cluster.getStatus());
   }
 
-  private static boolean isPaired(UntypedStoreCluster cluster) {
-    return cluster.getSpec() != null && cluster.getSpec().hasNonNull("standby");
+  /// Only the owner site takes backups. Both names are absent in a cluster without sites.
+  private static boolean isOwner(JsonNode spec, @Nullable JsonNode status) {
+    return status == null || spec.at("/site/name").equals(status.at("/sites/owner"));
+  }
+
+  private static boolean has(UntypedStoreCluster cluster, String field) {
+    return cluster.getSpec() != null && cluster.getSpec().hasNonNull(field);
   }
 
   private static boolean hibernates(UntypedStoreCluster cluster) {

@@ -154,7 +154,9 @@ public final class Forecast {
             ? "you delete its pod (update.type is OnDelete)"
             : calm();
     String outage =
-        situation.members().size() == 1 ? "; the cluster is unavailable during the restart" : "";
+        situation.members().size() == 1 && view.membersElsewhere().isEmpty()
+            ? "; the cluster is unavailable during the restart"
+            : "";
     stage(Kind.RESTART, text + outage, members, gate);
   }
 

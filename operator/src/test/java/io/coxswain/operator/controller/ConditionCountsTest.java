@@ -38,6 +38,28 @@ class ConditionCountsTest {
     }
   }
 
+  @Test
+  void onlyTheOwnerSiteCountsForBackups() throws JsonProcessingException {
+    String status =
+        """
+        {"sites": {"owner": "east"}, "conditions": [{"type": "BackupReady", "status": "False"}]}
+        """;
+    String spec = "{\"backup\":{},\"site\":{\"name\":\"SITE\"}}";
+    List<UntypedStoreCluster> clusters =
+        List.of(
+            cluster(spec.replace("SITE", "east"), status),
+            cluster(spec.replace("SITE", "west"), status),
+            cluster("{\"backup\":{}}", "{}"));
+    try (OperatorMetrics metrics = new OperatorMetrics("1.2.3")) {
+      ConditionCounts.bind(metrics, clusters::stream);
+      assertThat(metrics.text())
+          .contains(
+              "{condition=\"BackupReady\",status=\"False\"} 1",
+              "{condition=\"BackupReady\",status=\"Unknown\"} 1",
+              "{condition=\"SitesHealthy\",status=\"Unknown\"} 2");
+    }
+  }
+
   private static UntypedStoreCluster cluster(String spec, String status)
       throws JsonProcessingException {
     ObjectMapper json = new ObjectMapper();

@@ -194,4 +194,14 @@ public record MemberList(long index, List<Member> members, Set<Long> removedIds)
             .toList(),
         removedIds);
   }
+
+  /// The number of members in a member's site; 0 if it is not listed.
+  public long countInSiteOf(long id) {
+    return members().stream()
+        .filter(member -> member.id() == id)
+        .flatMap(self ->
+            members().stream()
+                .filter(member -> member.site().getName().equals(self.site().getName())))
+        .count();
+  }
 }

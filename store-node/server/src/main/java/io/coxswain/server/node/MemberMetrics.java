@@ -234,6 +234,8 @@ final class MemberMetrics {
         () ->
             core.state().standing().members().members().stream()
                 .collect(toMap(member -> List.of(local, MemberId.format(member.id())), _ -> 1.0)));
+    metrics.compute(
+        SITE_MEMBERS, () -> core.state().standing().members().countInSiteOf(core.memberId()));
     metrics.computeEach(
         ACTIVE_PEERS,
         () -> each(links, id -> List.of(local, id), link -> link.connected() ? 1 : 0));

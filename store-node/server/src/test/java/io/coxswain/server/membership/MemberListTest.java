@@ -45,6 +45,9 @@ class MemberListTest {
                 .addClientUrls("http://b:2")
                 .setCoxswainSite(east)
                 .build());
+    assertThat(list.members()).hasSize(2);
+    assertThat(list.countInSiteOf(-2)).isEqualTo(1);
+    assertThat(list.countInSiteOf(7)).isZero();
     commit(Kind.ADD_VOTER, new ConfigChangeContext(-2, List.of(), false, "", true, 1, 9));
     commit(Kind.UPDATE, context(-2, "http://c:1"));
 
