@@ -69,7 +69,7 @@ public final class ModelWire {
     return isSound() ? "sound" : "broken (%s at write %d)".formatted(how, breakAt);
   }
 
-  <T> T carry(Supplier<T> write) {
+  public <T> T carry(Supplier<T> write) {
     boolean breaks = writes++ == breakAt;
     if (breaks && how == Break.DIES_BEFORE) {
       throw new Broken(how);
@@ -82,7 +82,7 @@ public final class ModelWire {
   }
 
   /// The operator hears nothing of what it wrote.
-  static final class Broken extends RuntimeException {
+  public static final class Broken extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     private final Break how;
@@ -92,7 +92,7 @@ public final class ModelWire {
       this.how = how;
     }
 
-    boolean operatorDied() {
+    public boolean operatorDied() {
       return how != Break.REPLY_LOST;
     }
   }

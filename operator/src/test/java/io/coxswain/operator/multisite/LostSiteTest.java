@@ -1,0 +1,121 @@
+package io.coxswain.operator.multisite;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Giving up a site, and recovering a quorum without the other sites.
+class LostSiteTest {
+  private static final String GIVE_UP_WEST = "giveUpSite: {site: 'west'}";
+  private static final String ABANDON = "recoverQuorum: {abandonSites: ['west', 'north']}";
+
+  private final SiteWorld world = new SiteWorld(1).start(2, 2, 1);
+  private final ModelSite east = world.site("east");
+  private final ModelSite west = world.site("west");
+  private final ModelSite north = world.site("north");
+
+  @Test
+  void onlyAnotherSiteThatIsLostCanBeGivenUp() {
+    assertThat(east.tasks.run(GIVE_UP_WEST)).contains("REJECTED", "is healthy", "spec.site.leave");
+    assertThat(west.tasks.run(GIVE_UP_WEST)).contains("REJECTED", "west is this site");
+    assertThat(east.tasks.run("giveUpSite: {site: 'south'}")).contains("REJECTED", "no site south");
+  }
+
+  @Test
+  void theMinorityCanRemoveNobody() {
+    world.isolate(east);
+    assertThat(east.await("Available", "may only be cut off")).doesNotStartWith("True");
+
+    assertThat(east.tasks.run(GIVE_UP_WEST + ", deadlineSeconds: 30"))
+        .contains("REJECTED", "waiting for a quorum");
+    assertThat(east.tasks.run("recoverQuorum: {}"))
+        .contains("REJECTED", "abandonSites to [north, west]");
+    assertThat(east.tasks.run("recoverQuorum: {abandonSites: ['west']}")).startsWith("REJECTED");
+    assertThat(west.condition("SitesHealthy"))
+        .contains("False SiteUnreachable", "no member in east");
+
+    world.network.heal();
+    world.settle();
+    assertThat(world.store().voters()).hasSize(5);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aSiteThatWasGivenUpStaysOutAndItsNameCanBeReused(boolean keptJoinSecret) {
+    if (!keptJoinSecret) {
+      west.userSecrets.clear();
+    }
+    world.isolate(west);
+    world.run(10);
+    assertThat(east.tasks.run(GIVE_UP_WEST)).startsWith("SUCCEEDED");
+    world.run(30);
+
+    world.network.heal();
+    world.run(60);
+    // The others no longer accept its own certificate.
+    assertThat(west.condition("SitesHealthy"))
+        .startsWith(keptJoinSecret ? "False SiteGivenUp" : "False SiteUnreachable");
+    assertThat(world.store().members).hasSize(3);
+
+    world.destroy(west);
+    world.join("west", 2);
+    world.settle();
+    assertThat(world.store().voters()).hasSize(5);
+  }
+
+  @Test
+  void aLostOwnerLosesItsTurnAndIsSucceeded() {
+    east.roll();
+    world.await("east has the turn", east::hasOpenTurn);
+    world.destroy(east);
+    world.run(10);
+
+    assertThat(west.tasks.run("giveUpSite: {site: 'east'}"))
+        .contains("SUCCEEDED", "it was the owner");
+    assertThat(north.await("SitesHealthy", "NoOwnerSite")).contains("takeOwnership");
+    assertThat(west.tasks.run("takeOwnership: {}")).startsWith("SUCCEEDED");
+    north.roll();
+    world.settle();
+  }
+
+  @Test
+  void aRecoveryWaitsWhileAnAbandonedMemberResponds() {
+    world.destroy(north);
+    west.pod(1).crash(1000);
+    east.pod(1).crash(1000);
+
+    assertThat(east.tasks.run(ABANDON + ", deadlineSeconds: 90"))
+        .contains("REJECTED", "config-west-0 in site west is still running");
+    assertThat(world.groups).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"east", "west"})
+  void theLastSiteRecoversAndInvitesAnother(String name) {
+    ModelSite last = world.site(name);
+    List.of(last == east ? west : east, north).forEach(world::destroy);
+
+    assertThat(
+            last.tasks.run(
+                "recoverQuorum: {survivor: '%s', abandonSites: ['east', 'west', 'north']}"
+                    .formatted(last.pod(0).name)))
+        .startsWith("SUCCEEDED");
+    if (last == west) {
+      last.await("SitesHealthy", "NoOwnerSite");
+      assertThat(last.tasks.run("takeOwnership: {}")).contains("REJECTED", "settings are unknown");
+      assertThat(last.tasks.run("takeOwnership: {acceptDifferences: true}"))
+          .startsWith("SUCCEEDED");
+    }
+    last.await("Ready", "delete pvc");
+    last.kubernetes.volumes.remove(last.names.pod(1));
+    world.settle();
+    world.join("north", 1);
+    world.settle();
+
+    assertThat(world.groups).hasSize(2);
+    assertThat(world.store().voters()).hasSize(3);
+  }
+}

@@ -1,0 +1,17 @@
+package io.coxswain.operator.multisite;
+
+/// Situations that the random histories must reach to be a test of them.
+enum RarePath {
+  LOST_RACE_FOR_THE_RECORD,
+  CONTENDED_TURN,
+  BROKEN_RECORD_WRITE,
+  STEP_FROM_A_STALE_VIEW,
+  OPERATOR_DOWN_DURING_ITS_TURN,
+  DRAIN_REFUSED,
+  DRAIN_ALLOWED,
+  LEADER_MOVED_TO_ANOTHER_SITE,
+  HEALTHY_VOTER_REMOVED,
+  LOST_VOTER_REMOVED,
+  SITE_WITHOUT_MEMBERS,
+  STOP_WHILE_A_VOTER_IS_DOWN
+}

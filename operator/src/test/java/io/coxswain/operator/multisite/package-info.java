@@ -1,0 +1,11 @@
+/// **multisite — a model of one cluster in several sites, and its tests.**
+///
+/// Job: run the real planner once per site, each against its own Kubernetes, and all against one store. Time passes in seconds.
+/// May use: `model` and the operator's packages. Must not use: clients or clocks.
+/// Used by: the mutation tests.
+/// Invariants: see [Invariants]. Every test checks them at every step.
+/// Start reading at: [SiteWorld].
+@NullMarked
+package io.coxswain.operator.multisite;
+
+import org.jspecify.annotations.NullMarked;
