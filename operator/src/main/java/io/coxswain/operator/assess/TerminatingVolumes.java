@@ -1,6 +1,7 @@
 package io.coxswain.operator.assess;
 
 import io.coxswain.crd.v1alpha1.RecoveryStatus;
+import io.coxswain.operator.storeclient.MemberId;
 import io.coxswain.operator.storeclient.MemberReport;
 import io.coxswain.operator.view.ClusterView;
 import io.coxswain.operator.view.PodView;
@@ -51,6 +52,7 @@ public final class TerminatingVolumes {
             .map(Map.Entry::getValue)
             .toList();
     return sound.size() == 1
+        && healthyInOtherSites(view) == 0
         && sound.getFirst().equals(view.membersByPod().get(pod))
         && Health.of(view)
             .filter(health -> health.healthy().contains(sound.getFirst().memberId()))
@@ -97,7 +99,18 @@ public final class TerminatingVolumes {
             .map(Map.Entry::getKey)
             .collect(Collectors.toSet());
     int safe = (int) healthy.stream().filter(other -> !has(view, other)).count();
-    return !healthy.contains(pod) && QuorumMath.canCommit(health.voterCount(), safe);
+    return !healthy.contains(pod)
+        && QuorumMath.canCommit(health.voterCount(), safe + healthyInOtherSites(view));
+  }
+
+  /// The operators of those sites protect their own PVCs.
+  private static int healthyInOtherSites(ClusterView view) {
+    Set<MemberId> healthy =
+        view.site().flatMap(_ -> Health.of(view)).map(Health::healthy).orElse(Set.of());
+    return (int)
+        view.membersElsewhere().stream()
+            .filter(member -> healthy.contains(member.memberId()))
+            .count();
   }
 
   /// A quorum recovery must stop the other members, and keeps only the survivor's data. A pod that has stopped already keeps its copy, in
