@@ -1,5 +1,6 @@
 package io.coxswain.operator.status;
 
+import io.coxswain.crd.v1alpha1.SiteSpec;
 import io.coxswain.operator.assess.ByteSize;
 import io.coxswain.operator.assess.Expansions;
 import io.coxswain.operator.assess.TerminatingVolumes;
@@ -38,7 +39,8 @@ final class VolumesReadyCheck implements ConditionCheck {
     List<VolumeView> ours = view.volumes().values().stream().filter(view::owns).toList();
     List<String> pending =
         ours.stream().filter(volume -> !volume.bound()).map(VolumeView::name).toList();
-    if (!pending.isEmpty() || ours.isEmpty()) {
+    boolean leaves = view.site().filter(SiteSpec::leaves).isPresent();
+    if (!pending.isEmpty() || (ours.isEmpty() && !leaves)) {
       return Finding.no(
           Reason.VOLUMES_PENDING,
           pending.isEmpty()
