@@ -72,8 +72,9 @@ public final class CarryOutTask implements Rule {
   private static Optional<TaskView> current(Situation situation) {
     List<TaskView> tasks = situation.view().tasks().orElse(List.of());
     return tasks.stream()
-        .filter(task -> task.status().begun() != null)
+        .filter(task -> goesFirst(situation, task))
         .findFirst()
+        .or(() -> tasks.stream().filter(task -> task.status().begun() != null).findFirst())
         .or(() ->
             tasks.stream()
                 .filter(task -> verdict(situation, task) instanceof TaskVerdict.Begin)
@@ -87,6 +88,16 @@ public final class CarryOutTask implements Rule {
             tasks.stream()
                 .filter(task -> verdict(situation, task) instanceof TaskVerdict.Next)
                 .findFirst());
+  }
+
+  /// A running task may be waiting for the turn or the voters of a lost site, so it must not hold up the tasks that end that wait.
+  private static boolean goesFirst(Situation situation, TaskView task) {
+    if (task.spec().endTurn() == null && task.spec().giveUpSite() == null) {
+      return false;
+    }
+    TaskVerdict verdict = verdict(situation, task);
+    return verdict instanceof TaskVerdict.Begin
+        || verdict instanceof TaskVerdict.Next(Decision.Act _);
   }
 
   private static boolean isLate(ClusterView view, TaskView task) {
