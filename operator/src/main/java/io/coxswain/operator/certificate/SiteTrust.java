@@ -51,24 +51,33 @@ public final class SiteTrust {
         || name.equals(names.clientAuthoritySecret())) {
       return content;
     }
-    List<X509Certificate> published =
+    return content.with(
+        Map.of(
+            OWN, content.entry(SecretView.TRUSTED), SecretView.TRUSTED, all(view, name, content)));
+  }
+
+  private static String all(ClusterView view, String name, SecretView content) {
+    List<String> bundles =
         view.sites().record().stream()
             .flatMap(record -> record.sitesOtherThan(Sites.name(view)))
-            .flatMap(site ->
-                new SecretView(Map.of(SecretView.TRUSTED, bundle(names, name, site)))
-                    .trusted().stream())
+            .map(site -> bundle(view.names(), name, site))
+            .toList();
+    // Parsing is the largest cost of a reconcile, and the CAs rarely change.
+    String joined = content.entry(SecretView.TRUSTED) + String.join("", bundles);
+    SecretView present = view.secrets().get(name);
+    if (present != null && present.entry(SecretView.TRUSTED).equals(joined)) {
+      return joined;
+    }
+    List<X509Certificate> published =
+        bundles.stream()
+            .flatMap(pem -> new SecretView(Map.of(SecretView.TRUSTED, pem)).trusted().stream())
             .toList();
     // A record that no quorum has confirmed may be outdated, so it can only add trust.
     List<X509Certificate> others =
         Sites.current(view).isPresent()
             ? published
             : Chains.union(trustedBefore(view, name), published);
-    return content.with(
-        Map.of(
-            OWN,
-            content.entry(SecretView.TRUSTED),
-            SecretView.TRUSTED,
-            Chains.pem(Chains.union(content.trusted(), others))));
+    return Chains.pem(Chains.union(content.trusted(), others));
   }
 
   /// The CAs of those who connect to the holder of this Secret, or to whom it connects.
