@@ -83,7 +83,7 @@ public final class EndpointCluster implements Cluster {
             new Address(
                 nameOf(member),
                 reached.getOrDefault(member.getID(), advertised(member)),
-                "it has not advertised a client URL, so it may never have started"))
+                "it has not advertised a client URL, so it is a tie-breaker or has never started"))
         .sorted(Comparator.comparing(Address::member))
         .toList();
   }

@@ -3,6 +3,7 @@ package io.coxswain.cli.command;
 import io.coxswain.cli.cluster.KubernetesCluster;
 import io.coxswain.cli.cluster.UserError;
 import io.coxswain.client.ClientCredentials;
+import io.coxswain.crd.v1alpha1.SiteSpec;
 import io.coxswain.crd.v1alpha1.UserSpec;
 import io.coxswain.operator.view.ClusterNames;
 import java.io.IOException;
@@ -57,6 +58,11 @@ final class ConnectCommand extends Subcommand {
       process.environment().putAll(variables(cluster, credentials));
       if (isEtcdctlWithoutDialTimeout()) {
         process.environment().put("ETCDCTL_DIAL_TIMEOUT", DIAL_TIMEOUT);
+      }
+      SiteSpec site = cluster.resource().getSpec().site();
+      if (site != null && site.wantedRole() == SiteSpec.Role.TIE_BREAKER) {
+        terminal()
+            .say("This site is a tie-breaker. To read or write keys, connect to another site.");
       }
       if (command.isEmpty()) {
         terminal()

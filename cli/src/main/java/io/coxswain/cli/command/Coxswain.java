@@ -39,6 +39,9 @@ import picocli.CommandLine.UnmatchedArgumentException;
       PromoteCommand.class,
       LostWritesCommand.class,
       AddSiteCommand.class,
+      GiveUpSiteCommand.class,
+      TakeOwnershipCommand.class,
+      EndTurnCommand.class,
       CompleteCommand.class
     })
 public final class Coxswain {

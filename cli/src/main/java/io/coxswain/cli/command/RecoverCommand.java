@@ -9,6 +9,7 @@ import io.coxswain.crd.v1alpha1.StoreTaskSpec;
 import io.coxswain.operator.event.Reason;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -32,6 +33,13 @@ final class RecoverCommand extends Subcommand {
       paramLabel = "MEMBER",
       description = "The member to recover from. Default: the one with the most recent Raft log.")
   @Nullable String survivor;
+
+  @Option(
+      names = "--abandon-sites",
+      split = ",",
+      paramLabel = "SITE",
+      description = "All other sites, to confirm that their members are stopped permanently.")
+  List<String> abandonSites = new ArrayList<>();
 
   @Option(
       names = "--delete-old-volumes",
@@ -72,6 +80,7 @@ final class RecoverCommand extends Subcommand {
     if (open.isPresent()) {
       requests.resume(cluster, terminal(), open.get());
     } else if (hasNoLeader(resource)) {
+      requireAbandoned(cluster, resource);
       consent.require(
           terminal(),
           "This makes %s the only member of %s. Writes that only the other members had are permanently lost. If those members can start again with their data, start them instead."
@@ -79,7 +88,8 @@ final class RecoverCommand extends Subcommand {
                   survivor == null ? "the surviving member with the most recent data" : survivor,
                   cluster.title()),
           cluster.names().name());
-      StoreTaskSpec.RecoverQuorum recover = new StoreTaskSpec.RecoverQuorum(survivor);
+      StoreTaskSpec.RecoverQuorum recover =
+          new StoreTaskSpec.RecoverQuorum(survivor, abandonSites.isEmpty() ? null : abandonSites);
       requests.task(
           cluster,
           terminal(),
@@ -94,6 +104,26 @@ final class RecoverCommand extends Subcommand {
               .orElse("the operator has not reported on it yet"),
           cluster.names().name(),
           cluster.names().namespace());
+    }
+  }
+
+  private void requireAbandoned(KubernetesCluster cluster, StoreCluster resource) {
+    if (abandonSites.isEmpty() && Sites.members(resource).isEmpty()) {
+      return;
+    }
+    Sites sites = Sites.of(cluster);
+    abandonSites.forEach(site -> sites.requireOther(site, "Remove it from --abandon-sites."));
+    if (!abandonSites.containsAll(sites.others())) {
+      throw new UserError(
+          "%s has members in other sites. If they are only cut off, a recovery creates a second"
+              + " cluster. Stop them permanently, then add --abandon-sites %s.",
+          cluster.title(), String.join(",", sites.others()));
+    }
+    if (!abandonSites.isEmpty()) {
+      terminal()
+          .say(
+              "If members still run in %s, this creates a second cluster."
+                  .formatted(String.join(" or ", abandonSites)));
     }
   }
 

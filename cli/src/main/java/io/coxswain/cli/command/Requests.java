@@ -4,6 +4,8 @@ import io.coxswain.cli.cluster.KubernetesCluster;
 import io.coxswain.cli.cluster.UserError;
 import io.coxswain.cli.screen.Terminal;
 import io.coxswain.crd.v1alpha1.MemberStatus;
+import io.coxswain.crd.v1alpha1.SitesStatus;
+import io.coxswain.crd.v1alpha1.StoreCluster;
 import io.coxswain.crd.v1alpha1.StoreTask;
 import io.coxswain.crd.v1alpha1.StoreTaskSpec;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus;
@@ -36,15 +38,26 @@ final class Requests {
 
   /// Refuses names that are no members, before anything is asked.
   ///
-  /// @return all members
+  /// @return the members of all sites
   static List<String> requireMembers(KubernetesCluster cluster, List<String> named) {
+    StoreCluster resource = cluster.resource();
+    List<SitesStatus.Member> everywhere = Sites.members(resource);
+    for (SitesStatus.Member member : everywhere) {
+      if (named.contains(member.name()) && cluster.names().ordinal(member.name()).isEmpty()) {
+        throw new UserError(
+            "%s is in another site. Run this command on the StoreCluster of that site.",
+            member.name());
+      }
+    }
     List<String> members =
-        Optional.ofNullable(KubernetesCluster.status(cluster.resource()).members()).stream()
+        Optional.ofNullable(KubernetesCluster.status(resource).members()).stream()
             .flatMap(List::stream)
             .map(MemberStatus::name)
             .toList();
     named.forEach(member -> requireMember(cluster.title(), members, member));
-    return members;
+    return everywhere.isEmpty()
+        ? members
+        : everywhere.stream().map(SitesStatus.Member::name).toList();
   }
 
   static void requireMember(String cluster, List<String> members, String member) {

@@ -5,8 +5,13 @@ import io.coxswain.cli.cluster.UserError;
 import io.coxswain.crd.v1alpha1.SiteSpec;
 import io.coxswain.crd.v1alpha1.SitesStatus;
 import io.coxswain.crd.v1alpha1.StoreCluster;
+import io.coxswain.crd.v1alpha1.StoreTaskSpec;
+import io.coxswain.crd.v1alpha1.StoreTaskSpec.OtherSite;
+import io.coxswain.crd.v1alpha1.StoreTaskSpec.TakeOwnership;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// A StoreCluster that is one site of a cluster, and what its operator has reported about all sites.
 record Sites(String title, StoreCluster resource, SiteSpec own, SitesStatus status) {
@@ -22,6 +27,35 @@ record Sites(String title, StoreCluster resource, SiteSpec own, SitesStatus stat
           "%s has no status.sites yet. Wait until it is Ready, then try again.", cluster.title());
     }
     return new Sites(cluster.title(), resource, own, status);
+  }
+
+  /// The members of all sites; empty without sites.
+  static List<SitesStatus.Member> members(StoreCluster resource) {
+    return Optional.ofNullable(KubernetesCluster.status(resource).sites())
+        .map(SitesStatus::knownMembers)
+        .orElse(List.of());
+  }
+
+  List<String> membersOf(String site) {
+    return status.knownMembers().stream()
+        .filter(member -> site.equals(member.site()))
+        .map(SitesStatus.Member::name)
+        .toList();
+  }
+
+  /// Only the operator can reject an unknown name, because a site without members is not in the status.
+  void requireOther(String site, String instead) {
+    if (site.equals(own.name())) {
+      throw new UserError("%s is the site of %s itself. %s", site, title, instead);
+    }
+  }
+
+  /// Exactly one argument must be set.
+  StoreTaskSpec task(
+      @Nullable OtherSite giveUp, @Nullable TakeOwnership take, @Nullable OtherSite endTurn) {
+    String name = resource.getMetadata().getName();
+    return new StoreTaskSpec(
+        name, null, null, null, null, null, null, null, null, giveUp, take, endTurn);
   }
 
   /// The other sites that have members.

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 /// @param available null: neither members nor the operator tell
 /// @param healthy it is available, and no problem does harm
 /// @param members the leader first
+/// @param sites null without sites
 /// @param backup null without Kubernetes
 /// @param standby null without `spec.standby`
 /// @param certificates the first to end comes first
@@ -23,6 +24,7 @@ public record ClusterReport(
     @Nullable Long term,
     @Nullable FeatureLevel featureLevel,
     List<Member> members,
+    @Nullable SitesReport sites,
     @Nullable Timing timing,
     @Nullable Space space,
     @Nullable Backup backup,
@@ -37,11 +39,12 @@ public record ClusterReport(
       int current, int supported, @Nullable String raiseAt, @Nullable String message) {}
 
   /// @param role leader, voter or learner; `pod` for one that is in no member list
-  /// @param silence why it does not answer; null: it does
+  /// @param silence why it does not answer; null: it does, or it is in another site and connected to this one
   /// @param lagEntries by how many log entries its disk is behind the leader's
   public record Member(
       String name,
       String role,
+      @Nullable String site,
       @Nullable String zone,
       @Nullable String node,
       @Nullable String silence,

@@ -43,6 +43,7 @@ public final class ClusterReports {
         informant.map(member -> member.getRaft().getTerm()).orElse(null),
         featureLevel(facts).orElse(null),
         members,
+        SitesReport.of(facts).orElse(null),
         informant.map(ClusterReports::timing).orElse(null),
         space(facts).orElse(null),
         facts.condition("BackupReady").map(ready -> backup(facts, ready)).orElse(null),

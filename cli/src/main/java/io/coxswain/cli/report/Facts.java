@@ -10,6 +10,7 @@ import io.coxswain.crd.v1alpha1.MemberStatus;
 import io.coxswain.crd.v1alpha1.StoreCluster;
 import io.coxswain.crd.v1alpha1.StoreClusterStatus;
 import io.coxswain.crd.v1alpha1.StoreTask;
+import io.coxswain.operator.view.ClusterNames;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -62,6 +63,16 @@ public record Facts(
   /// The member that knows best: of the newest term the leader, else the one that has applied most.
   Optional<DescribeResponse> informant() {
     return answers().max(BY_KNOWLEDGE);
+  }
+
+  /// Whether the member is managed by the StoreCluster of another site.
+  boolean isManagedElsewhere(String member) {
+    return resource
+        .filter(_ -> status().sites() != null)
+        .map(StoreCluster::getMetadata)
+        .filter(
+            own -> new ClusterNames(own.getNamespace(), own.getName()).ordinal(member).isEmpty())
+        .isPresent();
   }
 
   StoreClusterStatus status() {

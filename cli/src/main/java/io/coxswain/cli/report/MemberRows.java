@@ -1,10 +1,12 @@
 package io.coxswain.cli.report;
 
 import io.coxswain.api.admin.DescribeResponse;
+import io.coxswain.api.admin.MembershipStatus;
 import io.coxswain.api.etcd.Member;
 import io.coxswain.api.telemetry.Telemetry;
 import io.coxswain.cli.cluster.EndpointCluster;
 import io.coxswain.cli.cluster.Reply;
+import io.coxswain.client.SiteLayout;
 import io.coxswain.crd.v1alpha1.MemberStatus;
 import java.util.Comparator;
 import java.util.List;
@@ -19,18 +21,26 @@ final class MemberRows {
 
   private final Facts facts;
   private final List<Member> listed;
+  private final SiteLayout layout;
 
   private MemberRows(Facts facts) {
     this.facts = facts;
-    this.listed =
-        facts.informant().map(one -> one.getMembership().getMembersList()).orElse(List.of());
+    this.layout =
+        new SiteLayout(
+            facts
+                .informant()
+                .map(DescribeResponse::getMembership)
+                .orElse(MembershipStatus.getDefaultInstance()));
+    this.listed = layout.membership().getMembersList();
   }
 
   static List<ClusterReport.Member> of(Facts facts) {
     MemberRows rows = new MemberRows(facts);
     return Stream.of(
             facts.replies().stream().map(Reply::member),
-            facts.memberStatuses().stream().map(MemberStatus::name),
+            facts.memberStatuses().stream()
+                .map(MemberStatus::name)
+                .filter(name -> !facts.isManagedElsewhere(name)),
             rows.listed.stream().map(rows::nameOf))
         .flatMap(names -> names)
         .distinct()
@@ -58,7 +68,12 @@ final class MemberRows {
         facts.replies().stream()
             .filter(one -> one.member().equals(name))
             .findFirst()
-            .orElseGet(() -> Reply.silent(name, "it has no pod"));
+            .orElseGet(() ->
+                Reply.silent(
+                    name,
+                    facts.isManagedElsewhere(name)
+                        ? "it is in another site, and no member here is connected to it"
+                        : "it has no pod"));
     Optional<DescribeResponse> answer =
         reply.answer().filter(one -> one.getIdentity().getName().equals(name));
     String silence =
@@ -66,11 +81,32 @@ final class MemberRows {
     return new ClusterReport.Member(
         name,
         member.map(this::role).orElseGet(() -> rememberedRole(status)),
+        member.map(one -> siteOf(one.getID())).filter(site -> !site.isEmpty()).orElse(null),
         status.map(MemberStatus::zone).orElse(null),
         status.map(MemberStatus::node).orElse(null),
-        answer.isPresent() ? null : silence,
+        answer.isPresent() || member.filter(this::needsNoResponse).isPresent() ? null : silence,
         member.flatMap(this::lag).orElse(null),
         answer.map(this::figures).orElse(null));
+  }
+
+  private String siteOf(long memberId) {
+    return layout.siteOf(memberId).getName();
+  }
+
+  /// Clients need not reach other sites, so the peer connections show whether a member there runs. A learner there may not have started yet.
+  private boolean needsNoResponse(Member member) {
+    boolean connected =
+        facts
+            .answers()
+            .flatMap(one -> link(one.getTelemetry(), member).stream())
+            .anyMatch(ClusterReport.Link::connected);
+    if (facts.resource().isPresent()) {
+      return facts.isManagedElsewhere(nameOf(member)) && (connected || member.getIsLearner());
+    }
+    String site = siteOf(member.getID());
+    return connected
+        && !site.isEmpty()
+        && facts.answers().noneMatch(one -> siteOf(one.getIdentity().getMemberId()).equals(site));
   }
 
   private String role(Member member) {

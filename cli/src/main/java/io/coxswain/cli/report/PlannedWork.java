@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Tells the side effects of the operator's own work from problems.
 final class PlannedWork {
@@ -28,6 +29,15 @@ final class PlannedWork {
             .map(MemberStatus::phase)
             .noneMatch(phase ->
                 phase == MemberStatus.Phase.RUNNING || phase == MemberStatus.Phase.FAILING);
+  }
+
+  /// Whether another site may stop a member. A turn never expires, so it explains nothing once the operator reports a problem with the sites.
+  static boolean hasTurn(Facts facts, @Nullable String site) {
+    return SitesReport.of(facts)
+            .map(SitesReport::turn)
+            .filter(turn -> turn.equals(site))
+            .isPresent()
+        && facts.condition("SitesHealthy").filter(one -> one.status().equals("True")).isPresent();
   }
 
   /// Whether a condition has this reason only because a new member is starting.

@@ -40,6 +40,7 @@ final class Problems {
           new Watched("ReplicationHealthy", "True", true),
           new Watched("Stalled", "False", true),
           new Watched("AuthReady", "True", false),
+          new Watched("SitesHealthy", "True", false),
           new Watched("TopologyHealthy", "True", false));
 
   /// What the user has chosen is no problem.
@@ -118,6 +119,10 @@ final class Problems {
       return;
     }
     for (Member member : silent) {
+      if (facts.isManagedElsewhere(member.name())) {
+        silentElsewhere(member);
+        continue;
+      }
       if (PlannedWork.explainsSilence(facts, member.name())) {
         continue;
       }
@@ -134,6 +139,19 @@ final class Problems {
           member.silence() + termination,
           howToLook(member.name(), termination));
     }
+  }
+
+  private void silentElsewhere(Member member) {
+    found.add(
+        new Problem(
+            "MemberSilent",
+            member.name(),
+            !PlannedWork.hasTurn(facts, member.site()),
+            null,
+            Objects.requireNonNull(member.silence()),
+            "",
+            "Run kubectl coxswain status in its site, and check the network between the sites."
+                + " If the site is permanently lost, see docs/sites.md."));
   }
 
   private String howToLook(String member, String termination) {

@@ -22,9 +22,12 @@ final class MemberPicture {
   static String members(ClusterReport report, Style style) {
     Table table =
         new Table(
-            List.of("MEMBER", "ROLE", "ZONE", "NODE", "LAG", "SYNC", "PAUSE", "DATA", "UP", ""));
+            List.of(
+                "MEMBER", "ROLE", "SITE", "ZONE", "NODE", "LAG", "SYNC", "PAUSE", "DATA", "UP",
+                ""));
     for (Member member : report.members()) {
       Optional<Figures> figures = Optional.ofNullable(member.figures());
+      String unknown = member.silence() == null ? "-" : "?";
       List<Problem> its =
           report.problems().stream()
               .filter(problem -> List.of(problem.culprit().split(" ", -1)).contains(member.name()))
@@ -34,13 +37,16 @@ final class MemberPicture {
           List.of(
               branch(report.members(), member) + member.name(),
               member.role(),
+              Objects.requireNonNullElse(member.site(), ""),
               Objects.requireNonNullElse(member.zone(), ""),
               Objects.requireNonNullElse(member.node(), ""),
               Objects.toString(member.lagEntries(), "-"),
-              figures.map(one -> measured(one.diskSyncMillis())).orElse("?"),
-              figures.map(one -> measured(one.pauseMillis())).orElse("?"),
-              figures.map(one -> Units.bytes((double) one.usedBytes())).orElse("?"),
-              figures.map(one -> Units.span(Duration.ofSeconds(one.uptimeSeconds()))).orElse("?"),
+              figures.map(one -> measured(one.diskSyncMillis())).orElse(unknown),
+              figures.map(one -> measured(one.pauseMillis())).orElse(unknown),
+              figures.map(one -> Units.bytes((double) one.usedBytes())).orElse(unknown),
+              figures
+                  .map(one -> Units.span(Duration.ofSeconds(one.uptimeSeconds())))
+                  .orElse(unknown),
               its.isEmpty()
                   ? ""
                   : its.stream()
@@ -83,6 +89,9 @@ final class MemberPicture {
             Stream.concat(Stream.of("ROUND TRIP"), members.stream().map(one -> "to " + one.name()))
                 .toList());
     for (Member from : members) {
+      if (from.figures() == null && from.silence() == null) {
+        continue; // in another site
+      }
       table.add(
           links(from).allMatch(Link::connected) ? Tone.PLAIN : Tone.WARNING,
           Stream.concat(Stream.of(from.name()), members.stream().map(to -> cell(from, to)))

@@ -7,11 +7,13 @@ import io.coxswain.cli.report.ClusterReport.Operator;
 import io.coxswain.cli.report.ClusterReport.Problem;
 import io.coxswain.cli.report.ClusterReport.Space;
 import io.coxswain.cli.report.ClusterReport.Timing;
+import io.coxswain.cli.report.SitesReport;
 import io.coxswain.cli.screen.Style.Tone;
 import io.coxswain.crd.v1alpha1.StandbyStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -37,8 +39,11 @@ public final class StatusScreen {
     if (!report.members().isEmpty()) {
       screen.text.append('\n').append(MemberPicture.members(report, style));
     }
-    screen.text.append(MemberPicture.roundTrips(report, style)).append('\n');
+    screen.text.append(MemberPicture.roundTrips(report, style));
+    Optional<SitesReport> sites = Optional.ofNullable(report.sites());
+    screen.text.append(sites.map(all -> SiteTable.of(all, style)).orElse("")).append('\n');
     screen.identity();
+    sites.ifPresent(screen::sites);
     Optional.ofNullable(report.featureLevel()).ifPresent(screen::featureLevel);
     Optional.ofNullable(report.timing()).ifPresent(screen::timing);
     Optional.ofNullable(report.space()).ifPresent(screen::space);
@@ -122,6 +127,27 @@ public final class StatusScreen {
           Tone.PLAIN,
           "id %s, term %d, version %s"
               .formatted(report.clusterId(), report.term(), String.join(" and ", versions)));
+    }
+  }
+
+  private void sites(SitesReport sites) {
+    if (sites.tolerance() != null) {
+      line("Sites", Tone.PLAIN, sites.tolerance());
+    }
+    if (sites.leaderTarget() != null) {
+      line(
+          "",
+          Tone.PLAIN,
+          "the leader will move to %s if it stays the better site".formatted(sites.leaderTarget()));
+    }
+    // Only operators have an owner and take turns.
+    if (report.operator() != null || sites.owner() != null) {
+      line("Owner", Tone.PLAIN, Objects.requireNonNullElse(sites.owner(), "none"));
+      line(
+          "Turn",
+          Tone.PLAIN,
+          Objects.requireNonNullElse(sites.turn(), "none")
+              + (sites.turnPurpose() == null ? "" : ": " + sites.turnPurpose()));
     }
   }
 

@@ -86,6 +86,45 @@ class OperatorRequestsIT {
       delimiter = '|',
       textBlock =
           """
+          give-up-site config west --yes                   | giveUpSite: {site: west}
+          end-turn config west --yes                       | endTurn: {site: west}
+          take-ownership config                            | takeOwnership: {}
+          take-ownership config --accept-differences --yes | takeOwnership: {acceptDifferences: true}
+          restart config                                   | restart: {}
+          """)
+  void aSiteWithOneMemberCreatesItsTask(String command, String spec) {
+    cluster.addSites();
+    cluster.update("status: {members: [{name: config-0}]}");
+    cluster.api.reportStatuses(SUCCEEDED);
+
+    assertThat(cli.run(command.split(" ", -1)).ok()).isEqualTo("Done: finished\n");
+    assertCreated("storetasks", spec);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          give-up-site config west                   | removes the site west (config-west-0)
+          give-up-site config east --yes             | set spec.site.leave
+          end-turn config west                       | can lose its quorum
+          end-turn config east --yes                 | is the site of shop/config itself
+          take-ownership config --accept-differences | Users that its spec lacks are deleted
+          replace config config-west-0 --yes         | is in another site
+          """)
+  void aTaskNeedsConsentAndTheRightSite(String command, String message) {
+    cluster.addSites();
+
+    assertThat(cli.run(command.split(" ", -1)).error()).contains(message);
+    assertThat(cluster.api.writes()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
           move-leader --to config-3                         | config-3 is not a member of shop/config
           restart config config-0 config-3                  | Its members are: config-0, config-1, config-2
           replace config config-3 --yes                     | config-3 is not a member of shop/config

@@ -91,6 +91,23 @@ class RecoverCommandIT {
   }
 
   @Test
+  void allOtherSitesMustBeAbandonedByName() {
+    loseQuorum();
+    assertThat(cli.run("recover", "config", "-y", "--abandon-sites=west").error())
+        .contains("has no spec.site");
+    cluster.addSites();
+    assertThat(cli.run("recover", "config", "-y").error()).contains("second cluster");
+    assertThat(cli.run("recover", "config", "-y", "--abandon-sites=west").error())
+        .contains("add --abandon-sites north,west");
+    assertThat(writes()).isEmpty();
+
+    cli.run("recover", "config", "-y", "--no-wait", "--abandon-sites=west,north").ok();
+
+    assertThat(cluster.api.writes().getFirst().body().at("/spec/recoverQuorum"))
+        .isEqualTo(MockApiServer.yaml("abandonSites: [west, north]"));
+  }
+
+  @Test
   void yesDoesNotDeleteDataAndASecondRunContinues() {
     loseQuorumWithOldData();
 

@@ -4,31 +4,23 @@ import static java.util.stream.Collectors.joining;
 
 import io.coxswain.api.admin.DescribeResponse;
 import io.coxswain.api.etcd.Member;
-import io.coxswain.api.site.MemberSite;
 import io.coxswain.api.site.Placement;
-import io.coxswain.api.site.Site;
 import io.coxswain.api.site.SiteMeasurement;
+import io.coxswain.client.SiteLayout;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.TreeMap;
 
 /// The sites of a cluster as lines for `diagnose`.
 final class SiteReport {
   private final DescribeResponse described;
   private final Placement placement;
-
-  /// Voters by the name of their site, which is empty for those without one.
-  private final Map<String, List<Member>> voters = new TreeMap<>();
+  private final SiteLayout layout;
 
   private SiteReport(DescribeResponse described) {
     this.described = described;
     this.placement = described.getAssessment().getPlacement();
-    described.getMembership().getMembersList().stream()
-        .filter(member -> !member.getIsLearner())
-        .forEach(member ->
-            voters.computeIfAbsent(siteOf(member).getName(), _ -> new ArrayList<>()).add(member));
+    this.layout = new SiteLayout(described.getMembership());
   }
 
   /// Empty if no member has a site. The lines quote the names of members, so print them safely.
@@ -39,17 +31,19 @@ final class SiteReport {
   }
 
   private List<String> lines() {
-    List<String> lines = new ArrayList<>(List.of("sites:    " + tolerance()));
-    voters.forEach((site, members) -> {
-      lines.add(
-          "  %s: %s"
-              .formatted(
-                  site.isEmpty() ? "no --site" : site,
-                  members.stream().map(this::describe).sorted().collect(joining(", "))));
-      placement.getSitesList().stream()
-          .filter(measured -> measured.getName().equals(site))
-          .forEach(measured -> lines.addAll(describe(measured)));
-    });
+    List<String> lines = new ArrayList<>(List.of("sites:    " + layout.tolerance()));
+    layout
+        .voters()
+        .forEach((site, members) -> {
+          lines.add(
+              "  %s: %s"
+                  .formatted(
+                      site.isEmpty() ? "no --site" : site,
+                      members.stream().map(this::describe).sorted().collect(joining(", "))));
+          placement.getSitesList().stream()
+              .filter(measured -> measured.getName().equals(site))
+              .forEach(measured -> lines.addAll(describe(measured)));
+        });
     if (!placement.getTarget().isEmpty()) {
       lines.add(
           "  the leader will move to %s if it stays the better site"
@@ -58,27 +52,12 @@ final class SiteReport {
     return lines;
   }
 
-  private String tolerance() {
-    int all = voters.values().stream().mapToInt(List::size).sum();
-    String critical =
-        voters.entrySet().stream()
-            .filter(site -> !site.getKey().isEmpty() && all - site.getValue().size() <= all / 2)
-            .map(Map.Entry::getKey)
-            .collect(joining(" or "));
-    if (!critical.isEmpty()) {
-      return "the cluster loses its quorum if %s fails".formatted(critical);
-    }
-    return voters.containsKey("")
-        ? "unknown whether the quorum survives the loss of a site, because a voter has none"
-        : "the quorum survives the loss of any one site";
-  }
-
   private String describe(Member member) {
     List<String> notes = new ArrayList<>();
     if (member.getID() == described.getRaft().getLeaderId()) {
       notes.add("leader");
     }
-    switch (siteOf(member).getRole()) {
+    switch (layout.siteOf(member.getID()).getRole()) {
       case PREFERRED -> notes.add("preferred");
       case TIE_BREAKER -> notes.add("tie-breaker");
       case FULL, UNRECOGNIZED -> {}
@@ -103,13 +82,5 @@ final class SiteReport {
     return List.of(
         "    round trips: " + distances,
         String.format(Locale.ROOT, "    %.1f writes/s; %s", site.getWritesPerSecond(), expected));
-  }
-
-  private Site siteOf(Member member) {
-    return described.getMembership().getSitesList().stream()
-        .filter(one -> one.getMemberId() == member.getID())
-        .map(MemberSite::getSite)
-        .findFirst()
-        .orElse(Site.getDefaultInstance());
   }
 }

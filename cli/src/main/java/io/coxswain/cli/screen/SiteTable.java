@@ -1,0 +1,42 @@
+package io.coxswain.cli.screen;
+
+import io.coxswain.cli.report.SitesReport;
+import io.coxswain.cli.report.SitesReport.Site;
+import io.coxswain.cli.screen.Style.Tone;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/// One row for each site, with its round trips to the others.
+final class SiteTable {
+  private SiteTable() {}
+
+  static String of(SitesReport report, Style style) {
+    List<String> headings =
+        new ArrayList<>(List.of("SITE", "ROLE", "MEMBERS", "WRITES/S", "IF LEADER"));
+    report.sites().forEach(to -> headings.add("to " + to.name()));
+    Table table = new Table(headings);
+    for (Site site : report.sites()) {
+      List<String> cells =
+          new ArrayList<>(
+              List.of(
+                  site.name(),
+                  Objects.requireNonNullElse(site.role(), ""),
+                  String.join(", ", site.members()),
+                  site.writesPerSecond() == null ? "?" : Units.number(site.writesPerSecond()),
+                  site.expectedWriteMillis() == null
+                      ? "-"
+                      : Units.millis(site.expectedWriteMillis())));
+      report.sites().forEach(to -> cells.add(roundTrip(site, to)));
+      table.add(Tone.PLAIN, cells);
+    }
+    return "\n" + table.fitted(style, List.of("MEMBERS", "WRITES/S"));
+  }
+
+  private static String roundTrip(Site from, Site to) {
+    return Optional.ofNullable(from.roundTripMillis().get(to.name()))
+        .map(Units::millis)
+        .orElse(from.equals(to) ? "·" : "?");
+  }
+}
