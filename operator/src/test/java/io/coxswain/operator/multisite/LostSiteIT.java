@@ -8,7 +8,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Giving up a site, and recovering a quorum without the other sites.
-class LostSiteTest {
+class LostSiteIT {
   private static final String GIVE_UP_WEST = "giveUpSite: {site: 'west'}";
   private static final String ABANDON = "recoverQuorum: {abandonSites: ['west', 'north']}";
 

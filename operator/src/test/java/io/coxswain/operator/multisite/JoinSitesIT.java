@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// How a cluster comes to span several sites, and the mistakes on the way.
-class JoinSitesTest {
+class JoinSitesIT {
   private final SiteWorld world = new SiteWorld(1);
 
   @Test

@@ -8,11 +8,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// Breaks the writes of the sites' record one by one: registrations, turns and tasks. The first test tier samples them.
-class BrokenRecordWriteTest {
+class BrokenRecordWriteIT {
   @ParameterizedTest
   @EnumSource
   void theResultIsTheSame(Break how) {
-    assertThat(ModelWire.breakingAtEach(how, BrokenRecordWriteTest::run)).isGreaterThan(8);
+    assertThat(ModelWire.breakingAtEach(how, BrokenRecordWriteIT::run)).isGreaterThan(8);
   }
 
   private static void run(ModelWire wire) {
