@@ -143,9 +143,11 @@ public final class Turns {
     Optional<PodView> pod = Optional.ofNullable(view.pods().get(name));
     boolean stopping =
         pod.filter(found -> found.deleting() && !FreshVolume.isStuck(view, found)).isPresent();
+    boolean healthy = isHealthy(situation, name);
+    // The leader misses a stopped member only after an election timeout.
+    boolean seenTruly = !healthy || view.report(name).isPresent();
     return !stopping
-        && ((view.isReady(name) && isHealthy(situation, name))
-            || hasLasted(view, turn, RETURN_MAX));
+        && ((view.isReady(name) && healthy) || (seenTruly && hasLasted(view, turn, RETURN_MAX)));
   }
 
   private static boolean isHealthy(Situation situation, String pod) {

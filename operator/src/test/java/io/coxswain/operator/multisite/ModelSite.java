@@ -32,7 +32,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// One StoreCluster, as its user edits and reads it.
 final class ModelSite {
@@ -110,8 +109,7 @@ final class ModelSite {
 
   /// As `STATUS REASON: MESSAGE`; empty if the status lacks it.
   String condition(String type) {
-    return Stream.ofNullable(status.conditions())
-        .flatMap(List::stream)
+    return Optional.ofNullable(status.conditions()).orElse(List.of()).stream()
         .filter(condition -> condition.type().equals(type))
         .map(found -> found.status() + " " + found.reason() + ": " + found.message())
         .findFirst()

@@ -3,15 +3,35 @@ package io.coxswain.operator.multisite;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Three sites of one voter each, so any two stops at once cost the quorum.
-class TurnsTest {
+public class TurnsTest {
   private final SiteWorld world = new SiteWorld(1).start(1, 1, 1);
   private final ModelSite east = world.site("east");
   private final ModelSite west = world.site("west");
+
+  /// For the mutation tests. The seed chooses the scenario.
+  public static final class Door implements LongConsumer {
+    private static final List<Consumer<TurnsTest>> SCENARIOS =
+        List.of(
+            TurnsTest::allSitesAreDrainedAtOnce,
+            TurnsTest::aTurnOutlastsItsOpenBudgetAndTheLastEviction,
+            TurnsTest::aRemovalWaitsForATerminatingVoterInAnotherSite,
+            TurnsTest::aDrainWaitsForAVoterInAnotherSite,
+            TurnsTest::allSitesRestartAtOnce,
+            test -> test.longCordonsDoNotStarveAnotherSite(1));
+
+    @Override
+    public void accept(long seed) {
+      SCENARIOS.get(Math.floorMod(seed, SCENARIOS.size())).accept(new TurnsTest());
+    }
+  }
 
   private List<StorePod> pods() {
     return world.sites.stream().map(site -> site.pod(0)).toList();
@@ -33,6 +53,40 @@ class TurnsTest {
     world.settle();
 
     assertThat(pods()).doesNotContainAnyElementsOf(before);
+  }
+
+  /// The eviction comes so late that the turn would not wait for the voter to return.
+  @Test
+  void aTurnOutlastsItsOpenBudgetAndTheLastEviction() {
+    openBudget(east);
+    east.kubernetes.rejectsBudget = true;
+    east.pod(0).cordoned = false;
+    west.pod(0).cordoned = true;
+    world.run(150);
+
+    assertThat(east.kubernetes.evict(east.pod(0))).isTrue();
+    east.kubernetes.rejectsBudget = false;
+    east.kubernetes.startSeconds = 20;
+    world.await("west is evicted", () -> west.kubernetes.evict(west.pod(0)));
+
+    assertThat(east.pod(0).member().isStaying()).isTrue();
+  }
+
+  @Test
+  void aRemovalWaitsForATerminatingVoterInAnotherSite() {
+    openBudget(east);
+    assertThat(east.kubernetes.evict(east.pod(0))).isTrue();
+    west.edit("{site: {leave: true}}");
+    world.settle();
+
+    assertThat(world.store().voterNames()).containsExactly("config-0", "config-north-0");
+  }
+
+  /// The leader is in the north, so that its view of this site lags.
+  private void openBudget(ModelSite site) {
+    world.store().elect(world.site("north").pod(0).member());
+    site.pod(0).cordoned = true;
+    world.await("the budget is open", () -> site.kubernetes.minAvailable().equals(Optional.of(0)));
   }
 
   @Test
