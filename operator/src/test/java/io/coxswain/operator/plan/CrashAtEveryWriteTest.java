@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class CrashAtEveryWriteTest {
   private static final CrashingOperator OPERATOR = new CrashingOperator();
 
-  /// Except the steps of an import, which `RestoresIT` covers, and the one that only a cluster in several sites takes.
+  /// Except the steps of an import, which `RestoresIT` covers, and the update of the sites' record, which `BrokenRecordWriteIT` covers.
   @Test
   void theStoryTakesEveryKindOfStep() {
     assertThat(OPERATOR.steps())

@@ -38,10 +38,15 @@ enum World {
   /// Failures in the middle of an operation that random histories rarely reach.
   OVERLAP("io.coxswain.operator.model.OverlappingFailuresTest$Door"),
 
+  /// The operators of three sites on one store, under random maintenance and faults.
+  SITES("io.coxswain.operator.multisite.SiteHistoryTest$Door"),
+  /// Races between sites that want to stop a voter.
+  TURNS("io.coxswain.operator.multisite.TurnsTest$Door"),
   /// One life of a StoreCluster, in which the operator is cut short at one of its writes.
   CRASH("io.coxswain.operator.model.CrashingOperator");
 
-  private static final Set<World> OF_THE_OPERATOR = EnumSet.of(OPERATOR, OVERLAP, CRASH);
+  private static final Set<World> OF_THE_OPERATOR =
+      EnumSet.of(OPERATOR, OVERLAP, SITES, TURNS, CRASH);
 
   final String door;
 
