@@ -22,8 +22,8 @@ existing_strict=0
 [ ! -e "$bed/control/webhook.crt" ] || existing_strict=1
 strict=${COXSWAIN_TESTBED_STRICT:-$existing_strict}
 case $strict in
-  0) dns_ttl_seconds=${COXSWAIN_TESTBED_DNS_TTL:-1} admission_plugins=NodeRestriction ;;
-  1) dns_ttl_seconds=${COXSWAIN_TESTBED_DNS_TTL:-30} admission_plugins=NodeRestriction,OwnerReferencesPermissionEnforcement ;;
+  0) dns_ttl_seconds=${COXSWAIN_TESTBED_DNS_TTL:-1} admission_plugins=NodeRestriction,PodNodeSelector ;;
+  1) dns_ttl_seconds=${COXSWAIN_TESTBED_DNS_TTL:-30} admission_plugins=NodeRestriction,PodNodeSelector,OwnerReferencesPermissionEnforcement ;;
   *)
     echo "error: COXSWAIN_TESTBED_STRICT is 0 or 1, not '$strict'" >&2
     exit 1
