@@ -37,7 +37,7 @@ final class Evidence {
                     .withName(cluster)
                     .get()));
     write(
-        "events.txt",
+        cluster + "-events.txt",
         () ->
             kubernetes.v1().events().inNamespace(namespace).list().getItems().stream()
                 .filter(event -> about(event).startsWith(cluster))
@@ -46,6 +46,7 @@ final class Evidence {
                 .collect(Collectors.joining("\n")));
     logs(kubernetes, namespace, cluster + "-", OwnContainer::name);
     logs(kubernetes, TestBed.OPERATOR_NAMESPACE, "", _ -> "operator");
+    logs(kubernetes, namespace, "coxswain-", _ -> "operator");
   }
 
   private static void logs(

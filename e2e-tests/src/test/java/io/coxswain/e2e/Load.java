@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -39,6 +40,8 @@ final class Load implements AutoCloseable {
   private final AtomicLong failures = new AtomicLong();
   private final ConcurrentSkipListMap<Long, Long> firstAnswers = new ConcurrentSkipListMap<>();
   private volatile boolean stopped;
+  private OptionalLong lastWriteNanos = OptionalLong.empty();
+  private long longestGapNanos;
 
   private Load(Supplier<List<String>> endpoints, Function<String, ManagedChannel> connector) {
     this.endpoints = endpoints;
@@ -85,6 +88,21 @@ final class Load implements AutoCloseable {
     long enough = acknowledged() + more;
     Await.until(
         more + " more writes", StoreUnderTest.PATIENCE, this::acknowledged, now -> now >= enough);
+  }
+
+  /// The longest time between two acknowledged writes, since the start or the last reset.
+  synchronized Duration longestGap() {
+    return Duration.ofNanos(longestGapNanos);
+  }
+
+  synchronized void resetLongestGap() {
+    longestGapNanos = 0;
+  }
+
+  private synchronized void recordGap() {
+    long now = System.nanoTime();
+    longestGapNanos = Math.max(longestGapNanos, now - lastWriteNanos.orElse(now));
+    lastWriteNanos = OptionalLong.of(now);
   }
 
   /// Calls that ended in an error; their outcome is unknown.
@@ -201,6 +219,7 @@ final class Load implements AutoCloseable {
                       .build())
               .getHeader();
       answered(header, System.nanoTime());
+      recordGap();
       known = true;
     } finally {
       history.add(

@@ -25,7 +25,8 @@ final class StoreUnderTest implements AutoCloseable {
   private final String namespace;
   private final String name;
 
-  private StoreUnderTest(KubernetesClient kubernetes, String namespace, String name) {
+  /// Refers to a StoreCluster without creating or deleting anything.
+  StoreUnderTest(KubernetesClient kubernetes, String namespace, String name) {
     this.kubernetes = kubernetes;
     this.namespace = namespace;
     this.name = name;
