@@ -70,8 +70,15 @@ final class SharedMembers implements AutoCloseable {
   private static SharedMembers started() {
     try {
       SharedMembers members = new SharedMembers();
-      members.cluster.start();
-      members.asRoot(auth -> auth.roleAdd(AuthRoleAddRequest.newBuilder().setName("root").build()));
+      try {
+        members.cluster.start();
+        members.asRoot(
+            auth -> auth.roleAdd(AuthRoleAddRequest.newBuilder().setName("root").build()));
+      } catch (Throwable failed) {
+        // The next test starts three more.
+        members.cluster.close();
+        throw failed;
+      }
       return members;
     } catch (IOException | InterruptedException failed) {
       throw new AssertionError("The members did not start.", failed);
