@@ -51,15 +51,21 @@ final class ConnectCommand extends Subcommand {
     try (KubernetesCluster cluster =
         target().kubernetes(name, "Run etcdctl with the same flags instead.")) {
       ClusterNames names = cluster.names();
+      SiteSpec site = cluster.resource().getSpec().site();
+      String root = names.userSecret(UserSpec.ROOT);
+      // Only the owner site has the root password.
       Map<String, String> credentials =
-          cluster.credentials(List.of(names.userSecret(UserSpec.ROOT), names.clientSecret()));
+          cluster.credentials(
+              site == null
+                  ? List.of(root, names.clientSecret())
+                  : List.of(root, names.operatorSecret(), names.clientSecret()));
       ProcessBuilder process = new ProcessBuilder(command.isEmpty() ? shell() : command);
       process.environment().keySet().removeIf(variable -> variable.startsWith("ETCDCTL_"));
       process.environment().putAll(variables(cluster, credentials));
       if (isEtcdctlWithoutDialTimeout()) {
         process.environment().put("ETCDCTL_DIAL_TIMEOUT", DIAL_TIMEOUT);
       }
-      SiteSpec site = cluster.resource().getSpec().site();
+
       if (site != null && site.wantedRole() == SiteSpec.Role.TIE_BREAKER) {
         terminal()
             .say("This site is a tie-breaker. To read or write keys, connect to another site.");
