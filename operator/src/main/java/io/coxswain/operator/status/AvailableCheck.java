@@ -127,7 +127,8 @@ final class AvailableCheck implements ConditionCheck {
 
   private static String lastResort(ClusterView view, long answering) {
     if (!Sites.remoteMembers(view).isEmpty()) {
-      return "this site may only be cut off from the others; see docs/sites.md#when-a-site-is-lost";
+      return "this site may only be cut off from the others, or they may have given it up; see"
+          + " docs/sites.md#when-a-site-is-lost";
     }
     return answering == 0
         ? "if all volumes are permanently lost, see docs/runbooks/everything-lost.md"
