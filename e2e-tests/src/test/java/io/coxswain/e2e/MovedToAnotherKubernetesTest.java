@@ -91,6 +91,7 @@ class MovedToAnotherKubernetesTest {
               .formatted(targetUrl, MEMBERS, POD, second.kubeconfig()));
       target.awaitHealthy(2 * MEMBERS);
       inTarget.addAll(target.store().endpoints());
+      load.reconnect();
       reportGap(load, "while the new site joined");
 
       target.run("takeOwnership: {}", Phase.SUCCEEDED);
