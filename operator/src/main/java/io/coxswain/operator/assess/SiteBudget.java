@@ -1,5 +1,6 @@
 package io.coxswain.operator.assess;
 
+import io.coxswain.crd.v1alpha1.OperationStatus;
 import io.coxswain.operator.storeclient.MemberId;
 import io.coxswain.operator.storeclient.MemberReport;
 import io.coxswain.operator.view.ClusterView;
@@ -40,6 +41,13 @@ public final class SiteBudget {
     if (voters.size() == 1) {
       return 0;
     }
+    // Otherwise a drain could take a voter that the quorum needs after the removal.
+    Optional<String> leaving =
+        Optional.ofNullable(view.status().operation())
+            .map(OperationStatus::leaving)
+            .map(OperationStatus.Leaving::memberId);
+    voters.removeIf(
+        voter -> health.healthy().contains(voter) && leaving.equals(Optional.of(voter.toString())));
     long here =
         local.values().stream().map(MemberReport.Listed::memberId).filter(voters::contains).count();
     long healthyElsewhere =
@@ -47,13 +55,14 @@ public final class SiteBudget {
             .map(MemberReport.Listed::memberId)
             .filter(health.healthy()::contains)
             .count();
-    // Kubernetes counts a removed or disconnected member until its readiness probe fails.
+    // Kubernetes counts a leaving or disconnected member until its readiness probe fails.
     long miscounted =
         view.pods().keySet().stream()
             .filter(view::isReady)
             .filter(pod ->
                 Optional.ofNullable(local.get(pod))
                     .filter(member -> health.healthy().contains(member.memberId()))
+                    .filter(member -> voters.contains(member.memberId()))
                     .isEmpty())
             .count();
     long needed = Math.max(here - 1, QuorumMath.quorum(voters.size()) - healthyElsewhere);

@@ -46,8 +46,13 @@ public final class Turns {
     if (!Sites.hasOpenTurn(view)) {
       return Optional.of(request(view, act.message()));
     }
-    return act.step() instanceof Step.EvictPod && !SiteBudget.isInForce(view)
-        ? Optional.of(hold("waiting for the PodDisruptionBudget to open before " + act.message()))
+    boolean needsBudget =
+        act.step() instanceof Step.EvictPod
+            || (act.step() instanceof Step.RemoveMember remove
+                && isHealthy(situation, remove.pod()));
+    return needsBudget && !SiteBudget.isInForce(view)
+        ? Optional.of(
+            hold("waiting for the PodDisruptionBudget to be updated before " + act.message()))
         : Optional.empty();
   }
 

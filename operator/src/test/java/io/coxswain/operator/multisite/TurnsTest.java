@@ -82,6 +82,19 @@ public class TurnsTest {
     assertThat(world.store().voterNames()).containsExactly("config-0", "config-north-0");
   }
 
+  @Test
+  void aTurnForARemovalLetsNoDrainTakeTheRemainingQuorum() {
+    SiteWorld two = new SiteWorld(1).start(2, 1);
+    ModelSite larger = two.site("east");
+    larger.edit("{replicas: 1}");
+    two.await(
+        "the voter is removed",
+        () -> {
+          assertThat(larger.kubernetes.evict(larger.pod(0))).isFalse();
+          return two.store().voters().size() == 2;
+        });
+  }
+
   /// The leader is in the north, so that its view of this site lags.
   private void openBudget(ModelSite site) {
     world.store().elect(world.site("north").pod(0).member());
