@@ -7,6 +7,7 @@ import io.coxswain.operator.assess.PodTrouble;
 import io.coxswain.operator.storeclient.MemberReport;
 import io.coxswain.operator.view.ClusterView;
 import io.coxswain.operator.view.PodView;
+import io.coxswain.operator.view.SiteUrls;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -76,6 +77,11 @@ public final class Joins {
             Optional.ofNullable(view.pods().get(pod))
                 .flatMap(PodView::lastError)
                 .map(PodTrouble::ended))
-        .orElse("its container is running, but the leader has no contact with it");
+        .orElse(
+            "its container is running, but the leader has no contact with it"
+                + view.site()
+                    .map(_ ->
+                        " at %s; check spec.site.peerURL".formatted(SiteUrls.wanted(view, pod)))
+                    .orElse(""));
   }
 }

@@ -47,7 +47,11 @@ public final class RegisterSite implements Rule {
     return record.isEmpty() || view.sites().invited() || !Sites.silent(view).isEmpty()
         ? Optional.of(
             "waiting for the members of all other sites to trust this site's CA, which takes up to"
-                + " two minutes if they and their operators are running")
+                + " two minutes if they and their operators are running"
+                + Sites.silent(view).stream()
+                    .findFirst()
+                    .map("; not responding: "::concat)
+                    .orElse(""))
         : Optional.empty();
   }
 
