@@ -150,7 +150,7 @@ final class Problems {
             null,
             Objects.requireNonNull(member.silence()),
             "",
-            "Run kubectl coxswain status in its site, and check the network between the sites."
+            "Run the status command in its site, and check the network between the sites."
                 + " If the site is permanently lost, see docs/sites.md."));
   }
 

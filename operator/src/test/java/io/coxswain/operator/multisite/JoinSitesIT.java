@@ -112,7 +112,10 @@ class JoinSitesIT {
   }
 
   @ParameterizedTest
-  @CsvSource({"10, no member of this site has joined yet", "100, the leader has no contact with it"})
+  @CsvSource({
+    "10, no member of this site has joined yet",
+    "100, the leader has no contact with it"
+  })
   void aJoiningSiteCorrectsItsPeerUrl(int afterSeconds, String message) {
     ModelSite west = world.start(2).join("west", 1);
     west.edit("{site: {peerURL: 'https://{member}.typo.test:2380'}}");
