@@ -29,18 +29,6 @@ class MovedToAnotherKubernetesTest {
       "pod: {env: [{name: COXSWAIN_STORE_WARM_UP, value: \"off\"}, {name: COXSWAIN_STORE_JAVA_OPTS,"
           + " value: \"-XX:TieredStopAtLevel=1\"}]}";
 
-  private static final String NODE_PORT =
-      """
-      apiVersion: v1
-      kind: Service
-      metadata: {namespace: %1$s, name: %2$s-%3$d}
-      spec:
-        type: NodePort
-        selector: {statefulset.kubernetes.io/pod-name: %2$s-%3$d}
-        publishNotReadyAddresses: true
-        ports: [{port: 2380, nodePort: 3238%3$d}]
-      """;
-
   private final SecondKubernetes second = SecondKubernetes.unused();
 
   @BeforeEach
@@ -121,7 +109,20 @@ class MovedToAnotherKubernetesTest {
         .resource("apiVersion: v1\nkind: Namespace\nmetadata: {name: %s}".formatted(site.name()))
         .create();
     for (int ordinal = 0; ordinal < MEMBERS; ordinal++) {
-      kubernetes.resource(NODE_PORT.formatted(site.name(), site.cluster(), ordinal)).create();
+      kubernetes
+          .resource(
+              """
+              apiVersion: v1
+              kind: Service
+              metadata: {namespace: %1$s, name: %2$s-%3$d}
+              spec:
+                type: NodePort
+                selector: {statefulset.kubernetes.io/pod-name: %2$s-%3$d}
+                publishNotReadyAddresses: true
+                ports: [{port: 2380, nodePort: 3238%3$d}]
+              """
+                  .formatted(site.name(), site.cluster(), ordinal))
+          .create();
     }
     String address =
         kubernetes

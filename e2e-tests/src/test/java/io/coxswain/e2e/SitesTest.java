@@ -83,7 +83,7 @@ class SitesTest {
   private void cutOff(Site lost, Site survivor, Load load) {
     load.awaitMoreWrites(50);
     StoreClusterStatus before = survivor.awaitHealthy(MEMBERS);
-    long electionMillis = requireNonNull(requireNonNull(before.timing()).electionMillis());
+    long electionMillis = requireNonNull(before.timing()).electionMillis();
     load.resetLongestGap();
 
     Commands.run(SCRIPT, "cut", lost.name()).ok();

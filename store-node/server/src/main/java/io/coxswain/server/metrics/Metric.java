@@ -408,10 +408,7 @@ public enum Metric implements MetricFamily {
           + " locally. If it is above 0, replace the member."),
   DISK_FREE(GAUGE, "coxswain_disk_free_bytes", "Free disk space at the last check, in bytes."),
   DISK_LOW(GAUGE, "coxswain_disk_low", "1 while low disk space blocks writes, otherwise 0."),
-  SITE_MEMBERS(
-      GAUGE,
-      "coxswain_site_members",
-      "Members in this member's site, including itself. Without sites, all members."),
+  SITE_MEMBERS(GAUGE, "coxswain_site_members", "Members with this member's value of `--site`."),
   LINK_P99(
       GAUGE,
       "coxswain_peer_round_trip_p99_seconds",
