@@ -176,6 +176,12 @@ final class ClientRequests {
     reads.fail(read -> read.startNanos() - oldestNanos <= 0, WireError.TIMEOUT);
   }
 
+  /// Fails all writes and reads. A membership change may be the removal itself, and keeps waiting for its response.
+  void failAsStopped(long nowNanos) {
+    pending.requests().expire(nowNanos, _ -> WireError.STOPPED);
+    reads.fail(_ -> true, WireError.STOPPED);
+  }
+
   void countSlowReads(long nowNanos, long slowNanos) {
     reads.countSlow(nowNanos, slowNanos);
   }

@@ -53,6 +53,9 @@ public sealed interface ConsensusEvent {
   /// A client wants to read what was committed before now.
   record Read(CompletableFuture<Void> reader, long startNanos) implements ConsensusEvent {}
 
+  /// The cluster has removed this member, so no entry or read index will arrive for the calls that wait.
+  record Removed() implements ConsensusEvent {}
+
   /// Transfer leadership; completes when another member leads.
   record Transfer(long target, CompletableFuture<Void> done) implements ConsensusEvent {}
 

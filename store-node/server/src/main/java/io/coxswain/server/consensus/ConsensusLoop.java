@@ -164,6 +164,7 @@ public final class ConsensusLoop implements Lane<ConsensusEvent> {
           calls.proposeAsLeader(raft.status(), term, payloads);
       case ConsensusEvent.ProposeChange proposal -> calls.proposeChange(raft.status(), proposal);
       case ConsensusEvent.Read read -> calls.add(read);
+      case ConsensusEvent.Removed() -> calls.failAsStopped(clock.nanoTime());
       case ConsensusEvent.Transfer(long target, CompletableFuture<Void> done) -> {
         if (transfers.begin(raft.status(), target, done, clock.nanoTime())) {
           step(new Input.TransferLeadership(target));

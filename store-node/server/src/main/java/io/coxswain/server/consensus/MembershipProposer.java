@@ -25,6 +25,7 @@ public final class MembershipProposer implements Membership {
   private final Mailbox<ConsensusEvent> consensus;
   private final World world;
   private final PromotionCounts promotions;
+  private volatile boolean askedToRemoveItself;
 
   /// The rest of the member, as far as it is needed here.
   ///
@@ -72,6 +73,11 @@ public final class MembershipProposer implements Membership {
     return promotions;
   }
 
+  /// Whether a client has requested this member's removal here, and so may wait for the response while the member stops.
+  public boolean wasAskedToRemoveItself() {
+    return askedToRemoveItself;
+  }
+
   @Override
   public Snapshot current() {
     return world.members().get().toSnapshot();
@@ -79,6 +85,9 @@ public final class MembershipProposer implements Membership {
 
   @Override
   public CompletableFuture<Result> change(Change change, OptionalLong expectedIndex) {
+    if (change instanceof Change.Remove(long id) && id == memberId) {
+      askedToRemoveItself = true;
+    }
     Optional<Member> before = subjectOf(change, current());
     long requestId = ids.next();
     Optional<CompletableFuture<Snapshot>> waiting =

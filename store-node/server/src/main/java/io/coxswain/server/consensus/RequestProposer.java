@@ -151,6 +151,12 @@ public final class RequestProposer implements Proposals, Reads {
     closed = true;
   }
 
+  /// Fails the writes and reads in flight at a removed member, so that their clients move to another one. As after a timeout, a write may
+  /// still have been committed.
+  public void failInFlight() {
+    var _ = consensus.offer(new ConsensusEvent.Removed());
+  }
+
   private static <T> CompletableFuture<T> failed(WireError error) {
     return CompletableFuture.failedFuture(new RequestFailed(error));
   }

@@ -367,12 +367,15 @@ public final class StoreNode {
 
   /// Transfers leadership, lets running calls end, stops. Returns within 1.5 s and six round trips.
   ///
-  /// @param removed whether the cluster has removed it: then calls may take 5 s
+  /// @param removed whether the cluster has removed it. If the removal was requested here, its response may take 5 s.
   public void stop(boolean removed) {
     LOG.info("stopping; transferring leadership first if this member is the leader");
     handOver();
     core.requests().close();
-    clients.close(peers.deadlines().drain(removed));
+    if (removed) {
+      core.requests().failInFlight();
+    }
+    clients.close(peers.deadlines().drain(removed && core.membership().wasAskedToRemoveItself()));
     world.lanes().close();
     peers.close();
     loops.close();

@@ -143,9 +143,9 @@ public final class Deadlines {
 
   /// A stopping member lets running requests finish for this long.
   ///
-  /// @param removed nobody waits for a removed member to exit, but a client may wait for the response to the removal
-  public Duration drain(boolean removed) {
-    return removed ? HOST : DRAIN_MIN.plus(usualRequest());
+  /// @param ownRemoval whether a client may wait here for the response to this member's removal; nobody waits for its exit then
+  public Duration drain(boolean ownRemoval) {
+    return ownRemoval ? HOST : DRAIN_MIN.plus(usualRequest());
   }
 
   private Duration usualRequest() {
