@@ -39,7 +39,6 @@ final class Load implements AutoCloseable {
   private final List<Thread> clients = new ArrayList<>();
   private final AtomicLong failures = new AtomicLong();
   private final ConcurrentSkipListMap<Long, Long> firstAnswers = new ConcurrentSkipListMap<>();
-  private final AtomicInteger reconnects = new AtomicInteger();
   private volatile boolean stopped;
   private OptionalLong lastWriteNanos = OptionalLong.empty();
   private long longestGapNanos;
@@ -89,11 +88,6 @@ final class Load implements AutoCloseable {
     long enough = acknowledged() + more;
     Await.until(
         more + " more writes", StoreUnderTest.PATIENCE, this::acknowledged, now -> now >= enough);
-  }
-
-  /// Makes each client choose from the endpoints again after its current call.
-  void reconnect() {
-    reconnects.incrementAndGet();
   }
 
   /// The longest time between two acknowledged writes, since the start or the last reset.
@@ -192,7 +186,6 @@ final class Load implements AutoCloseable {
   private void run(int client, Call call) {
     int turn = client;
     while (!stopped) {
-      int connection = reconnects.get();
       List<String> members = endpoints.get();
       if (members.isEmpty()) {
         continue;
@@ -200,7 +193,7 @@ final class Load implements AutoCloseable {
       String member = members.get(turn % members.size());
       ManagedChannel channel = connector.apply(member);
       try {
-        while (!stopped && connection == reconnects.get()) {
+        while (!stopped) {
           call.on(stub(channel));
         }
       } catch (StatusRuntimeException failed) {

@@ -78,8 +78,8 @@ class MovedToAnotherKubernetesTest {
           "kubectl coxswain add-site config -n old --site new --peer-url '%s' --replicas %d --target-namespace new | sed 's/^spec:$/&\\n  %s/' | kubectl --kubeconfig '%s' apply -f -"
               .formatted(targetUrl, MEMBERS, POD, second.kubeconfig()));
       target.awaitHealthy(2 * MEMBERS);
+      // The clients stay on their old members until those are removed.
       inTarget.addAll(target.store().endpoints());
-      load.reconnect();
       reportGap(load, "while the new site joined");
 
       target.run("takeOwnership: {}", Phase.SUCCEEDED);
