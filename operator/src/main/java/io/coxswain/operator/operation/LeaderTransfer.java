@@ -1,6 +1,7 @@
 package io.coxswain.operator.operation;
 
 import io.coxswain.crd.v1alpha1.OperationStatus;
+import io.coxswain.crd.v1alpha1.SiteSpec;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.decision.Situation;
 import io.coxswain.operator.decision.Step;
@@ -26,8 +27,13 @@ public final class LeaderTransfer {
   ///
   /// @param going what will happen to the leader, such as `it is removed`
   public static Decision from(Situation situation, MemberId leader, Reason reason, String going) {
-    return heir(situation)
-        .or(() -> inAnotherSite(situation))
+    // Each member of a leaving site would have to transfer leadership again.
+    boolean siteLeaves = situation.view().site().filter(SiteSpec::leaves).isPresent();
+    Optional<MemberId> remote = inAnotherSite(situation);
+    return remote
+        .filter(_ -> siteLeaves)
+        .or(() -> heir(situation))
+        .or(() -> remote)
         .<Decision>map(heir ->
             new Decision.Act(
                 new Step.MoveLeader(situation.podOf(heir), heir),

@@ -60,6 +60,19 @@ class OwnerSiteTest {
   }
 
   @Test
+  void aLeavingSiteTransfersLeadershipOnlyOnce() {
+    assertThat(west.tasks.run("takeOwnership: {}")).startsWith("SUCCEEDED");
+    world.store().elect(east.pod(1).member());
+    long term = world.store().term;
+
+    east.edit("{site: {leave: true}}");
+    world.settle();
+
+    assertThat(world.store().voterNames()).containsExactly("config-west-0");
+    assertThat(world.store().term).isEqualTo(term + 1);
+  }
+
+  @Test
   void aSiteThatHasLeftCanReturn() {
     west.edit("{site: {leave: true}}");
     world.settle();
