@@ -26,7 +26,7 @@ final class DegradedCheck implements ConditionCheck {
       return newerFormat(view)
           .or(() -> CrashLoops.finding(view))
           .or(() -> hindered(view))
-          .orElseGet(() -> Finding.no(Reason.BOOTSTRAPPING, "the initial members are starting"));
+          .orElseGet(() -> Finding.bootstrapping(view));
     }
     if (view.spec().hibernates()) {
       return Finding.hibernating();

@@ -1,6 +1,7 @@
 package io.coxswain.operator.status;
 
 import io.coxswain.operator.event.Reason;
+import io.coxswain.operator.view.ClusterView;
 import java.util.Map;
 import java.util.stream.Collectors;
 
@@ -20,6 +21,15 @@ record Finding(String status, Reason reason, String message) {
   static Finding hibernating() {
     return no(
         Reason.HIBERNATING, "the cluster is hibernated: replicas is 0 and all members are stopped");
+  }
+
+  /// A site with `join` has no initial members.
+  static Finding bootstrapping(ClusterView view) {
+    return no(
+        Reason.BOOTSTRAPPING,
+        view.spec().joinsSites()
+            ? "this site is joining the cluster"
+            : "the initial members are starting");
   }
 
   static Finding fenced() {

@@ -20,7 +20,7 @@ final class MembersUpToDateCheck implements ConditionCheck {
   @Override
   public Finding check(StatusInput input) {
     if (!input.bootstrapped()) {
-      return Finding.no(Reason.BOOTSTRAPPING, "the initial members are starting");
+      return Finding.bootstrapping(input.view());
     }
     return anotherVersion(input.view()).orElseGet(() -> pods(input.view()));
   }

@@ -50,6 +50,7 @@ class JoinSitesIT {
     world.run(60);
 
     assertThat(west.condition("SitesHealthy")).contains("JoiningSites", "trust this site's CA");
+    assertThat(west.condition("Degraded")).endsWith("this site is joining the cluster");
     assertThat(world.store().members).hasSize(2);
     world.settle();
     assertThat(world.store().voters()).hasSize(3);
