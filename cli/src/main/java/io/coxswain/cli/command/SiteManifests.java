@@ -55,6 +55,7 @@ record SiteManifests(
 
   /// @param cluster the inviting StoreCluster
   String yaml(KubernetesCluster cluster) {
+    requireRegistered();
     requireUnused();
     KubernetesSerialization format = cluster.client().getKubernetesSerialization();
     ObjectNode resource = object(StoreCluster.class, names.name());
@@ -70,6 +71,16 @@ record SiteManifests(
     spec.set("site", format.convertValue(site(cluster.names()), JsonNode.class));
     resource.set("spec", spec);
     return format.asYaml(secret(cluster)) + format.asYaml(resource);
+  }
+
+  /// Until the first site has registered, its members may have URLs that only their own Kubernetes cluster resolves.
+  private void requireRegistered() {
+    if (inviting.status().owner() == null) {
+      throw new UserError(
+          "%s has not registered as a site yet; its condition SitesHealthy says why. Wait until it"
+              + " is Ready, then try again.",
+          inviting.title());
+    }
   }
 
   private void requireUnused() {

@@ -118,6 +118,10 @@ class AddSiteCommandIT {
     assertThat(addSite(SOUTH).error()).contains("shop/config has no spec.site");
     cluster.update("spec: {site: {name: east, peerURL: 'https://{member}:1'}}");
     assertThat(addSite(SOUTH).error()).contains("has no status.sites yet");
+    cluster.update(
+        "status: {sites: {members: [{name: config-0, peerURL:"
+            + " 'https://config-0.config-peers:2380'}]}}");
+    assertThat(addSite(SOUTH).error()).contains("has not registered as a site yet");
     cluster.addSites();
     assertThat(addSite(SOUTH).error()).contains("config-peer-tls is missing");
   }
