@@ -19,7 +19,8 @@ final class TakeOwnershipCommand extends Subcommand {
   @Option(
       names = "--accept-differences",
       description =
-          "Proceed although this site's auth, timing or store settings differ from the owner's.")
+          "Proceed although this site's auth, timing, store or backup settings differ from the"
+              + " owner's.")
   boolean acceptDifferences;
 
   @Mixin Consent consent = new Consent();

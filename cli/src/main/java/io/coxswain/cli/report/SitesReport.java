@@ -1,7 +1,6 @@
 package io.coxswain.cli.report;
 
 import com.google.common.base.Strings;
-import com.google.protobuf.InvalidProtocolBufferException;
 import io.coxswain.api.admin.DescribeResponse;
 import io.coxswain.api.etcd.Member;
 import io.coxswain.api.site.Coordination;
@@ -11,6 +10,8 @@ import io.coxswain.api.site.Turn;
 import io.coxswain.cli.cluster.EndpointCluster;
 import io.coxswain.client.SiteLayout;
 import io.coxswain.crd.v1alpha1.SitesStatus;
+import io.coxswain.operator.storeclient.MemberId;
+import io.coxswain.operator.storeclient.SiteRecord;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -55,7 +56,9 @@ public record SitesReport(
   private static SitesReport described(DescribeResponse member) {
     SiteLayout layout = new SiteLayout(member.getMembership());
     Placement placement = member.getAssessment().getPlacement();
-    Coordination shared = coordination(member);
+    Coordination shared =
+        SiteRecord.of(member.getCoordination(), new MemberId(member.getIdentity().getClusterId()))
+            .content();
     Turn turn =
         shared.getTurn().getState() == Turn.State.ENDED
             ? Turn.getDefaultInstance()
@@ -72,18 +75,6 @@ public record SitesReport(
         Strings.emptyToNull(shared.getOwner()),
         Strings.emptyToNull(turn.getSite()),
         Strings.emptyToNull(turn.getPurpose()));
-  }
-
-  /// Members accept any content, and a record from before a quorum recovery has another cluster ID.
-  private static Coordination coordination(DescribeResponse member) {
-    try {
-      Coordination found = Coordination.parseFrom(member.getCoordination().getContent());
-      return found.getClusterId() == member.getIdentity().getClusterId()
-          ? found
-          : Coordination.getDefaultInstance();
-    } catch (InvalidProtocolBufferException _) {
-      return Coordination.getDefaultInstance();
-    }
   }
 
   private static Site site(String name, SiteLayout layout, Placement placement) {

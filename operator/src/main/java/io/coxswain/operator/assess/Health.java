@@ -86,6 +86,14 @@ public record Health(Set<MemberId> voters, Set<MemberId> healthy) {
     return healthy.size();
   }
 
+  /// The number of healthy voters that are not this StoreCluster's pods.
+  public int healthyElsewhere(ClusterView view) {
+    return (int)
+        view.membersElsewhere().stream()
+            .filter(member -> healthy.contains(member.memberId()))
+            .count();
+  }
+
   /// Whether every voter is healthy.
   public boolean complete() {
     return voters.equals(healthy);

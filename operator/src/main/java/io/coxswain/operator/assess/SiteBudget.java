@@ -50,11 +50,7 @@ public final class SiteBudget {
         voter -> health.healthy().contains(voter) && leaving.equals(Optional.of(voter.toString())));
     long here =
         local.values().stream().map(MemberReport.Listed::memberId).filter(voters::contains).count();
-    long healthyElsewhere =
-        view.membersElsewhere().stream()
-            .map(MemberReport.Listed::memberId)
-            .filter(health.healthy()::contains)
-            .count();
+    long healthyElsewhere = health.healthyElsewhere(view);
     // Kubernetes counts a leaving or disconnected member until its readiness probe fails.
     long miscounted =
         view.pods().keySet().stream()

@@ -1,7 +1,6 @@
 package io.coxswain.operator.assess;
 
 import io.coxswain.crd.v1alpha1.RecoveryStatus;
-import io.coxswain.operator.storeclient.MemberId;
 import io.coxswain.operator.storeclient.MemberReport;
 import io.coxswain.operator.view.ClusterView;
 import io.coxswain.operator.view.PodView;
@@ -105,12 +104,10 @@ public final class TerminatingVolumes {
 
   /// The operators of those sites protect their own PVCs.
   private static int healthyInOtherSites(ClusterView view) {
-    Set<MemberId> healthy =
-        view.site().flatMap(_ -> Health.of(view)).map(Health::healthy).orElse(Set.of());
-    return (int)
-        view.membersElsewhere().stream()
-            .filter(member -> healthy.contains(member.memberId()))
-            .count();
+    return view.site()
+        .flatMap(_ -> Health.of(view))
+        .map(health -> health.healthyElsewhere(view))
+        .orElse(0);
   }
 
   /// A quorum recovery must stop the other members, and keeps only the survivor's data. A pod that has stopped already keeps its copy, in

@@ -19,7 +19,7 @@ public final class SiteScaling {
 
   private SiteScaling() {}
 
-  /// What has to happen before a learner is added; empty if nothing does.
+  /// The decision that must precede the addition of a learner; empty if it may be added now.
   public static Optional<Decision> beforeAdding(Situation situation, String pod) {
     ClusterView view = situation.view();
     if (view.site().isEmpty() || view.membersElsewhere().isEmpty()) {

@@ -37,7 +37,7 @@ public final class Turns {
 
   private Turns() {}
 
-  /// What has to happen before a step; empty if it may be taken now.
+  /// The decision that must precede a step; empty if the step may be taken now.
   public static Optional<Decision> before(Situation situation, Decision.Act act) {
     ClusterView view = situation.view();
     if (!Sites.areSeveral(view) || !endangersQuorum(situation, act.step())) {

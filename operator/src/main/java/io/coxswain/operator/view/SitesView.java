@@ -8,7 +8,7 @@ import io.coxswain.operator.storeclient.SiteRecord;
 import java.util.Map;
 import java.util.Optional;
 
-/// What the operator saw of the other sites.
+/// The other sites, as the operator has observed them.
 ///
 /// @param record current if the leader is confirmed; otherwise the newest that a member reported
 /// @param answers by peer URL: of the members in other sites, and of the URLs that this site's members are about to get
