@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Struct;
 import com.google.protobuf.util.JsonFormat;
+import io.coxswain.api.admin.ReadCoordinationRequest;
+import io.coxswain.api.admin.UpdateCoordinationRequest;
 import io.coxswain.api.etcd.Compare;
 import io.coxswain.api.etcd.LeaseGrantRequest;
 import io.coxswain.api.etcd.LeaseRevokeRequest;
@@ -162,6 +164,38 @@ class KeyCommandsIT {
     assertThat(store.restore("app/ --yes --time " + time).rows()).isEmpty();
     assertThat(store.restore("app/ --yes --revision " + last).rows()).hasSize(3);
     assertThat(keys()).isEqualTo(after);
+  }
+
+  /// The snapshot lacks the sites' record, so the replay meets an update with an unknown version.
+  @Test
+  void aRestoreReplaysPastAnUpdateOfTheSitesRecord() throws Exception {
+    updateSitesRecord();
+    store.snapshot("with-sites");
+    updateSitesRecord();
+    long wanted = member.put("app/a", "wanted");
+    member.put("app/a", "later");
+    store.ship();
+
+    assertThat(store.restore("app/ --yes --revision " + wanted).rows())
+        .containsExactly("update app/a");
+    assertThat(keys()).isEqualTo(Map.of("app/a", "wanted"));
+  }
+
+  private void updateSitesRecord() {
+    long version =
+        member
+            .admin()
+            .readCoordination(ReadCoordinationRequest.getDefaultInstance())
+            .getRecord()
+            .getVersion();
+    var _ =
+        member
+            .admin()
+            .updateCoordination(
+                UpdateCoordinationRequest.newBuilder()
+                    .setExpectedVersion(version)
+                    .setContent(ByteString.copyFromUtf8("sites"))
+                    .build());
   }
 
   @Test
