@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -63,6 +64,22 @@ class SitesTest {
   void removeSites() {
     kubernetes.close();
     Commands.run(SCRIPT, "down").ok();
+  }
+
+  @Test
+  @Order(0)
+  void aSiteThatIsNotTheOwnerShowsAllSitesAndServesRoot() {
+    String inWest = "kubectl coxswain %s config-west -n west";
+    TestBed.type(inWest.formatted("connect") + " --user app -- etcdctl put greeting ahoy");
+
+    assertThat(TestBed.type("kubectl coxswain connect config -n east -- etcdctl get greeting"))
+        .contains("ahoy");
+    assertThat(TestBed.type(inWest.formatted("connect") + " -- etcdctl user list")).contains("app");
+    Pattern roundTrips = Pattern.compile("north +tie-breaker.*\\d ?ms.*\\d ?ms");
+    assertThat(
+            TestBed.type(
+                inWest.formatted("status"), answer -> roundTrips.matcher(answer.text()).find()))
+        .contains("to east", "to west", "to north");
   }
 
   @Test
