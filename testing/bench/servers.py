@@ -18,6 +18,7 @@ import time
 import urllib.request
 
 import cpu_profile
+import harness
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 STARTUP_SECONDS_MAX = 60
@@ -128,11 +129,6 @@ class Member:
         flags = {
             "name": self.name,
             "data-dir": self.folder / self.name,
-            "listen-client-urls": self.client_url(),
-            "advertise-client-urls": self.client_url(),
-            "listen-peer-urls": self.peer_url(self.peer_port),
-            "initial-advertise-peer-urls": self.peer_url(),
-            "initial-cluster": initial_cluster,
             "initial-cluster-token": self.system,
             "heartbeat-interval": heartbeat,
             "election-timeout": election,
@@ -142,9 +138,9 @@ class Member:
             flags |= {"cert-file": self.tls[0], "key-file": self.tls[1]}
         if self.peer_tls:
             flags |= {"peer-cert-file": self.tls[0], "peer-key-file": self.tls[1], "peer-trusted-ca-file": self.tls[0]}
-        log = open(self.folder / f"{self.name}.log", "ab")
-        command = [*self.prefix, binary(self.system)] + [f"--{flag}={value}" for flag, value in flags.items()] + self.arguments
-        self.process = subprocess.Popen(command, stdout=log, stderr=log, env=os.environ | self.environment)
+        urls = harness.Urls(self.client_url(), self.peer_url(self.peer_port), self.peer_url(), initial_cluster)
+        arguments = [f"--{flag}={value}" for flag, value in flags.items()] + self.arguments
+        self.process = harness.shared().start([*self.prefix, binary(self.system)], arguments, self.folder / f"{self.name}.log", self.environment, urls)
 
     def call(self, path, body=None, seconds=5.0):
         """One request to the JSON gateway; raises OSError when it fails for any reason."""
@@ -217,11 +213,10 @@ class Helper(Member):
 
     def __init__(self, folder, *arguments):
         super().__init__("coxswain", "helper", folder)
-        self.command = [binary(self.system), *arguments, f"--port={self.client_port}"]
+        self.arguments = [*arguments, f"--port={self.client_port}"]
 
     def __enter__(self):
-        with open(self.folder / "helper.log", "ab") as log:
-            self.process = subprocess.Popen(self.command, stderr=log, env=os.environ | {"COXSWAIN_REQUEST_TOKEN": "secret"})
+        self.process = harness.shared().start([binary(self.system)], self.arguments, self.folder / "helper.log", {"COXSWAIN_REQUEST_TOKEN": "secret"})
         return self
 
     def __exit__(self, failed, *_):
@@ -260,6 +255,7 @@ class Cluster:
         self.folder.mkdir(parents=True)
         self.tls = certificate(self.folder) if tls else None
         self.members = [Member(system, f"m{i}", self.folder, self.tls, peer_tls) for i in range(size)]
+        harness.shared()  # before a benchmark times the members' start
 
     def __enter__(self):
         try:

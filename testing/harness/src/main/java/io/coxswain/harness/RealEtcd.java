@@ -41,15 +41,7 @@ public final class RealEtcd implements AutoCloseable {
         new StoreProcess(
             "etcd", log, new MemberUrls(client, peer).flagsAlone(directory.resolve("etcd")));
     process.useProgram(List.of(program().toString()));
-    Files.deleteIfExists(log); // An earlier run in this directory has logged that it is ready.
-    process.start(flags);
-    try {
-      new Poller(List.of(process))
-          .until("etcd to serve", () -> process.log().contains("ready to serve client requests"));
-    } catch (HarnessFailure | InterruptedException failed) {
-      process.close();
-      throw failed;
-    }
+    process.startAndAwaitReady(flags);
     return new RealEtcd(process, client);
   }
 

@@ -49,7 +49,7 @@ public class StoreProcess implements AutoCloseable {
   private final Map<String, String> environment = new TreeMap<>();
   private @Nullable List<String> program;
   private List<String> memoryOptions = List.of();
-  private boolean productionCompiler;
+  private List<String> testOptions = List.of(LEAK_DETECTION, CHEAP_COMPILATION);
   private @Nullable Process process;
   private boolean exitExpected;
 
@@ -89,7 +89,12 @@ public class StoreProcess implements AutoCloseable {
   /// Lets later runs use the optimizing JIT compiler, as in production. It is off by default, because it costs a short test more CPU
   /// than it saves.
   public final synchronized void useProductionCompiler() {
-    productionCompiler = true;
+    testOptions = List.of(LEAK_DETECTION);
+  }
+
+  /// Gives later runs none of the JVM options for tests, so that they can be measured.
+  final synchronized void useProductionOptions() {
+    testOptions = List.of();
   }
 
   /// Limits the heap and the direct memory of later runs. The process exits if the heap runs out, as in production.
@@ -109,6 +114,20 @@ public class StoreProcess implements AutoCloseable {
   /// @throws HarnessFailure if the process is running
   public final void start(String... flags) throws IOException {
     launch(List.of(), List.of(flags));
+  }
+
+  /// Starts a member of Coxswain or etcd, and waits until its log says that it serves. Kills it if it does not.
+  final void startAndAwaitReady(String... flags) throws IOException, InterruptedException {
+    start(flags);
+    try {
+      new Poller(List.of(this))
+          .until(
+              name + " to serve",
+              () -> logTail(Integer.MAX_VALUE).contains("ready to serve client requests"));
+    } catch (HarnessFailure | InterruptedException failed) {
+      kill();
+      throw failed;
+    }
   }
 
   public final synchronized void startUnlessRunning() throws IOException {
@@ -142,8 +161,8 @@ public class StoreProcess implements AutoCloseable {
   }
 
   private String javaOptions(String inherited) {
-    String compiler = productionCompiler ? "" : CHEAP_COMPILATION;
-    return String.join(" ", LEAK_DETECTION, compiler, inherited, String.join(" ", memoryOptions))
+    return String.join(
+            " ", String.join(" ", testOptions), inherited, String.join(" ", memoryOptions))
         .strip();
   }
 
@@ -279,7 +298,7 @@ public class StoreProcess implements AutoCloseable {
     return process;
   }
 
-  private Process started() {
+  final Process started() {
     Process started = latest();
     if (started == null) {
       throw new HarnessFailure(name + " was never started.");

@@ -1,7 +1,8 @@
 /// **harness: starts real members for integration tests, fault-injection tests and benchmarks.**
 ///
 /// - [StoreProcess] runs the packaged launcher, which `./mvnw package` builds. [MemberProcess] is a store process that serves as a
-///   member, with a gRPC client. [ProcessCluster] is several members that know each other.
+///   member, with a gRPC client. [ProcessCluster] is several members that know each other, and [SingleMember] is one without a client.
+///   [MembersCommand] starts processes for the Python benchmarks.
 /// - [Release] is a line of `RELEASES`, and builds that release's launcher. [StoreContent] reads all that a member stores, for
 ///   comparisons between versions.
 /// - [FreePorts] reserves loopback ports, also against other test processes.
