@@ -14,7 +14,7 @@ import io.coxswain.api.lock.LockGrpc;
 import io.coxswain.api.lock.LockRequest;
 import io.coxswain.api.lock.LockResponse;
 import io.coxswain.api.lock.UnlockRequest;
-import io.coxswain.server.process.RealMember;
+import io.coxswain.harness.SingleMember;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import java.net.URI;
@@ -38,12 +38,12 @@ class ContendersIT {
   private static final int WAITERS = 20;
 
   @TempDir Path directory;
-  private RealMember member;
+  private SingleMember member;
   private ManagedChannel channel;
 
   @BeforeEach
   void start() throws Exception {
-    member = RealMember.start(directory);
+    member = SingleMember.start(directory);
     channel =
         NettyChannelBuilder.forTarget(URI.create(member.clientUrl()).getAuthority())
             .usePlaintext()

@@ -2,7 +2,9 @@ package io.coxswain.server.metrics;
 
 import static java.util.stream.Collectors.joining;
 
+import io.coxswain.harness.Poller;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -15,12 +17,14 @@ import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// What a page of metrics says.
 public final class MetricText {
   private static final Duration PATIENCE = Duration.ofSeconds(20);
+  private static final Duration CHANGE_TIMEOUT = Duration.ofSeconds(30);
   private static final Pattern TYPE = Pattern.compile("# TYPE (\\S+) (\\S+)");
   private static final Pattern SAMPLE = Pattern.compile("(\\w+)(?:\\{(.*)})? (\\S+)");
   private static final Pattern LABEL = Pattern.compile("(\\w+)=\"((?:[^\"\\\\]|\\\\.)*)\"");
@@ -49,6 +53,23 @@ public final class MetricText {
           HttpRequest.newBuilder(URI.create(clientUrl + "/metrics")).timeout(PATIENCE).build();
       return new MetricText(http.send(scrape, BodyHandlers.ofString()).body());
     }
+  }
+
+  /// Scrapes until `condition` holds, and then once more. A page is written line by line while the member counts, so its earlier lines may
+  /// be older than the condition.
+  public static MetricText await(String clientUrl, Predicate<MetricText> condition)
+      throws IOException, InterruptedException {
+    new Poller(List.of(), CHANGE_TIMEOUT)
+        .until(
+            "the metrics to change",
+            () -> {
+              try {
+                return condition.test(of(clientUrl));
+              } catch (IOException unreachable) {
+                throw new UncheckedIOException(unreachable);
+              }
+            });
+    return of(clientUrl);
   }
 
   private static Sample sample(Matcher matched) {

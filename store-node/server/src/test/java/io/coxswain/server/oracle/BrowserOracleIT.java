@@ -3,7 +3,7 @@ package io.coxswain.server.oracle;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.coxswain.server.process.RealMember;
+import io.coxswain.harness.SingleMember;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -111,7 +111,7 @@ class BrowserOracleIT {
 
   @Test
   void oursAloneSaysWhyItClosesAWebSocket() throws Exception {
-    try (RealMember member = RealMember.start(directory);
+    try (SingleMember member = SingleMember.start(directory);
         Page unary = new Page(member.clientUrl() + "/v3/kv/put", socket -> socket);
         Page garbled = new Page(member.clientUrl() + "/v3/watch", socket -> socket);
         Page large = new Page(member.clientUrl() + "/v3/watch", socket -> socket)) {

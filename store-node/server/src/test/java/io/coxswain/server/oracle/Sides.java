@@ -2,7 +2,7 @@ package io.coxswain.server.oracle;
 
 import com.google.protobuf.Message;
 import io.coxswain.harness.RealEtcd;
-import io.coxswain.server.process.RealMember;
+import io.coxswain.harness.SingleMember;
 import io.grpc.CallOptions;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
@@ -43,7 +43,7 @@ final class Sides implements AutoCloseable, RandomRequests.Asked {
   private static final long FIRST_MILLIS = 3000;
 
   private final RealEtcd etcd;
-  private final RealMember member;
+  private final SingleMember member;
   final ManagedChannel theirs;
   final ManagedChannel ours;
   private final Metadata toThem = new Metadata();
@@ -52,7 +52,7 @@ final class Sides implements AutoCloseable, RandomRequests.Asked {
 
   Sides(Path directory, String... flags) throws Exception {
     RealEtcd.program(); // before anything is started
-    member = RealMember.start(directory, flags);
+    member = SingleMember.start(directory, flags);
     try {
       etcd = RealEtcd.start(directory, flags);
     } catch (Exception | Error absent) {

@@ -13,6 +13,7 @@ import io.coxswain.api.etcd.KVGrpc;
 import io.coxswain.api.etcd.MemberListRequest;
 import io.coxswain.api.etcd.PutRequest;
 import io.coxswain.harness.FreePorts;
+import io.coxswain.harness.SingleMember;
 import io.coxswain.server.platform.SystemFiles;
 import io.coxswain.server.tls.PemFiles;
 import io.coxswain.server.tls.TestAuthority;
@@ -55,8 +56,8 @@ class CertificateUserIT {
     authority.issue("root", "RSA", "root");
     authority.issue("unnamed", "RSA", "");
     port = FreePorts.one();
-    try (RealMember _ =
-        RealMember.start(
+    try (SingleMember _ =
+        SingleMember.start(
             directory,
             "--listen-client-urls=https://127.0.0.1:" + port,
             "--advertise-client-urls=https://127.0.0.1:" + port,

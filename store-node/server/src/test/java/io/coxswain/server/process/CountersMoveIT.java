@@ -27,6 +27,7 @@ import io.coxswain.api.etcd.WatchGrpc;
 import io.coxswain.api.etcd.WatchProgressRequest;
 import io.coxswain.api.etcd.WatchRequest;
 import io.coxswain.api.etcd.WatchResponse;
+import io.coxswain.harness.SingleMember;
 import io.coxswain.server.metrics.Metric;
 import io.coxswain.server.metrics.MetricText;
 import io.grpc.ManagedChannel;
@@ -52,7 +53,7 @@ class CountersMoveIT {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
   private static final ByteString KEY = ByteString.copyFromUtf8("key");
 
-  private RealMember member;
+  private SingleMember member;
   private ManagedChannel channel;
   private KVGrpc.KVBlockingStub kv;
   private MetricText before;
@@ -60,7 +61,7 @@ class CountersMoveIT {
   @BeforeEach
   void start(@TempDir Path directory) throws Exception {
     // Every group takes longer than a nanosecond.
-    member = RealMember.start(directory, "--warning-apply-duration=1ns", "--metrics=extensive");
+    member = SingleMember.start(directory, "--warning-apply-duration=1ns", "--metrics=extensive");
     channel =
         NettyChannelBuilder.forTarget(URI.create(member.clientUrl()).getAuthority())
             .usePlaintext()
@@ -88,7 +89,8 @@ class CountersMoveIT {
 
   /// A request may be timed after its client has the answer.
   private MetricText awaitAnswered(String type, String success) throws Exception {
-    return member.awaitMetrics(text -> moved(text, REQUEST_TIME, "type=" + type, success) == 1);
+    return MetricText.await(
+        member.clientUrl(), text -> moved(text, REQUEST_TIME, "type=" + type, success) == 1);
   }
 
   private void put(String value) {
@@ -196,7 +198,7 @@ class CountersMoveIT {
     assertThat(renewals.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isNotNull();
     renewing.onCompleted();
 
-    MetricText now = member.awaitMetrics(text -> moved(text, LEASES_REVOKED) == 1);
+    MetricText now = MetricText.await(member.clientUrl(), text -> moved(text, LEASES_REVOKED) == 1);
     assertThat(moved(now, LEASES_GRANTED)).isEqualTo(1);
     assertThat(moved(now, LEASES_RENEWED)).isEqualTo(1);
     assertThat(moved(now, LEASES_EXPIRED)).isEqualTo(1);
@@ -213,10 +215,12 @@ class CountersMoveIT {
     var _ = kv.compact(CompactionRequest.newBuilder().setRevision(11).build());
 
     MetricText now =
-        member.awaitMetrics(text ->
-            moved(text, COMPACTION_TIME) == 1
-                && moved(text, COMPACTION_PAUSE) > 0
-                && text.value(COMPACTION_LAST) > 0);
+        MetricText.await(
+            member.clientUrl(),
+            text ->
+                moved(text, COMPACTION_TIME) == 1
+                    && moved(text, COMPACTION_PAUSE) > 0
+                    && text.value(COMPACTION_LAST) > 0);
     assertThat(now.value(COMPACT_REVISION)).isEqualTo(11);
     assertThat(moved(now, COMPACTED_KEYS)).isEqualTo(9);
     assertThat(now.value(COMPACTION_LAST))
@@ -241,7 +245,8 @@ class CountersMoveIT {
     assertThat(heard.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isNotNull();
 
     // A client may hear before the lane has counted.
-    MetricText now = member.awaitMetrics(text -> moved(text, WATCH_PROGRESS_TIME) == 1);
+    MetricText now =
+        MetricText.await(member.clientUrl(), text -> moved(text, WATCH_PROGRESS_TIME) == 1);
     assertThat(now.value(WATCHERS)).isEqualTo(1);
     assertThat(now.value(WATCH_STREAMS)).isEqualTo(1);
     assertThat(moved(now, EVENTS_SENT)).isEqualTo(1);
@@ -254,7 +259,7 @@ class CountersMoveIT {
             .setCreateRequest(
                 WatchCreateRequest.newBuilder().setKey(ByteString.copyFrom(new byte[8 << 20])))
             .build());
-    MetricText after = member.awaitMetrics(text -> text.value(WATCH_STREAMS) == 0);
+    MetricText after = MetricText.await(member.clientUrl(), text -> text.value(WATCH_STREAMS) == 0);
     assertThat(moved(after, STREAM_FAILURES, "Type=receive", "API=watch")).isEqualTo(1);
   }
 

@@ -2,6 +2,7 @@ package io.coxswain.server.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coxswain.harness.SingleMember;
 import io.coxswain.server.metrics.MetricText;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Timeout;
@@ -39,7 +40,7 @@ class ExtremeSettingsIT {
         "--auto-compaction-retention=" + DAY_AND_AGE + " --warning-apply-duration=" + DAY_AND_AGE
       })
   void aMemberServes(String flags, @TempDir Path directory) throws Exception {
-    try (RealMember member = RealMember.start(directory, flags.split(" "))) {
+    try (SingleMember member = SingleMember.start(directory, flags.split(" "))) {
       assertThat(MetricText.of(member.clientUrl()).sum("etcd_server_has_leader")).isEqualTo(1);
     }
   }

@@ -3,6 +3,7 @@ package io.coxswain.server.process;
 import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coxswain.harness.SingleMember;
 import io.coxswain.server.metrics.AbsentMetrics;
 import io.coxswain.server.metrics.EtcdFamilies;
 import io.coxswain.server.metrics.MetricFamily;
@@ -46,9 +47,16 @@ class MetricFamiliesIT {
   /// A counter that appears with its first event is missed by whoever asks for its increase: as etcd's, ours are there from zero on.
   @Test
   void aFreshMemberShowsWhatHasNoLabels(@TempDir Path directory) throws Exception {
+    // A member adds these just after it has begun to serve.
+    List<String> ofProcess =
+        OURS.keySet().stream().filter(name -> name.startsWith("process_")).toList();
     Map<String, String> shown;
-    try (RealMember member = RealMember.start(directory, "--metrics=extensive")) {
-      shown = new TreeMap<>(MetricText.of(member.clientUrl()).families());
+    try (SingleMember member = SingleMember.start(directory, "--metrics=extensive")) {
+      shown =
+          new TreeMap<>(
+              MetricText.await(
+                      member.clientUrl(), page -> page.families().keySet().containsAll(ofProcess))
+                  .families());
     }
     shown.keySet().retainAll(OURS.keySet());
     assertThat(OURS).as("as declared").containsAllEntriesOf(shown);

@@ -23,6 +23,7 @@ import io.coxswain.api.raftpb.MessageType;
 import io.coxswain.api.raftpb.Snapshot;
 import io.coxswain.api.raftpb.SnapshotMetadata;
 import io.coxswain.harness.FreePorts;
+import io.coxswain.harness.SingleMember;
 import io.coxswain.raft.MemberId;
 import io.coxswain.server.metrics.MetricText;
 import io.coxswain.server.version.FeatureLevel;
@@ -42,7 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 class PeerFailureCountsIT {
   private static final ByteString NONSENSE = ByteString.copyFrom(new byte[] {-1, -1, -1});
 
-  private RealMember member;
+  private SingleMember member;
   private ManagedChannel toClients;
   private ManagedChannel toPeers;
   private Route route;
@@ -50,7 +51,7 @@ class PeerFailureCountsIT {
 
   @BeforeEach
   void join(@TempDir Path directory) throws Exception {
-    member = RealMember.start(directory);
+    member = SingleMember.start(directory);
     toClients = channel(member.clientUrl());
     toPeers = channel(member.peerUrl());
     // A stranger would be taken for the proof that this founder has lost its disk.
@@ -96,9 +97,11 @@ class PeerFailureCountsIT {
             .build());
 
     MetricText now =
-        member.awaitMetrics(text ->
-            text.value(PEER_RECEIVED_FAILURES, from) == 1
-                && text.value(PEER_RECEIVED_BYTES, from) > 0);
+        MetricText.await(
+            member.clientUrl(),
+            text ->
+                text.value(PEER_RECEIVED_FAILURES, from) == 1
+                    && text.value(PEER_RECEIVED_BYTES, from) > 0);
     assertThat(now.value(SNAPSHOTS_RECEIVED_FAILED)).isZero();
   }
 
@@ -118,7 +121,9 @@ class PeerFailureCountsIT {
   void aSnapshotThatBreaksOff() throws Exception {
     StreamObserver<SnapshotChunk> stream = PeerGrpc.newStub(toPeers).snapshot(deaf());
     stream.onNext(head());
-    var _ = member.awaitMetrics(text -> text.value(SNAPSHOTS_RECEIVED_RUNNING, from) == 1);
+    var _ =
+        MetricText.await(
+            member.clientUrl(), text -> text.value(SNAPSHOTS_RECEIVED_RUNNING, from) == 1);
     toPeers.shutdownNow();
 
     requireOneFailure();
@@ -126,10 +131,12 @@ class PeerFailureCountsIT {
 
   private void requireOneFailure() throws Exception {
     MetricText now =
-        member.awaitMetrics(text ->
-            text.value(SNAPSHOTS_RECEIVED_FAILED, from) == 1
-                && text.value(PEER_RECEIVED_FAILURES, from) == 1
-                && text.value(SNAPSHOTS_RECEIVED_RUNNING, from) == 0);
+        MetricText.await(
+            member.clientUrl(),
+            text ->
+                text.value(SNAPSHOTS_RECEIVED_FAILED, from) == 1
+                    && text.value(PEER_RECEIVED_FAILURES, from) == 1
+                    && text.value(SNAPSHOTS_RECEIVED_RUNNING, from) == 0);
     assertThat(now.value(SNAPSHOTS_RECEIVED)).isZero();
   }
 

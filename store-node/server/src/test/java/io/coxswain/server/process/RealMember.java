@@ -1,32 +1,23 @@
 package io.coxswain.server.process;
 
 import io.coxswain.harness.MemberUrls;
-import io.coxswain.harness.Poller;
 import io.coxswain.server.config.NodeConfig;
-import io.coxswain.server.metrics.MetricText;
 import io.coxswain.server.node.StoreNode;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
 
-/// A cluster of one real member inside this JVM, on loopback, with an empty data directory. It suits tests of the API and the fuzzer,
-/// which needs the member's coverage. A test that kills, restarts or limits a member uses the harness's `ProcessCluster`.
+/// A `StoreNode` inside this JVM, for tests that look into the member: the fuzzer needs its coverage, and others its memory accounting or
+/// its garbage collector. Tests of a member's behaviour start it with the harness.
 public final class RealMember implements AutoCloseable {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
-
   private final StoreNode member;
   private final String clientUrl;
-  private final String peerUrl;
 
-  private RealMember(StoreNode member, String clientUrl, String peerUrl) {
+  private RealMember(StoreNode member, String clientUrl) {
     this.member = member;
     this.clientUrl = clientUrl;
-    this.peerUrl = peerUrl;
   }
 
   /// Starts it and waits until it serves.
@@ -52,7 +43,7 @@ public final class RealMember implements AutoCloseable {
             });
     member.awaitReady();
     member.bindProcess();
-    return new RealMember(member, urls.client(), urls.listenPeer());
+    return new RealMember(member, urls.client());
   }
 
   public String clientUrl() {
@@ -61,25 +52,6 @@ public final class RealMember implements AutoCloseable {
 
   public StoreNode node() {
     return member;
-  }
-
-  String peerUrl() {
-    return peerUrl;
-  }
-
-  /// Reads the metrics until `condition` holds, and then once more: a page is written line by line while things
-  /// are counted, so what was counted first may still stand above as it was before.
-  MetricText awaitMetrics(Predicate<MetricText> condition) throws InterruptedException {
-    new Poller(List.of(), PATIENCE).until("the metrics to change", () -> condition.test(scrape()));
-    return scrape();
-  }
-
-  private MetricText scrape() throws InterruptedException {
-    try {
-      return MetricText.of(clientUrl);
-    } catch (IOException unreachable) {
-      throw new UncheckedIOException(unreachable);
-    }
   }
 
   @Override

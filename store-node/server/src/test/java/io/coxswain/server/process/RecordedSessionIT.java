@@ -2,6 +2,7 @@ package io.coxswain.server.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coxswain.harness.SingleMember;
 import io.coxswain.server.gateway.Recorded;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -33,7 +34,7 @@ class RecordedSessionIT {
   @ParameterizedTest
   @ValueSource(strings = {"session", "json"})
   void everyAnswerIsEtcds(String session, @TempDir Path directory) throws Exception {
-    try (RealMember member = RealMember.start(directory, "--strict-reconfig-check=false")) {
+    try (SingleMember member = SingleMember.start(directory, "--strict-reconfig-check=false")) {
       assertThat(differences(session, member.clientUrl())).isEmpty();
     } finally {
       http.close();

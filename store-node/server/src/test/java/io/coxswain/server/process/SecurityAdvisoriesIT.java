@@ -35,6 +35,7 @@ import io.coxswain.api.etcd.WatchGrpc;
 import io.coxswain.api.etcd.WatchRequest;
 import io.coxswain.api.etcd.WatchResponse;
 import io.coxswain.harness.FreePorts;
+import io.coxswain.harness.SingleMember;
 import io.coxswain.server.tls.TestAuthority;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
@@ -72,7 +73,7 @@ class SecurityAdvisoriesIT {
 
   private static final List<ManagedChannel> channels = new ArrayList<>();
   private static TestAuthority authority;
-  private static RealMember member;
+  private static SingleMember member;
   private static int http;
   private static int metrics;
   private static int peers;
@@ -94,7 +95,7 @@ class SecurityAdvisoriesIT {
     metrics = ports[2];
     peers = ports[3];
     member =
-        RealMember.start(
+        SingleMember.start(
             directory,
             "--bcrypt-cost=4",
             "--listen-client-urls=https://127.0.0.1:" + grpc,

@@ -30,6 +30,7 @@ import io.coxswain.api.etcd.RequestOp;
 import io.coxswain.api.etcd.TxnRequest;
 import io.coxswain.api.etcd.TxnResponse;
 import io.coxswain.harness.Poller;
+import io.coxswain.harness.SingleMember;
 import io.coxswain.server.metrics.LimitMetric;
 import io.coxswain.server.metrics.MetricText;
 import io.grpc.Channel;
@@ -55,7 +56,7 @@ class TenantsIT {
       "RESOURCE_EXHAUSTED: etcdserver: mvcc: database space exceeded";
   private static final Poller POLLER = new Poller(List.of(), Duration.ofSeconds(30));
 
-  private static RealMember member;
+  private static SingleMember member;
   private static ManagedChannel channel;
   private static Channel root;
   private static Channel ann;
@@ -63,7 +64,7 @@ class TenantsIT {
 
   @BeforeAll
   static void start(@TempDir Path directory) throws Exception {
-    member = RealMember.start(directory, "--bcrypt-cost=4");
+    member = SingleMember.start(directory, "--bcrypt-cost=4");
     channel =
         NettyChannelBuilder.forTarget(URI.create(member.clientUrl()).getAuthority())
             .usePlaintext()

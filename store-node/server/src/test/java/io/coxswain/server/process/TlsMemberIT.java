@@ -10,6 +10,7 @@ import io.coxswain.api.etcd.KVGrpc;
 import io.coxswain.api.etcd.PutRequest;
 import io.coxswain.certificates.Pem;
 import io.coxswain.harness.FreePorts;
+import io.coxswain.harness.SingleMember;
 import io.coxswain.server.tls.TestAuthority;
 import io.grpc.ChannelCredentials;
 import io.grpc.Grpc;
@@ -57,7 +58,7 @@ class TlsMemberIT {
   private static int plainToo;
   private static int metrics;
   private static int secureMetrics;
-  private static RealMember member;
+  private static SingleMember member;
 
   @BeforeAll
   static void start() throws Exception {
@@ -73,7 +74,7 @@ class TlsMemberIT {
     metrics = FreePorts.one();
     secureMetrics = FreePorts.one();
     member =
-        RealMember.start(
+        SingleMember.start(
             directory,
             "--listen-client-urls=https://127.0.0.1:%d,http://127.0.0.1:%d,https://127.0.0.1:%d"
                 .formatted(port, plainToo, plainToo),
@@ -220,8 +221,8 @@ class TlsMemberIT {
   @Test
   void aMemberMakesItsOwnCertificate() throws Exception {
     int own = FreePorts.one();
-    try (RealMember _ =
-        RealMember.start(
+    try (SingleMember _ =
+        SingleMember.start(
             directory.resolve("auto"),
             "--auto-tls",
             "--listen-client-urls=https://127.0.0.1:" + own,

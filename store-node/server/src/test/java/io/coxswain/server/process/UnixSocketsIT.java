@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.coxswain.harness.SingleMember;
 import io.coxswain.server.platform.Sockets;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
@@ -31,12 +32,13 @@ class UnixSocketsIT {
   void twoMembersReplicateWithoutAnyPort(String scheme) throws Exception {
     listenOn("a.client").close(); // as a killed member leaves it
     try (ExecutorService beside = Executors.newVirtualThreadPerTaskExecutor()) {
-      Future<RealMember> second = beside.submit(() -> member("b", scheme));
-      try (RealMember _ = member("a", scheme);
-          RealMember _ = second.get()) {
+      Future<SingleMember> second = beside.submit(() -> member("b", scheme));
+      try (SingleMember first = member("a", scheme);
+          SingleMember _ = second.get()) {
         assertThat(post("a.client", "put", "{\"key\":\"aw==\",\"value\":\"dg==\"}"))
             .contains("200 OK");
         assertThat(post("b.client", "range", "{\"key\":\"aw==\"}")).contains("dg==");
+        first.stop();
       }
     }
     assertThat(directory.resolve("a.client")).doesNotExist();
@@ -60,10 +62,10 @@ class UnixSocketsIT {
         .bind(UnixDomainSocketAddress.of(directory.resolve(name)));
   }
 
-  private RealMember member(String name, String peerScheme) throws Exception {
+  private SingleMember member(String name, String peerScheme) throws Exception {
     String peers = "%s://%s/".formatted(peerScheme, directory);
     String client = "unix://%s/%s.client".formatted(directory, name);
-    return RealMember.start(
+    return SingleMember.start(
         directory.resolve(name + ".data"),
         "--name=" + name,
         "--peer-auto-tls",
