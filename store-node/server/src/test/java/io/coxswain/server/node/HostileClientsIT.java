@@ -16,7 +16,7 @@ import io.coxswain.server.gateway.json.JsonRoutes;
 import io.coxswain.server.memory.FairPool;
 import io.coxswain.server.memory.Holder;
 import io.coxswain.server.memory.Share;
-import io.coxswain.server.process.RealMember;
+import io.coxswain.server.process.EmbeddedMember;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.PrototypeMarshaller;
 import java.io.IOException;
@@ -57,7 +57,7 @@ class HostileClientsIT {
 
   private final Map<String, String> tokens = new HashMap<>();
   private final Map<String, MethodDescriptor<?, ?>> methods = new TreeMap<>();
-  private RealMember member;
+  private EmbeddedMember member;
   private ClientGateway gateway;
   private H2Client alice;
   private H2Client bob;
@@ -67,7 +67,7 @@ class HostileClientsIT {
 
   @BeforeAll
   void start(@TempDir Path directory) throws Exception {
-    member = RealMember.start(directory, "--bcrypt-cost=4", "--auth-token-ttl=3600");
+    member = EmbeddedMember.start(directory, "--bcrypt-cost=4", "--auth-token-ttl=3600");
     gateway = member.node().clients().gateway();
     gateway.methods().forEach(method -> methods.put(method.getFullMethodName(), method));
     try (H2Client setup = connect("", true)) {

@@ -17,7 +17,7 @@ class BrokenDataDirectoryIT {
     Path member = Files.createDirectory(directory.resolve("m1")).resolve("member");
     Files.writeString(member, "in the way");
 
-    assertThatThrownBy(() -> RealMember.start(directory))
+    assertThatThrownBy(() -> EmbeddedMember.start(directory))
         .isInstanceOf(StoreFault.class)
         .hasMessageContaining("member/")
         .hasMessageContaining("add a new one")
@@ -27,9 +27,10 @@ class BrokenDataDirectoryIT {
   /// A lock that nothing refers to is released by the garbage collector.
   @Test
   void aDirectoryStaysInUseWhileItsMemberRuns() throws Exception {
-    try (RealMember _ = RealMember.start(directory)) {
+    try (EmbeddedMember _ = EmbeddedMember.start(directory)) {
       System.gc();
-      assertThatThrownBy(() -> RealMember.start(directory)).hasMessageContaining("DATA_DIR_IN_USE");
+      assertThatThrownBy(() -> EmbeddedMember.start(directory))
+          .hasMessageContaining("DATA_DIR_IN_USE");
     }
   }
 }

@@ -59,12 +59,12 @@ public final class CallTarget implements FuzzTarget {
           .flatMap(methods -> methods.stream())
           .collect(Collectors.toMap(MethodDescriptor::getFullMethodName, Function.identity()));
 
-  private final RealMember member;
+  private final EmbeddedMember member;
   private final H2Client connection;
   private final Neighbour neighbour;
 
   public CallTarget(Path directory) throws Exception {
-    member = RealMember.start(directory);
+    member = EmbeddedMember.start(directory);
     URI url = URI.create(member.clientUrl());
     connection = new H2Client(new InetSocketAddress(url.getHost(), url.getPort()));
     neighbour = new Neighbour(connection, _ -> {});

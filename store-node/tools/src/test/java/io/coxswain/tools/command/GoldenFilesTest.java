@@ -7,7 +7,7 @@ import io.coxswain.harness.Release;
 import io.coxswain.harness.StoreContent;
 import io.coxswain.server.node.ToolSupport;
 import io.coxswain.server.oracle.OneSide;
-import io.coxswain.server.process.RealMember;
+import io.coxswain.server.process.EmbeddedMember;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,7 +51,7 @@ class GoldenFilesTest {
   void aMemberServesTheDataDirectoryAndAcceptsWrites(Release release) throws Exception {
     unzip(release, "data-directory.zip", memberData());
 
-    try (RealMember member = RealMember.start(directory);
+    try (EmbeddedMember member = EmbeddedMember.start(directory);
         OneSide client = new OneSide(member.clientUrl())) {
       assertServesData(client, release);
       assertThat(new StoreContent(client.channel).cluster())
@@ -96,7 +96,7 @@ class GoldenFilesTest {
     assertThat(exitCode).isZero();
     var _ = ToolSupport.restore(List.of("--from=" + file, "--data-dir=" + memberData()));
 
-    try (RealMember member = RealMember.start(directory);
+    try (EmbeddedMember member = EmbeddedMember.start(directory);
         OneSide client = new OneSide(member.clientUrl())) {
       assertServesData(client, release);
     }
@@ -115,7 +115,7 @@ class GoldenFilesTest {
     return Files.readAllLines(release.goldenFiles().resolve(name));
   }
 
-  /// Where [RealMember] keeps its data.
+  /// Where [EmbeddedMember] keeps its data.
   private Path memberData() {
     return directory.resolve("m1");
   }

@@ -11,17 +11,17 @@ import java.util.Map;
 
 /// A `StoreNode` inside this JVM, for tests that look into the member: the fuzzer needs its coverage, and others its memory accounting or
 /// its garbage collector. Tests of a member's behaviour start it with the harness.
-public final class RealMember implements AutoCloseable {
+public final class EmbeddedMember implements AutoCloseable {
   private final StoreNode member;
   private final String clientUrl;
 
-  private RealMember(StoreNode member, String clientUrl) {
+  private EmbeddedMember(StoreNode member, String clientUrl) {
     this.member = member;
     this.clientUrl = clientUrl;
   }
 
   /// Starts it and waits until it serves.
-  public static RealMember start(Path directory, String... flags) throws Exception {
+  public static EmbeddedMember start(Path directory, String... flags) throws Exception {
     MemberUrls urls = MemberUrls.free();
     List<String> arguments = new ArrayList<>(urls.flagsAlone(directory.resolve("m1")));
     arguments.addAll(List.of(flags));
@@ -43,7 +43,7 @@ public final class RealMember implements AutoCloseable {
             });
     member.awaitReady();
     member.bindProcess();
-    return new RealMember(member, urls.client());
+    return new EmbeddedMember(member, urls.client());
   }
 
   public String clientUrl() {
