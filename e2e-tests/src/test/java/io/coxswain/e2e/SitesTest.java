@@ -84,6 +84,31 @@ class SitesTest {
 
   @Test
   @Order(1)
+  void theLeaderFollowsTheWritersAndStays() {
+    Site from = leadingSite();
+    Site to = otherThan(from);
+    try (Load load = from.startLoad()) {
+      load.awaitMoreWrites(500);
+      checkHistories(load);
+    }
+    long began = System.nanoTime();
+    try (Load load = to.startLoad()) {
+      to.store().await("the leader in " + to.name(), to::leads);
+      Reporter.say(
+          "the leader followed after %d s",
+          Duration.ofNanos(System.nanoTime() - began).toSeconds());
+      long enough = load.acknowledged() + WRITES_TO_STAY;
+      while (load.acknowledged() < enough) {
+        load.awaitMoreWrites(50);
+        assertThat(to.store().status().orElseThrow()).matches(status -> !from.leads(status));
+      }
+      checkHistories(load);
+    }
+  }
+
+  /// The cluster is over five minutes old by now, so its timeouts are tuned, and two of them are a short time.
+  @Test
+  @Order(2)
   void eachSiteIsCutOff() {
     Site first = leadingSite();
     Site second = otherThan(first);
@@ -122,7 +147,7 @@ class SitesTest {
   }
 
   @Test
-  @Order(2)
+  @Order(3)
   void allSitesUpdateAtOnceBesideDrains() {
     String tag = "next";
     sites.forEach(site -> tagImage(site.store().pods().getFirst(), tag));
@@ -198,30 +223,6 @@ class SitesTest {
         .findFirst()
         .orElseThrow()
         .getImage();
-  }
-
-  @Test
-  @Order(3)
-  void theLeaderFollowsTheWritersAndStays() {
-    Site from = leadingSite();
-    Site to = otherThan(from);
-    try (Load load = from.startLoad()) {
-      load.awaitMoreWrites(500);
-      checkHistories(load);
-    }
-    long began = System.nanoTime();
-    try (Load load = to.startLoad()) {
-      to.store().await("the leader in " + to.name(), to::leads);
-      Reporter.say(
-          "the leader followed after %d s",
-          Duration.ofNanos(System.nanoTime() - began).toSeconds());
-      long enough = load.acknowledged() + WRITES_TO_STAY;
-      while (load.acknowledged() < enough) {
-        load.awaitMoreWrites(50);
-        assertThat(to.store().status().orElseThrow()).matches(status -> !from.leads(status));
-      }
-      checkHistories(load);
-    }
   }
 
   @Test

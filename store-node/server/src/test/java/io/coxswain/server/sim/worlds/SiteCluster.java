@@ -107,15 +107,34 @@ final class SiteCluster {
 
   /// Replaces the writer with one that sends a put to this site at each interval, without waiting for earlier ones.
   void writeIn(String site, long intervalMillis) {
-    acknowledgedNanos = cluster.world().nowNanos();
-    longestGapNanos = 0;
-    write(++writer, host(site + "0"), intervalMillis * MILLI);
+    writeEvery(nextWriter(), host(site + "0"), intervalMillis * MILLI);
   }
 
-  private void write(long id, SimulatedHost host, long intervalNanos) {
-    if (id != writer) {
-      return;
+  /// Replaces the writer with one that waits for each response. After a failover it must also wait for the put that the old leader lost.
+  void writeOneAtATimeIn(String site) {
+    writeInTurn(nextWriter(), host(site + "0"));
+  }
+
+  private long nextWriter() {
+    acknowledgedNanos = cluster.world().nowNanos();
+    longestGapNanos = 0;
+    return ++writer;
+  }
+
+  private void writeEvery(long id, SimulatedHost host, long intervalNanos) {
+    if (id == writer) {
+      put(host, () -> {});
+      cluster.world().after(intervalNanos, () -> writeEvery(id, host, intervalNanos));
     }
+  }
+
+  private void writeInTurn(long id, SimulatedHost host) {
+    if (id == writer) {
+      put(host, () -> cluster.world().after(MILLI, () -> writeInTurn(id, host)));
+    }
+  }
+
+  private void put(SimulatedHost host, Runnable answered) {
     // The history checks require that no value is written twice.
     PutRequest put =
         PutRequest.newBuilder()
@@ -131,8 +150,8 @@ final class SiteCluster {
                 Math.max(longestGapNanos, cluster.world().nowNanos() - acknowledgedNanos);
             acknowledgedNanos = cluster.world().nowNanos();
           }
+          answered.run();
         });
-    cluster.world().after(intervalNanos, () -> write(id, host, intervalNanos));
   }
 
   void stopWriting() {

@@ -41,7 +41,7 @@ class SitesIT {
 
   private static void loseAndRegain(SiteCluster sites, String lost, String writing) {
     long electionMillis = sites.electionMillis();
-    sites.writeIn(writing, 20);
+    sites.writeOneAtATimeIn(writing);
     sites.seconds(1);
     sites.cutOff(lost);
     sites.seconds(5);
