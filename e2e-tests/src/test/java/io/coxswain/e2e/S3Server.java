@@ -37,6 +37,10 @@ final class S3Server implements AutoCloseable {
     start();
   }
 
+  String url() {
+    return url;
+  }
+
   /// In place of the documentation's.
   Map<String, String> endpoint() {
     return Map.of("https://s3.example.com", url);

@@ -6,15 +6,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coxswain.crd.v1alpha1.StandbyStatus.Role;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
-/// The procedures of `docs/standby.md`. Both sites are in one namespace, so no Secret has to be copied.
+/// The procedures of `docs/standby.md`. Both sites are in one namespace.
 @EndToEnd(
-    "A standby with TLS and users switches over and back under load, is promoted by force, and"
-        + " fences its primary.")
+    "A standby with TLS and users catches up from backups, switches over and back under load, is"
+        + " promoted by force, and fences its primary.")
 class StandbyTest {
   private static final String SPEC =
       """
@@ -25,8 +28,11 @@ class StandbyTest {
       standby:
         initialRole: %s
         remoteEndpoints: ["https://%3$s-client.%4$s.svc:2379"]
-        credentialsSecretName: %3$s-user-replicator
+        credentialsSecretName: %3$s
       """;
+
+  /// Members release their Raft log after 10,000 entries, except the last 5000.
+  private static final int WRITES_TO_RELEASE_THE_LOG = 11_000;
 
   private final KubernetesClient kubernetes = TestBed.connect();
   private final StoreUnderTest east = StoreUnderTest.toCome(kubernetes, TestBed.NAMESPACE, "east");
@@ -37,24 +43,72 @@ class StandbyTest {
     try (kubernetes;
         east;
         west) {
-      TestBed.type("kubectl delete storetasks --all");
+      TestBed.type(
+          "kubectl delete storetasks,storebackups --all && kubectl delete secret east west s3"
+              + " backup-key --ignore-not-found");
     }
   }
 
   @Test
-  void aPairSwitchesOverAndBackAndThenFailsOver() {
+  void aPairSwitchesOverAndBackAndThenFailsOver(@TempDir Path directory) throws IOException {
     east.createAgain(SPEC.formatted(1, "Primary", "west", TestBed.NAMESPACE));
     east.awaitReason("AuthReady", "AuthEnabled");
     put("east", east, "before");
+    copyCredentials("east");
     west.createAgain(SPEC.formatted(3, "Standby", "east", TestBed.NAMESPACE));
+    copyCredentials("west");
     west.awaitSettled(3);
     awaitPair(east, west);
     assertThat(plugin("status west").text()).contains("standby, at most");
     assertThatThrownBy(() -> put("west", west, "early")).hasMessageContaining("is a standby");
 
-    switchOverAndBack();
-    failOver();
-    failBack();
+    try (S3Server s3 = new S3Server(kubernetes, directory)) {
+      catchUpFromBackups(s3);
+      switchOverAndBack();
+      failOver();
+      failBack();
+    }
+  }
+
+  /// The command of `docs/sites.md`.
+  private static void copyCredentials(String site) {
+    TestBed.type(
+        "kubectl get secret %1$s-user-replicator -o json | jq '{apiVersion, kind, data, metadata: {name: \"%1$s\"}}' | kubectl apply -f -"
+            .formatted(site));
+  }
+
+  private void catchUpFromBackups(S3Server s3) {
+    Runbook.commands("docs/backup.md", "## Back up").stream()
+        .filter(command -> command.startsWith("kubectl create secret"))
+        .forEach(TestBed::type);
+    String storage =
+        """
+        {"s3": {"bucket": "backups", "endpoint": "%s", "credentialsSecretName": "s3"}, "encryptionSecretName": "backup-key"}
+        """
+            .formatted(s3.url());
+    east.patch("{\"spec\":{\"backup\":{\"storage\":%s}}}".formatted(storage));
+    east.awaitReason("BackupReady", "BackupCurrent");
+    disconnectWest();
+    try (Load load = Load.start(8, east::endpoints, client("east")::connect)) {
+      load.awaitMoreWrites(WRITES_TO_RELEASE_THE_LOG);
+    }
+    reconnectWest();
+    west.await(
+        "the advice to set remoteBackups",
+        status ->
+            StoreUnderTest.condition(status, "ReplicationHealthy")
+                .filter(found -> found.message().contains("spec.standby.remoteBackups"))
+                .isPresent());
+
+    west.patch("{\"spec\":{\"standby\":{\"remoteBackups\":%s}}}".formatted(storage));
+
+    awaitPair(east, west);
+    String read =
+        "kubectl coxswain connect %s --user replicator -- etcdctl get load/ --prefix"
+            + " --consistency=s 2>/dev/null";
+    String written = TestBed.type(read.formatted("east"));
+    assertThat(written).contains("load/");
+    TestBed.type(read.formatted("west"), answer -> answer.text().equals(written));
   }
 
   private void switchOverAndBack() {
@@ -78,10 +132,8 @@ class StandbyTest {
     awaitPair(east, west);
   }
 
-  /// An address at which nobody listens cuts the standby off from its primary.
   private void failOver() {
-    pointWestAt("localhost:1");
-    west.awaitReason("ReplicationHealthy", "ReplicationFailing");
+    disconnectWest();
     put("east", east, "lost");
     assertThat(plugin("promote west --yes").text()).contains("Nothing was changed");
     assertThat(plugin("promote west --yes --force").ok())
@@ -89,7 +141,7 @@ class StandbyTest {
     put("west", west, "after");
     west.awaitReason("ReplicationHealthy", "PrimaryNotFenced");
 
-    pointWestAt("east-client.%s.svc:2379".formatted(TestBed.NAMESPACE));
+    reconnectWest();
     east.awaitReason("Stalled", "Fenced");
     west.awaitReason("ReplicationHealthy", "ReplicatorReady");
     assertThatThrownBy(() -> put("east", east, "late")).hasMessageContaining("is fenced");
@@ -99,11 +151,22 @@ class StandbyTest {
   private void failBack() {
     east.removeLeftovers();
     east.createAgain(SPEC.formatted(1, "Standby", "west", TestBed.NAMESPACE));
+    copyCredentials("east");
     awaitPair(west, east);
     assertThat(plugin("promote east --yes").ok()).contains("This cluster is the primary.");
     assertThat(plugin("connect east -- etcdctl get a z --keys-only").ok().lines())
         .contains("before", "after")
         .doesNotContain("lost");
+  }
+
+  /// An address at which nobody listens cuts the standby off from its primary.
+  private void disconnectWest() {
+    pointWestAt("localhost:1");
+    west.awaitReason("ReplicationHealthy", "ReplicationFailing");
+  }
+
+  private void reconnectWest() {
+    pointWestAt("east-client.%s.svc:2379".formatted(TestBed.NAMESPACE));
   }
 
   private void pointWestAt(String address) {
