@@ -33,6 +33,7 @@ enum Where {
   AVAILABLE_AND_REPLICATION("Available, ReplicationHealthy"),
   SITES("SitesHealthy"),
   PROGRESSING_AND_SITES("Progressing, SitesHealthy"),
+  AVAILABLE_PROGRESSING_AND_SITES("Available, Progressing, SitesHealthy"),
   SPEC("SpecAccepted"),
   TASK("Finished, Succeeded"),
   EVENT("Event");

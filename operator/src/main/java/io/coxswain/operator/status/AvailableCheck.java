@@ -1,11 +1,13 @@
 package io.coxswain.operator.status;
 
 import io.coxswain.crd.v1alpha1.RestoreSpec;
+import io.coxswain.crd.v1alpha1.SiteSpec;
 import io.coxswain.operator.assess.CorruptAlarms;
 import io.coxswain.operator.assess.FailedEntries;
 import io.coxswain.operator.assess.Health;
 import io.coxswain.operator.assess.NewerFormat;
 import io.coxswain.operator.assess.QuorumMath;
+import io.coxswain.operator.assess.SiteConflicts;
 import io.coxswain.operator.assess.Sites;
 import io.coxswain.operator.backup.Imports;
 import io.coxswain.operator.backup.Restores;
@@ -76,6 +78,10 @@ final class AvailableCheck implements ConditionCheck {
     if (view.spec().hibernates()) {
       return Finding.hibernating();
     }
+    Optional<String> givenUp = SiteConflicts.givenUp(view);
+    if (givenUp.isPresent()) {
+      return Finding.no(Reason.SITE_GIVEN_UP, givenUp.get());
+    }
     Optional<LeaderView> leader = view.confirmedLeader();
     if (leader.isPresent()) {
       Optional<String> corrupt = CorruptAlarms.describe(view);
@@ -87,6 +93,12 @@ final class AvailableCheck implements ConditionCheck {
         return Finding.no(Reason.SPACE_EXCEEDED, full.get());
       }
       Health health = input.health().orElseThrow();
+      if (hasClientsButNoMember(view, health)) {
+        return Finding.no(
+            Reason.MEMBERS_UNHEALTHY,
+            "the other sites have a quorum, but no member of this site is healthy; its clients must"
+                + " use another site until one is back");
+      }
       return Finding.yes(
           Reason.QUORUM_HEALTHY,
           "%s is the leader; %d of %d voters are healthy"
@@ -101,6 +113,14 @@ final class AvailableCheck implements ConditionCheck {
     return view.memory().leaderMissed()
         ? withoutLeader(view)
         : asBefore(view).orElseGet(() -> withoutLeader(view));
+  }
+
+  /// A tie-breaker and a site that leaves have no clients, so they report on the whole cluster.
+  private static boolean hasClientsButNoMember(ClusterView view, Health health) {
+    return view.site()
+            .filter(site -> site.wantedRole() != SiteSpec.Role.TIE_BREAKER && !site.leaves())
+            .isPresent()
+        && health.healthyCount() == health.healthyElsewhere(view);
   }
 
   private Optional<Finding> asBefore(ClusterView view) {

@@ -25,6 +25,21 @@ class LostSiteIT {
   }
 
   @Test
+  void aSiteWithoutAHealthyMemberIsUnavailableToItsClients() {
+    west.pod(0).crash(60);
+    world.run(20);
+    assertThat(west.condition("Available")).startsWith("True");
+
+    west.pod(1).crash(40);
+    world.run(20);
+    assertThat(west.condition("Available")).contains("False MembersUnhealthy", "use another site");
+    assertThat(east.condition("Available")).startsWith("True");
+
+    world.settle();
+    assertThat(west.condition("Available")).startsWith("True");
+  }
+
+  @Test
   void theMinorityCanRemoveNobody() {
     world.isolate(east);
     assertThat(east.await("Available", "may only be cut off")).doesNotStartWith("True");
@@ -58,6 +73,8 @@ class LostSiteIT {
     // The others no longer accept its own certificate.
     assertThat(west.condition("SitesHealthy"))
         .startsWith(keptJoinSecret ? "False SiteGivenUp" : "False SiteUnreachable");
+    assertThat(west.condition("Available"))
+        .startsWith(keptJoinSecret ? "False SiteGivenUp" : "False QuorumLost");
     assertThat(world.store().members).hasSize(3);
 
     world.destroy(west);
