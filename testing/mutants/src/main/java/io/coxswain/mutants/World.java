@@ -41,7 +41,7 @@ enum World {
   /// The operators of three sites on one store, under random maintenance and faults.
   SITES("io.coxswain.operator.multisite.SiteHistoryTest$Door"),
   /// Races between sites that want to stop a voter.
-  TURNS("io.coxswain.operator.multisite.TurnsTest$Door"),
+  TURNS("io.coxswain.operator.multisite.TurnsIT$Door"),
   /// One life of a StoreCluster, in which the operator is cut short at one of its writes.
   CRASH("io.coxswain.operator.model.CrashingOperator");
 

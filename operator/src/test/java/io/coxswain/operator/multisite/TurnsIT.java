@@ -11,25 +11,25 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Three sites of one voter each, so any two stops at once cost the quorum.
-public class TurnsTest {
+public class TurnsIT {
   private final SiteWorld world = new SiteWorld(1).start(1, 1, 1);
   private final ModelSite east = world.site("east");
   private final ModelSite west = world.site("west");
 
   /// For the mutation tests. The seed chooses the scenario.
   public static final class Door implements LongConsumer {
-    private static final List<Consumer<TurnsTest>> SCENARIOS =
+    private static final List<Consumer<TurnsIT>> SCENARIOS =
         List.of(
-            TurnsTest::allSitesAreDrainedAtOnce,
-            TurnsTest::aTurnOutlastsItsOpenBudgetAndTheLastEviction,
-            TurnsTest::aRemovalWaitsForATerminatingVoterInAnotherSite,
-            TurnsTest::aDrainWaitsForAVoterInAnotherSite,
-            TurnsTest::allSitesRestartAtOnce,
+            TurnsIT::allSitesAreDrainedAtOnce,
+            TurnsIT::aTurnOutlastsItsOpenBudgetAndTheLastEviction,
+            TurnsIT::aRemovalWaitsForATerminatingVoterInAnotherSite,
+            TurnsIT::aDrainWaitsForAVoterInAnotherSite,
+            TurnsIT::allSitesRestartAtOnce,
             test -> test.longCordonsDoNotStarveAnotherSite(1));
 
     @Override
     public void accept(long seed) {
-      SCENARIOS.get(Math.floorMod(seed, SCENARIOS.size())).accept(new TurnsTest());
+      SCENARIOS.get(Math.floorMod(seed, SCENARIOS.size())).accept(new TurnsIT());
     }
   }
 

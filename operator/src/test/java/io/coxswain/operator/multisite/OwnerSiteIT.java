@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 
 /// The settings that all sites share, and moving a cluster to another site.
-class OwnerSiteTest {
+class OwnerSiteIT {
   private static final String USERS = "{auth: {users: [{name: 'app', root: true}]}}";
 
   private final SiteWorld world = new SiteWorld(1).start(2, 1);
