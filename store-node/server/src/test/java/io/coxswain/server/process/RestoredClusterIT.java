@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +27,9 @@ import org.junit.jupiter.api.io.TempDir;
 class RestoredClusterIT {
   /// More megabytes than a squeezed member has of heap.
   private static final int VALUES = 120;
+
+  /// How many snapshots and hashes a member computes at once.
+  private static final int EXPORTS_MAX = 4;
 
   @TempDir Path directory;
 
@@ -99,12 +103,17 @@ class RestoredClusterIT {
       throws InterruptedException {
     ManagedChannel crowd = member.connectCrowd();
     try {
-      for (int i = 0; i < 300; i++) {
-        var _ =
-            MaintenanceGrpc.newBlockingStub(crowd).snapshot(SnapshotRequest.getDefaultInstance());
+      var stub = MaintenanceGrpc.newBlockingStub(crowd);
+      SnapshotRequest request = SnapshotRequest.getDefaultInstance();
+      // Calls on a new channel can overtake each other, so only a response shows that one is
+      // running.
+      for (int i = 0; i < EXPORTS_MAX; i++) {
+        member.await("to begin a snapshot", () -> stub.snapshot(request).hasNext());
       }
-      assertThatThrownBy(
-              () -> MaintenanceGrpc.newBlockingStub(crowd).hash(HashRequest.getDefaultInstance()))
+      assertThat(Stream.generate(() -> stub.snapshot(request)).limit(300).toList())
+          .allSatisfy(
+              call -> assertThatThrownBy(call::hasNext).hasMessageContaining("too many requests"));
+      assertThatThrownBy(() -> stub.hash(HashRequest.getDefaultInstance()))
           .hasMessageContaining("too many requests");
       assertThat(member.put("meanwhile", "1")).isPositive();
     } finally {
