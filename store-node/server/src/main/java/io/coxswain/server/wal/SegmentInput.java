@@ -6,6 +6,7 @@ import io.coxswain.server.world.Disk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.Arrays;
 import java.util.Optional;
 
 /// Reads the frames of one segment at any offset, through a window on the file.
@@ -26,6 +27,9 @@ final class SegmentInput {
 
   /// Type, checksum and the length of the data.
   private static final int RECORD_HEAD_BYTES_MAX = 32;
+
+  /// Every start checks the unused part of the last segment, which is faster in blocks than byte by byte.
+  private static final byte[] ZEROS = new byte[4096];
 
   private final Disk.File file;
   private final long size;
@@ -146,13 +150,16 @@ final class SegmentInput {
 
   /// The first offset from `offset` on that holds a byte other than zero, or the size.
   long firstNonZero(long offset) throws IOException {
-    for (long at = offset; at < size; at = windowStart + window.limit()) {
+    long at = offset;
+    while (at < size) {
       ensure(at, 1);
-      for (int i = (int) (at - windowStart); i < window.limit(); i++) {
-        if (window.get(i) != 0) {
-          return windowStart + i;
-        }
+      int from = (int) (at - windowStart);
+      int length = Math.min(ZEROS.length, window.limit() - from);
+      int found = Arrays.mismatch(window.array(), from, from + length, ZEROS, 0, length);
+      if (found >= 0) {
+        return at + found;
       }
+      at += length;
     }
     return size;
   }
