@@ -46,11 +46,9 @@ public final class TestAuthority {
 
   private static KeyPair keys(String algorithm) {
     try {
-      KeyPairGenerator generator = KeyPairGenerator.getInstance(algorithm);
-      if (algorithm.equals("RSA")) {
-        generator.initialize(2048); // The default size takes seconds.
-      }
-      return generator.generateKeyPair();
+      return algorithm.equals("RSA")
+          ? TestRsaKeys.next(2048)
+          : KeyPairGenerator.getInstance(algorithm).generateKeyPair();
     } catch (GeneralSecurityException impossible) {
       throw new AssertionError(impossible);
     }

@@ -16,7 +16,6 @@ import java.util.Date;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -42,9 +41,6 @@ import org.jspecify.annotations.Nullable;
 /// @param chain the certificate and its intermediate CAs, without the root
 public record TestCertificate(List<X509Certificate> chain, PrivateKey key) {
   private static final AtomicLong SERIALS = new AtomicLong();
-
-  /// One of each size, because generating one takes many seconds.
-  private static final Map<String, KeyPair> RSA_KEYS = new ConcurrentHashMap<>();
 
   /// A P-256 certificate for 127.0.0.1 that is valid now.
   public static Builder leaf(String commonName) {
@@ -151,7 +147,7 @@ public record TestCertificate(List<X509Certificate> chain, PrivateKey key) {
 
     private TestCertificate sign(@Nullable TestCertificate issuer) {
       try {
-        KeyPair keys = keyType.startsWith("RSA") ? sharedKeys() : keys();
+        KeyPair keys = keys();
         PrivateKey signing = issuer == null ? keys.getPrivate() : issuer.key;
         var builder =
             new JcaX509v3CertificateBuilder(
@@ -190,24 +186,15 @@ public record TestCertificate(List<X509Certificate> chain, PrivateKey key) {
       };
     }
 
-    private KeyPair sharedKeys() throws GeneralSecurityException {
-      KeyPair known = RSA_KEYS.get(keyType);
-      KeyPair pair = known == null ? keys() : known;
-      RSA_KEYS.put(keyType, pair);
-      return pair;
-    }
-
     private KeyPair keys() throws GeneralSecurityException {
       if (keyType.startsWith("Ed")) {
         return KeyPairGenerator.getInstance(keyType).generateKeyPair();
       }
-      boolean rsa = keyType.startsWith("RSA");
-      KeyPairGenerator generator = KeyPairGenerator.getInstance(rsa ? "RSA" : "EC");
-      if (rsa) {
-        generator.initialize(Integer.parseInt(keyType.substring("RSA".length())));
-      } else {
-        generator.initialize(new ECGenParameterSpec(keyType));
+      if (keyType.startsWith("RSA")) {
+        return TestRsaKeys.next(Integer.parseInt(keyType.substring("RSA".length())));
       }
+      KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
+      generator.initialize(new ECGenParameterSpec(keyType));
       return generator.generateKeyPair();
     }
   }
