@@ -2,6 +2,7 @@ package io.coxswain.server.mvcc;
 
 import com.google.protobuf.ByteString;
 import io.coxswain.api.mvcc.KeyValue;
+import io.coxswain.server.mvcc.ReferenceStore.Seen;
 import io.coxswain.server.world.StateStore;
 import io.coxswain.server.world.StateStore.Batch;
 import java.io.IOException;
@@ -102,23 +103,14 @@ final class KvMember implements AutoCloseable {
   }
 
   /// All changes from a revision on, see [ReferenceStore#line].
-  List<String> history(long from) {
-    List<String> lines = new ArrayList<>();
+  List<Seen> history(long from) {
+    List<Seen> changes = new ArrayList<>();
     try (ChangeCursor cursor = kv.history(from)) {
       while (cursor.next()) {
-        lines.add(line(cursor.change()));
+        changes.add(Seen.of(cursor.change()));
       }
     }
-    return lines;
-  }
-
-  static String line(Change change) {
-    return ReferenceStore.line(
-        change.revision().main(),
-        change.revision().sub(),
-        change.isDelete(),
-        change.keyValue(),
-        change.previous());
+    return changes;
   }
 
   static ByteString bytes(String text) {

@@ -9,6 +9,7 @@ import io.coxswain.api.mvcc.KeyValue;
 import io.coxswain.server.mvcc.RangeQuery.Filters;
 import io.coxswain.server.mvcc.RangeQuery.Order;
 import io.coxswain.server.mvcc.RangeQuery.Target;
+import io.coxswain.server.mvcc.ReferenceStore.Seen;
 import io.coxswain.server.sim.ModelStateStore;
 import io.coxswain.server.sim.SeededRandomness;
 import io.coxswain.server.sim.SimulatedDisk;
@@ -84,7 +85,6 @@ class MvccHistoryTest {
     }
 
     private void applyGroup() {
-      List<String> expected = new ArrayList<>();
       long before = reference.revision();
       List<Change> changes =
           member.apply(batch -> {
@@ -94,8 +94,8 @@ class MvccHistoryTest {
             }
             return all;
           });
-      expected.addAll(reference.history(before + 1));
-      assertThat(changes.stream().map(KvMember::line)).containsExactlyElementsOf(expected);
+      assertThat(changes.stream().map(Seen::of))
+          .containsExactlyElementsOf(reference.history(before + 1));
     }
 
     private List<Change> applyTxn(Batch batch) {
@@ -158,8 +158,9 @@ class MvccHistoryTest {
       assertThat(member.kv().publishedBytes()).isEqualTo(reference.logicalBytes());
       for (int i = 0; i < 10; i++) {
         RangeQuery query = query();
-        assertThat(ask(query, this::withinItsSize)).isEqualTo(ask(query, reference::range));
-        assertThat(ask(query, this::inPieces)).isEqualTo(ask(query, reference::range));
+        Outcome expected = ask(query, reference::range);
+        assertThat(ask(query, this::withinItsSize)).isEqualTo(expected);
+        assertThat(ask(query, this::inPieces)).isEqualTo(expected);
       }
       assertThat(member.kv().indexBytes()).isEqualTo(indexBytes());
       long from = Math.max(1, reference.compacted()) + random.nextLong(5);

@@ -11,7 +11,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +20,18 @@ final class ReferenceStore {
   /// @param state the key after the change, null = deleted
   /// @param stored what etcd's bucket holds
   record Event(long main, long sub, ByteString key, @Nullable KeyValue state, KeyValue stored) {}
+
+  /// A change as a watcher sees it.
+  record Seen(long main, long sub, boolean delete, KeyValue keyValue, Optional<KeyValue> previous) {
+    static Seen of(Change change) {
+      return new Seen(
+          change.revision().main(),
+          change.revision().sub(),
+          change.isDelete(),
+          change.keyValue(),
+          change.previous());
+    }
+  }
 
   private final List<Event> events = new ArrayList<>();
   private long revision = 1;
@@ -130,8 +141,8 @@ final class ReferenceStore {
   }
 
   /// Events as a watcher that starts at a revision sees them, each with the state that it replaced.
-  List<String> history(long from) {
-    List<String> lines = new ArrayList<>();
+  List<Seen> history(long from) {
+    List<Seen> changes = new ArrayList<>();
     Map<ByteString, KeyValue> state = new HashMap<>();
     for (Event event : events) {
       Optional<KeyValue> replaced = Optional.ofNullable(state.get(event.key()));
@@ -146,8 +157,8 @@ final class ReferenceStore {
                 ? event.state()
                 : event.stored().toBuilder().setModRevision(event.main()).build();
         boolean known = event.main() - 1 >= compacted;
-        lines.add(
-            line(
+        changes.add(
+            new Seen(
                 event.main(),
                 event.sub(),
                 event.state() == null,
@@ -155,18 +166,7 @@ final class ReferenceStore {
                 known ? replaced : Optional.empty()));
       }
     }
-    return lines;
-  }
-
-  static String line(
-      long main, long sub, boolean delete, KeyValue seen, Optional<KeyValue> previous) {
-    return "%d.%d %s %s was %s"
-        .formatted(
-            main,
-            sub,
-            delete ? "delete" : "put",
-            seen.toString().replace('\n', ' '),
-            previous.map(keyValue -> keyValue.toString().replace('\n', ' ')).orElse("nothing"));
+    return changes;
   }
 
   /// Bytes of all records that compaction at the compacted revision leaves (deletions at or below it gone).
@@ -218,8 +218,7 @@ final class ReferenceStore {
   }
 
   private Map<ByteString, KeyValue> stateAt(long at) {
-    TreeMap<ByteString, KeyValue> state =
-        new TreeMap<>(ByteString.unsignedLexicographicalComparator());
+    Map<ByteString, KeyValue> state = new HashMap<>();
     for (Event event : events) {
       if (event.main() > at) {
         break;
@@ -237,6 +236,8 @@ final class ReferenceStore {
       Map<ByteString, KeyValue> state, ByteString key, ByteString rangeEnd) {
     return state.values().stream()
         .filter(keyValue -> isInRange(keyValue.getKey(), key, rangeEnd))
+        .sorted(
+            Comparator.comparing(KeyValue::getKey, ByteString.unsignedLexicographicalComparator()))
         .toList();
   }
 
