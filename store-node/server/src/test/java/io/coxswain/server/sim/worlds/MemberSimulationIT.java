@@ -18,6 +18,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// The long form of [MemberSimulationTest]: with `-Dcoxswain.exhaustive`, enough runs to reach the rare paths.
 class MemberSimulationIT {
   private static final int RUNS = Seeds.EXHAUSTIVE ? 200 : 24;
+
+  /// The first tier has run the seeds below this one.
+  private static final int FIRST = Seeds.EXHAUSTIVE ? 0 : MemberSimulationTest.RUNS;
+
   private static final int NEWEST_FAILURES = 4;
   private static final Set<Mark> REQUIRED =
       Seeds.EXHAUSTIVE ? EnumSet.allOf(Mark.class) : Set.copyOf(MemberSimulationTest.COMMON);
@@ -25,7 +29,7 @@ class MemberSimulationIT {
   @Test
   void clustersKeepTheirPromisesOnTheRarePaths() throws InterruptedException {
     try (Worlds worlds = new Worlds(2)) {
-      worlds.run(Seeds.range(0, RUNS), Duration.ofHours(1));
+      worlds.run(Seeds.range(FIRST, RUNS - FIRST), Duration.ofHours(1));
       // Only a cluster that began with one member can reach these two.
       worlds.runUntilReached(
           Stream.of(Mark.FOUNDER_CALLED, Mark.FOUNDED_AGAIN).filter(REQUIRED::contains).toList(),
@@ -33,7 +37,7 @@ class MemberSimulationIT {
       worlds.runUntilReached(REQUIRED, Seeds.range(RUNS, 3L * RUNS));
       System.out.println(worlds.report());
       worlds.requireNoneFailed();
-      assertThat(worlds.count()).isGreaterThanOrEqualTo(RUNS);
+      assertThat(worlds.count()).isGreaterThanOrEqualTo(RUNS - FIRST);
       assertThat(worlds.reached()).containsAll(REQUIRED);
     }
   }
