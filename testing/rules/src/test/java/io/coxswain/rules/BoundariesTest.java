@@ -6,9 +6,6 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
@@ -30,11 +27,6 @@ import org.junit.jupiter.api.Test;
 
 /// Which room may know which; the reasons are in ARCHITECTURE.md.
 class BoundariesTest {
-
-  private static final JavaClasses OURS =
-      new ClassFileImporter()
-          .withImportOption(new ImportOption.DoNotIncludeTests())
-          .importPackages("io.coxswain");
 
   @Test
   void theConsensusCoreIsPure() {
@@ -243,6 +235,6 @@ class BoundariesTest {
   }
 
   private static void check(ArchRule rule) {
-    rule.allowEmptyShould(false).check(OURS);
+    rule.allowEmptyShould(false).check(MainClasses.ALL);
   }
 }

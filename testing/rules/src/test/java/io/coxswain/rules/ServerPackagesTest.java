@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -40,20 +38,17 @@ class ServerPackagesTest {
 
   private static Map<String, Set<String>> code() {
     Map<String, Set<String>> uses = new TreeMap<>();
-    new ClassFileImporter()
-            .withImportOption(new ImportOption.DoNotIncludeTests())
-            .importPackages("io.coxswain.server")
-            .stream()
-            .filter(ServerPackagesTest::isInRoom)
-            .forEach(type -> {
-              Set<String> used = uses.computeIfAbsent(room(type), _ -> new TreeSet<>());
-              type.getDirectDependenciesFromSelf().stream()
-                  .map(Dependency::getTargetClass)
-                  .filter(ServerPackagesTest::isInRoom)
-                  .map(ServerPackagesTest::room)
-                  .filter(other -> !other.equals(room(type)))
-                  .forEach(used::add);
-            });
+    MainClasses.ALL.stream()
+        .filter(ServerPackagesTest::isInRoom)
+        .forEach(type -> {
+          Set<String> used = uses.computeIfAbsent(room(type), _ -> new TreeSet<>());
+          type.getDirectDependenciesFromSelf().stream()
+              .map(Dependency::getTargetClass)
+              .filter(ServerPackagesTest::isInRoom)
+              .map(ServerPackagesTest::room)
+              .filter(other -> !other.equals(room(type)))
+              .forEach(used::add);
+        });
     return uses;
   }
 

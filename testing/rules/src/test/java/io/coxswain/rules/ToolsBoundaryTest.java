@@ -6,8 +6,6 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPac
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import io.coxswain.server.backup.Replica;
 import io.coxswain.server.keys.KeyRange;
 import io.coxswain.server.node.ToolSupport;
@@ -20,15 +18,13 @@ class ToolsBoundaryTest {
 
   /// Our packages on a member's class path, and the tools.
   private static final JavaClasses STORE =
-      new ClassFileImporter()
-          .withImportOption(new ImportOption.DoNotIncludeTests())
-          .importPackages(
-              "io.coxswain.server",
-              "io.coxswain.raft",
-              "io.coxswain.tempo",
-              "io.coxswain.diagnosis",
-              "io.coxswain.certificates",
-              "io.coxswain.tools");
+      MainClasses.in(
+          "io.coxswain.server..",
+          "io.coxswain.raft..",
+          "io.coxswain.tempo..",
+          "io.coxswain.diagnosis..",
+          "io.coxswain.certificates..",
+          TOOLS);
 
   @Test
   void aMemberUsesNeitherTheToolsNorTheirLibraries() {
