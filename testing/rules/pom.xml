@@ -28,6 +28,11 @@
     </dependency>
     <dependency>
       <groupId>io.coxswain</groupId>
+      <artifactId>coxswain-harness</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.coxswain</groupId>
       <artifactId>coxswain-history</artifactId>
       <scope>test</scope>
     </dependency>

@@ -2,6 +2,7 @@ package io.coxswain.mutants;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coxswain.harness.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,16 +61,13 @@ class CatalogueTest {
     return List.of(paths.etcdRecord(), paths.othersRecord(), paths.operatorsRecord());
   }
 
-  private List<String> testClasses() throws IOException {
-    try (Stream<Path> store = Files.walk(paths.root().resolve("store-node"));
-        Stream<Path> testing = Files.walk(paths.root().resolve("testing"));
-        Stream<Path> operator = Files.walk(paths.root().resolve("operator"))) {
-      return Stream.concat(store, Stream.concat(testing, operator))
-          .filter(file -> file.toString().contains("src/test/java/"))
-          .map(file -> String.valueOf(file.getFileName()))
-          .filter(name -> name.endsWith(".java"))
-          .map(name -> name.replace(".java", ""))
-          .toList();
-    }
+  private List<String> testClasses() {
+    return Stream.of("store-node", "testing", "operator")
+        .flatMap(directory -> Checkout.sourceFiles(paths.root().resolve(directory)).stream())
+        .filter(file -> file.toString().contains("src/test/java/"))
+        .map(file -> String.valueOf(file.getFileName()))
+        .filter(name -> name.endsWith(".java"))
+        .map(name -> name.replace(".java", ""))
+        .toList();
   }
 }

@@ -1,5 +1,6 @@
 package io.coxswain.rules;
 
+import io.coxswain.harness.Checkout;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -9,6 +10,7 @@ import java.util.stream.Stream;
 
 /// The Java sources of every module, as files.
 final class SourceTree {
+  private static final List<Path> FILES = Checkout.sourceFiles(root());
 
   private SourceTree() {}
 
@@ -47,15 +49,9 @@ final class SourceTree {
   }
 
   private static List<Path> sources(String part) {
-    try (Stream<Path> files = Files.walk(root())) {
-      return files
-          .filter(file -> file.toString().endsWith(".java"))
-          .filter(file -> name(file).contains(part + "/"))
-          .filter(file -> !name(file).contains("target/"))
-          .sorted()
-          .toList();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return FILES.stream()
+        .filter(file -> file.toString().endsWith(".java"))
+        .filter(file -> name(file).contains(part + "/"))
+        .toList();
   }
 }

@@ -1,5 +1,6 @@
 package io.coxswain.rules.prose;
 
+import io.coxswain.harness.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,8 +13,6 @@ import java.util.stream.Stream;
 
 /// Searches a checkout for rejected phrases and for exceptions that match nothing.
 final class ProseCheck {
-  private static final Set<String> SKIPPED_DIRECTORIES = Set.of("target", "node_modules");
-
   private final WordList terms;
   private final WordList termsAndHistory;
   private final List<ListFile.Line> exceptions;
@@ -31,7 +30,7 @@ final class ProseCheck {
   List<String> problems(Path root) throws IOException {
     List<String> problems = new ArrayList<>();
     Set<ListFile.Line> unused = new LinkedHashSet<>(exceptions);
-    for (Path file : files(root)) {
+    for (Path file : Checkout.sourceFiles(root)) {
       String path = root.relativize(file).toString();
       Optional<TextKind> kind = TextKind.of(path);
       if (kind.isEmpty()) {
@@ -66,22 +65,5 @@ final class ProseCheck {
           return start >= 0 && offset < start + exception.right().length();
         })
         .findFirst();
-  }
-
-  private static List<Path> files(Path directory) throws IOException {
-    List<Path> files = new ArrayList<>();
-    try (Stream<Path> children = Files.list(directory)) {
-      for (Path child : children.sorted().toList()) {
-        String name = child.getFileName().toString();
-        if (Files.isRegularFile(child)) {
-          files.add(child);
-        } else if (Files.isDirectory(child)
-            && !name.startsWith(".")
-            && !SKIPPED_DIRECTORIES.contains(name)) {
-          files.addAll(files(child));
-        }
-      }
-    }
-    return files;
   }
 }
