@@ -72,6 +72,8 @@
     <coxswain.rewrite>false</coxswain.rewrite>
     <!-- Where short tests fill both cores, the optimizing compiler costs more than it gains. Long runs clear this. -->
     <coxswain.test.jit>-XX:TieredStopAtLevel=1</coxswain.test.jit>
+    <!-- For a module whose tests stay in the same code for long: the optimizing compiler, made cheaper by less inlining. -->
+    <coxswain.test.jit.c2>-XX:MaxInlineLevel=5 -XX:FreqInlineSize=70 -XX:InlineSmallCode=800</coxswain.test.jit.c2>
     <!-- The integration tests that run. -Dit.test=NameIT selects others. -->
     <coxswain.tests.integration>**/*SmokeIT.java</coxswain.tests.integration>
     <!-- End-to-end tests need Kubernetes or a container engine; e2e-tests/run and testing/containers/run start them. -->
@@ -431,7 +433,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <argLine>${coxswain.test.args}</argLine>
+            <argLine>${coxswain.test.args} ${coxswain.test.jit}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <excludedGroups>${coxswain.tests.excluded}</excludedGroups>
             <redirectTestOutputToFile>${coxswain.tests.silent}</redirectTestOutputToFile>
@@ -551,7 +553,6 @@
               <reflowLongStrings>true</reflowLongStrings>
               <formatJavadoc>false</formatJavadoc>
             </googleJavaFormat>
-            <removeUnusedImports/>
             <formatAnnotations/>
           </java>
         </configuration>

@@ -73,7 +73,8 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <forkCount>4</forkCount>
+          <!-- Each fork starts three members. -->
+          <forkCount>2</forkCount>
         </configuration>
       </plugin>
       <plugin>
@@ -136,7 +137,8 @@
   </build>
 
   <profiles>
-    <!-- The integration tests start the packaged store, so the reactor must build it first. This adds nothing to a class path. -->
+    <!-- The integration tests start the packaged store, so the reactor must build it first. They also wait for those of the tools,
+         because the members of both would starve each other on two cores. This adds nothing to a class path. -->
     <profile>
       <id>full</id>
       <activation>
@@ -147,7 +149,7 @@
       <dependencies>
         <dependency>
           <groupId>io.coxswain</groupId>
-          <artifactId>coxswain-store-server</artifactId>
+          <artifactId>coxswain-store-tools</artifactId>
           <version>${project.version}</version>
           <type>pom</type>
           <scope>test</scope>

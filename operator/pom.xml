@@ -9,6 +9,11 @@
   <artifactId>coxswain-operator</artifactId>
   <name>Coxswain: operator</name>
 
+  <properties>
+    <!-- The model tests reconcile for minutes in one JVM. -->
+    <coxswain.test.jit>${coxswain.test.jit.c2}</coxswain.test.jit>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.coxswain</groupId>
@@ -105,20 +110,9 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <forkCount>2</forkCount>
-          <argLine>${coxswain.test.args} ${coxswain.test.jit}</argLine>
           <systemPropertyVariables>
             <coxswain.version>${project.version}</coxswain.version>
           </systemPropertyVariables>
-        </configuration>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-failsafe-plugin</artifactId>
-        <configuration>
-          <forkCount>3</forkCount>
-          <!-- RefusalsAreToldIT mostly waits for a webhook, so it must start early. -->
-          <runOrder>reversealphabetical</runOrder>
         </configuration>
       </plugin>
       <plugin>

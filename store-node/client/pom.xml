@@ -35,7 +35,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <!-- The JVM reads this property once, so a test cannot set it. -->
-          <argLine>${coxswain.test.args} "-Djdk.net.hosts.file=${project.build.testOutputDirectory}/hosts"</argLine>
+          <argLine>${coxswain.test.args} ${coxswain.test.jit} "-Djdk.net.hosts.file=${project.build.testOutputDirectory}/hosts"</argLine>
         </configuration>
       </plugin>
     </plugins>

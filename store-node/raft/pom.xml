@@ -8,4 +8,9 @@
   </parent>
   <artifactId>coxswain-raft</artifactId>
   <name>Coxswain: consensus core</name>
+
+  <properties>
+    <!-- The simulation spends its time in a few hot methods. -->
+    <coxswain.test.jit>${coxswain.test.jit.c2}</coxswain.test.jit>
+  </properties>
 </project>

@@ -167,7 +167,6 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <forkCount>2</forkCount>
-          <argLine>${coxswain.test.args} ${coxswain.test.jit}</argLine>
         </configuration>
       </plugin>
       <plugin>
