@@ -1,7 +1,6 @@
 package io.coxswain.operator.operation;
 
 import io.coxswain.crd.v1alpha1.OperationStatus;
-import io.coxswain.crd.v1alpha1.SiteSpec;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.decision.Situation;
 import io.coxswain.operator.decision.Step;
@@ -28,12 +27,11 @@ public final class LeaderTransfer {
   /// @param going what will happen to the leader, such as `it is removed`
   public static Decision from(Situation situation, MemberId leader, Reason reason, String going) {
     // Each member of a leaving site would have to transfer leadership again.
-    boolean siteLeaves = situation.view().site().filter(SiteSpec::leaves).isPresent();
-    Optional<MemberId> remote = inAnotherSite(situation);
-    return remote
-        .filter(_ -> siteLeaves)
-        .or(() -> heir(situation))
-        .or(() -> remote)
+    Optional<MemberId> successor =
+        situation.view().siteLeaves()
+            ? inAnotherSite(situation).or(() -> heir(situation))
+            : heir(situation).or(() -> inAnotherSite(situation));
+    return successor
         .<Decision>map(heir ->
             new Decision.Act(
                 new Step.MoveLeader(situation.podOf(heir), heir),

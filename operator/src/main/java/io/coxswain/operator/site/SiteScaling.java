@@ -1,6 +1,5 @@
 package io.coxswain.operator.site;
 
-import io.coxswain.crd.v1alpha1.SiteSpec;
 import io.coxswain.operator.assess.Health;
 import io.coxswain.operator.assess.SiteOwner;
 import io.coxswain.operator.assess.Sites;
@@ -57,7 +56,7 @@ public final class SiteScaling {
 
   /// Why `spec.site.leave` cannot be carried out; empty if it can, or is not set.
   public static Optional<Decision> beforeRemoving(ClusterView view) {
-    if (view.site().filter(SiteSpec::leaves).isEmpty()) {
+    if (!view.siteLeaves()) {
       return Optional.empty();
     }
     if (view.membersElsewhere().stream().noneMatch(MemberReport.Listed::canLead)) {

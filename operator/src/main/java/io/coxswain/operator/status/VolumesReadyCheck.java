@@ -1,6 +1,5 @@
 package io.coxswain.operator.status;
 
-import io.coxswain.crd.v1alpha1.SiteSpec;
 import io.coxswain.operator.assess.ByteSize;
 import io.coxswain.operator.assess.Expansions;
 import io.coxswain.operator.assess.TerminatingVolumes;
@@ -39,8 +38,7 @@ final class VolumesReadyCheck implements ConditionCheck {
     List<VolumeView> ours = view.volumes().values().stream().filter(view::owns).toList();
     List<String> pending =
         ours.stream().filter(volume -> !volume.bound()).map(VolumeView::name).toList();
-    boolean leaves = view.site().filter(SiteSpec::leaves).isPresent();
-    if (!pending.isEmpty() || (ours.isEmpty() && !leaves)) {
+    if (!pending.isEmpty() || (ours.isEmpty() && !view.siteLeaves())) {
       return Finding.no(
           Reason.VOLUMES_PENDING,
           pending.isEmpty()

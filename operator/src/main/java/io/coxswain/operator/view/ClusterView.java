@@ -137,6 +137,11 @@ public record ClusterView(
     return Optional.ofNullable(spec.site());
   }
 
+  /// Whether `spec.site.leave` is set.
+  public boolean siteLeaves() {
+    return site().filter(SiteSpec::leaves).isPresent();
+  }
+
   /// How its members are reached.
   public StoreAccess access() {
     return StoreAccess.of(names, secrets);
