@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(600)
-class RestoredClusterIT {
+class RestoredClusterStress {
   /// More megabytes than a squeezed member has of heap.
   private static final int VALUES = 120;
 
@@ -62,7 +62,8 @@ class RestoredClusterIT {
       first.await(
           "all have one Hash",
           () ->
-              cluster.members().stream().map(RestoredClusterIT::wholeHash).distinct().count() == 1);
+              cluster.members().stream().map(RestoredClusterStress::wholeHash).distinct().count()
+                  == 1);
       int before = wholeHash(first);
       var _ = first.lease().leaseGrant(LeaseGrantRequest.newBuilder().setTTL(600).build());
       assertThat(wholeHash(first)).isNotEqualTo(before);
