@@ -23,8 +23,12 @@ final class NearestName {
     return best.isEmpty() ? Optional.empty() : Optional.of(best);
   }
 
-  /// Levenshtein distance, one row at a time.
+  /// Levenshtein distance, one row at a time. Above [#DISTANCE_MAX] it may be a lower bound.
   private static int distance(String a, String b) {
+    int lengthDifference = Math.abs(a.length() - b.length());
+    if (lengthDifference > DISTANCE_MAX) {
+      return lengthDifference;
+    }
     int[] row = new int[b.length() + 1];
     for (int j = 0; j <= b.length(); j++) {
       row[j] = j;
