@@ -125,6 +125,16 @@ class DiagnosisTest {
   }
 
   @Test
+  void oneElectionDoesNotReviveFlappingThatHasCeased() {
+    LongStream.of(853, 844, 725, 722, 713, 286)
+        .forEach(seconds -> patient.campaign(3, Trigger.SILENT, 1, 1, seconds * 1000));
+    assertThat(patient.after(24)).isEmpty();
+
+    LongStream.of(20_000, 10_000, 0).forEach(age -> patient.campaign(3, Trigger.SILENT, 1, 1, age));
+    assertThat(patient.after(24)).extracting(Finding::getCause).containsExactly("FlappingMember");
+  }
+
+  @Test
   void noFindingPromisesAnIncreaseThatThePlannerDoesNotMake() {
     for (int seed = 0; seed < 300; seed++) {
       Random random = new Random(seed);
