@@ -32,6 +32,10 @@ public record ClusterTelemetry(
     long to() {
       return measured.getMemberId();
     }
+
+    boolean involves(long id) {
+      return from == id || to() == id;
+    }
   }
 
   String name(long id) {

@@ -51,9 +51,13 @@ record LinkEvidence(ClusterTelemetry cluster, Link link, Limits limits) {
   }
 
   private double retransmissionMillis(LinkTelemetry measured) {
-    double rto = Math.max(measured.getTcpRtoMillis(), distanceMillis() + RTO_MARGIN_MILLIS);
+    double rto = rtoMillis(measured);
     double loss = measured.getLoss();
     return loss <= 0 ? 0 : loss <= RARE_LOSS ? rto : 3 * rto;
+  }
+
+  private double rtoMillis(LinkTelemetry measured) {
+    return Math.max(measured.getTcpRtoMillis(), distanceMillis() + RTO_MARGIN_MILLIS);
   }
 
   /// The recurring delay of the echoes if the kernel's round trips confirm it, and otherwise 0. A pause as long as the delay still rules
@@ -82,12 +86,24 @@ record LinkEvidence(ClusterTelemetry cluster, Link link, Limits limits) {
     return host.during(link.measured().getDelays(), cluster.of(link.from())).longestWaitsMillis();
   }
 
-  /// The recurring delay of the echoes, or 0 if retransmissions in either direction explain it.
+  /// The recurring delay of the echoes, or 0 if retransmissions explain it.
   private double delayMillis() {
     double delay = cluster.recurringMillis(link.measured().getDelays(), link.from(), link.to());
     double retransmission =
         wayBack().mapToDouble(this::retransmissionMillis).reduce(retransmissionMillis(), Math::max);
+    if (hasLossAtEitherEnd()) {
+      retransmission = Math.max(retransmission, rtoMillis(link.measured()));
+    }
     return delay > EXPLAINED_MARGIN * retransmission ? delay : 0;
+  }
+
+  /// Whether any link of either member loses messages. Two followers exchange so few that their own loss can read 0 while their echoes are
+  /// late, because a retransmitted echo is not counted.
+  private boolean hasLossAtEitherEnd() {
+    return cluster.links().stream()
+        .anyMatch(other ->
+            other.measured().getLoss() > 0
+                && (other.involves(link.from()) || other.involves(link.to())));
   }
 
   /// An echo waits at both ends.

@@ -198,6 +198,24 @@ class AttributionTest {
   }
 
   @Test
+  void lossOnAnotherLinkOfAMemberExplainsOneRetransmissionTimeout() {
+    patient.timing = new Timing(30, 300, 30);
+    patient.link(1, 2).setLoss(0.033).setLosing(true);
+    patient.link(2, 3).setPath(Path.DIRECT).setDelays(recurring(217)).setTcpDelays(recurring(120));
+    assertThat(named()).containsExactly("PacketLoss a to b");
+
+    patient.link(2, 3).setDelays(recurring(400)).setTcpDelays(recurring(220));
+    assertThat(named()).containsExactlyInAnyOrder("PacketLoss a to b", "NetworkJitter b to c");
+  }
+
+  @Test
+  void aDelayOfOneRetransmissionTimeoutIsJitterIfNothingIsLost() {
+    patient.timing = new Timing(30, 300, 30);
+    patient.link(2, 3).setPath(Path.DIRECT).setDelays(recurring(217)).setTcpDelays(recurring(120));
+    assertThat(named()).containsExactly("NetworkJitter b to c");
+  }
+
+  @Test
   void theDelaysThatABusyNeighborCausedStayExplainedAfterItHasGone() {
     onBusyHost(2, 120);
     Peaks waits = recurring(120).toBuilder().setRecentMillis(2850).setLastMinuteMillis(120).build();
