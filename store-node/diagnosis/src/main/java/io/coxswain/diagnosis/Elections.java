@@ -46,14 +46,9 @@ final class Elections {
     int all = ages.values().stream().mapToInt(List::size).sum();
     return ages.entrySet().stream()
         .filter(one -> one.getValue().size() >= Math.max(FLAPS_MIN, FLAPPING_SHARE * all))
-        .filter(one -> goesOn(one.getValue()))
+        .filter(one -> Recurrence.goesOn(one.getValue().stream().sorted().toList()))
         .map(one -> new Flapping(one.getKey(), one.getValue().size(), all))
         .findFirst();
-  }
-
-  private static boolean goesOn(List<Long> agesMillis) {
-    List<Long> newestFirst = agesMillis.stream().sorted().toList();
-    return Recurrence.goesOn(newestFirst.subList(0, Recurrence.currentEvents(newestFirst)));
   }
 
   private static boolean isUnasked(Campaign campaign) {

@@ -17,7 +17,8 @@ public final class Recurrence {
 
   /// @param agesMillis of the events, the newest first
   public static boolean goesOn(List<Long> agesMillis) {
-    return agesMillis.size() >= EVENTS_MIN && agesMillis.getFirst() < quietMillis(agesMillis);
+    List<Long> current = agesMillis.subList(0, currentEvents(agesMillis));
+    return current.size() >= EVENTS_MIN && current.getFirst() < quietMillis(current);
   }
 
   /// How many of the newest events count, at most [#EVENTS_MAX]. Those of a series that had ceased do not, so that a stray event does not

@@ -107,8 +107,8 @@ public final class PeakLog {
               .limit(2L * Recurrence.EVENTS_MAX)
               .toList();
       List<Long> ages = large.stream().map(peak -> ageMillis(peak, nowNanos)).toList();
-      List<Peak> newest = large.subList(0, Recurrence.currentEvents(ages));
-      if (Recurrence.goesOn(ages.subList(0, newest.size()))) {
+      if (Recurrence.goesOn(ages)) {
+        List<Peak> newest = large.subList(0, Recurrence.currentEvents(ages));
         long median = newest.stream().mapToLong(Peak::nanos).sorted().toArray()[newest.size() / 2];
         return new Peak(newest.getLast().atNanos, Math.min(size, median));
       }
