@@ -21,6 +21,7 @@ import io.coxswain.operator.model.ModelHelpers;
 import io.coxswain.operator.model.ModelUsers;
 import io.coxswain.operator.model.ModelWire;
 import io.coxswain.operator.model.ModelWorld;
+import io.coxswain.operator.model.Tier;
 import io.coxswain.operator.storeclient.MemberId;
 import io.coxswain.operator.view.BackupView;
 import io.coxswain.operator.view.ObjectView;
@@ -224,11 +225,12 @@ class RestoresIT {
   }
 
   private static void importAndSwitch(ModelWire wire) {
+    int passes = Tier.choose(10, 40);
     ModelWorld world = new ModelWorld(ModelCluster.applied(3));
     ModelHelpers helpers = world.cluster.helpers;
     helpers.importFrom = new ImportSpec(List.of("http://etcd:2379"), null, null);
     helpers.importer = ImportReport.newBuilder().addProblems("etcd: refused").build();
-    assertThat(live(world, wire, 40).text()).contains("etcd: refused");
+    assertThat(live(world, wire, passes).text()).contains("etcd: refused");
     ImportReport.Builder report = ImportReport.newBuilder().setPhase(ImportReport.Phase.FOLLOWING);
     helpers.importer = report.build();
     assertThat(live(world, wire, 40).why()).isEqualTo(Reason.IMPORTING);
@@ -240,7 +242,7 @@ class RestoresIT {
           end.name(),
           new StoreTaskSpec(
               "config", null, null, null, null, null, null, new StoreTaskSpec.FinishImport(null)));
-      live(world, wire, 40);
+      live(world, wire, passes);
       assertThat(helpers.switches).contains("uid-of-" + end);
       assertThat(world.cluster.objects)
           .containsKey(new ObjectView.Key("PersistentVolumeClaim", "config-import"));
@@ -249,7 +251,7 @@ class RestoresIT {
               .setLastSwitch(Switch.newBuilder().setRequest("uid-of-" + end).setStep(end))
               .setPhase(end == Switch.Step.FAILED ? report.getPhase() : ImportReport.Phase.FINISHED)
               .build();
-      live(world, wire, 40);
+      live(world, wire, passes);
       assertThat(world.cluster.tasks.all.getLast().status().phase()).hasToString(end.name());
     }
     assertThat(helpers.steps).containsAll(ModelHelpers.STEPS);
