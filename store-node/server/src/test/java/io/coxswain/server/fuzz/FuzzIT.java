@@ -29,7 +29,7 @@ class FuzzIT {
       for (byte[] example : examples) {
         take(target, example, "an example");
       }
-      for (long seed : Seeds.asked(name.inputs).toArray()) {
+      for (long seed : Seeds.asked(Seeds.EXHAUSTIVE ? name.inputs : name.inputs / 4).toArray()) {
         byte[] input = new Mutations(new SeededRandomness(seed), examples).next();
         take(target, input, "-Dcoxswain.seed=" + seed);
       }

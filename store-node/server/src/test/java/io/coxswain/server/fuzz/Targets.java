@@ -26,7 +26,7 @@ enum Targets {
   SNAPSHOT(500, _ -> new SnapshotTarget()),
   IMPORT(10_000, ImportTarget::new);
 
-  /// How many mutated inputs `FuzzIT` tries: a few seconds' worth.
+  /// How many mutated inputs `FuzzIT` tries with `-Dcoxswain.exhaustive`: a few seconds' worth.
   final int inputs;
 
   @SuppressWarnings("ImmutableEnumChecker") // constructors keep nothing

@@ -6,6 +6,7 @@ import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.util.LogbackMDCAdapter;
 import io.coxswain.server.config.LogRotation;
 import io.coxswain.server.config.NodeConfig;
+import io.coxswain.server.sim.Seeds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,14 +14,20 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class LogSetupIT {
-  @RepeatedTest(20)
-  void aRotatedLogKeepsItsNewestFiles(@TempDir Path directory) throws IOException {
+  /// The rotation races with the deletion of old files, so the test is repeated.
+  static IntStream attempts() {
+    return IntStream.range(0, Seeds.EXHAUSTIVE ? 20 : 4);
+  }
+
+  @ParameterizedTest
+  @MethodSource("attempts")
+  void aRotatedLogKeepsItsNewestFiles(int attempt, @TempDir Path directory) throws IOException {
     Path file = directory.resolve("store.log");
     LoggerContext context = new LoggerContext();
     context.setMDCAdapter(new LogbackMDCAdapter());
@@ -39,7 +46,7 @@ class LogSetupIT {
 
     assertThat(file).content().contains("line 499 ").doesNotContain("line 300 ");
     try (Stream<Path> files = Files.list(directory)) {
-      assertThat(files).hasSize(3);
+      assertThat(files).as("attempt %d", attempt).hasSize(3);
     }
   }
 

@@ -2,6 +2,7 @@ package io.coxswain.server.timing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coxswain.server.sim.Seeds;
 import io.coxswain.tempo.LinkMeasurement;
 import io.coxswain.tempo.Measurements;
 import io.coxswain.tempo.Profile;
@@ -21,8 +22,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// A week of round trips with 20 % of jitter, through the real distance meter and the real planner.
+/// Round trips with 20 % of jitter, through the real distance meter and the real planner: a day, or with `-Dcoxswain.exhaustive` a week.
 class DistancesIT {
+  private static final Duration RUN = Duration.ofDays(Seeds.EXHAUSTIVE ? 7 : 1);
   private static final long ROUND_MILLIS = 4000;
   private static final long PROBE_MILLIS = 500;
   private static final List<String> NAMES = List.of("a", "b", "c");
@@ -36,7 +38,7 @@ class DistancesIT {
     List<Timing> laterChanges = new ArrayList<>();
     Timing timing = new Timing(100, 1000, 500);
     TempoMemory memory = new TempoMemory(0, 0, 0, 0, TempoMemory.Hold.NONE, Set.of());
-    for (long now = 0; now < Duration.ofDays(7).toMillis(); now += ROUND_MILLIS) {
+    for (long now = 0; now < RUN.toMillis(); now += ROUND_MILLIS) {
       TempoPlan plan =
           TempoPlanner.plan(
               new TempoInput(
@@ -54,7 +56,7 @@ class DistancesIT {
         }
       }
     }
-    assertThat(laterChanges).as("one window of the week may cross a step").hasSizeLessThan(2);
+    assertThat(laterChanges).as("one window may cross a step").hasSizeLessThan(2);
     assertThat((double) timing.electionMillis())
         .isBetween(8 * roundTrip, Math.max(300, 12 * roundTrip));
   }

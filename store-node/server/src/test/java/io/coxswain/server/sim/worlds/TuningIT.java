@@ -3,6 +3,7 @@ package io.coxswain.server.sim.worlds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coxswain.api.telemetry.Campaign.Trigger;
+import io.coxswain.server.sim.Seeds;
 import io.coxswain.server.sim.cluster.SimulatedHost;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,7 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// The long form of [TuningTest]: more seeds, and hours of simulated time.
 class TuningIT {
   static LongStream seeds() {
-    return LongStream.range(TuningTest.SEEDS, 8);
+    return LongStream.range(TuningTest.SEEDS, Seeds.EXHAUSTIVE ? 8 : 4);
   }
 
   @ParameterizedTest
