@@ -8,7 +8,10 @@ import io.coxswain.server.platform.TcpInfo;
 /// a retransmission counts only after a later probe has been echoed.
 final class LossCounter {
   private long counted;
+
+  /// All retransmissions until `suspectedSinceNanos`. Later ones are left out, because their duplicates may not have been reported yet.
   private long suspected;
+
   private long suspectedSinceNanos;
   private long echoedNanos;
 
@@ -24,19 +27,18 @@ final class LossCounter {
 
   /// Leaves out all retransmissions so far.
   void skip(TcpInfo kernel) {
-    counted = kernel.lost();
-    suspected = counted;
+    suspected = kernel.retransmitted();
+    counted = suspected - kernel.duplicates();
   }
 
   /// Returns the losses that were confirmed since the previous call.
   long confirm(TcpInfo kernel, long nowNanos) {
-    suspected = Math.min(suspected, kernel.lost());
     if (echoedNanos - suspectedSinceNanos < 0) {
       return 0;
     }
-    long confirmed = Math.max(0, suspected - counted);
+    long confirmed = Math.max(0, suspected - kernel.duplicates() - counted);
     counted += confirmed;
-    suspected = kernel.lost();
+    suspected = kernel.retransmitted();
     suspectedSinceNanos = nowNanos;
     return confirmed;
   }

@@ -15,17 +15,18 @@ import org.jspecify.annotations.Nullable;
 /// @param variationMicros its mean deviation
 /// @param minimumMicros the shortest round trip of about five minutes, or 0 if unknown
 /// @param backsOff whether a retransmission has timed out, and nothing was acknowledged since
-/// @param lost segments that were sent again, less those of which the receiver said that it had them (RFC 2883). A receiver that is only slow to read
-///     draws many of those.
+/// @param retransmitted all segments that were sent again
+/// @param duplicates those of them that the receiver reported as already received (RFC 2883). A receiver that is only slow to read causes many.
 public record TcpInfo(
     long roundTripMicros,
     long variationMicros,
     long minimumMicros,
     long rtoMicros,
     boolean backsOff,
-    long lost) {
+    long retransmitted,
+    long duplicates) {
   /// The figures of a connection that the kernel has not reported on.
-  public static final TcpInfo NONE = new TcpInfo(0, 0, 0, 0, false, 0);
+  public static final TcpInfo NONE = new TcpInfo(0, 0, 0, 0, false, 0, 0);
 
   private static final int SOL_TCP = 6;
   private static final int TCP_INFO = 11;
@@ -56,7 +57,8 @@ public record TcpInfo(
               Math.max(0, info.getInt(MIN_RTT)),
               info.getInt(RTO),
               info.get(BACKOFF) != 0,
-              (long) info.getInt(TOTAL_RETRANS) - info.getInt(DSACK_DUPS)));
+              info.getInt(TOTAL_RETRANS),
+              info.getInt(DSACK_DUPS)));
     } catch (ChannelException closed) {
       return Optional.empty();
     }

@@ -59,6 +59,7 @@ final class BusyCores implements SimulatedKernels {
           minimumNanos / 1000 + 1,
           rtoNanos() / 1000,
           false,
+          0,
           0);
     }
 
