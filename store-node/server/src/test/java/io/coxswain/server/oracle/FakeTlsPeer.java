@@ -4,6 +4,7 @@ import io.coxswain.server.tls.TestCertificate;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.SocketTimeoutException;
 import java.security.GeneralSecurityException;
 import java.util.concurrent.CompletableFuture;
 import javax.net.ssl.KeyManager;
@@ -14,6 +15,15 @@ import javax.net.ssl.SSLSocket;
 final class FakeTlsPeer implements AutoCloseable {
   /// A member can fail once with a key that BoringSSL does not offer, in each of its dialers.
   private static final int ATTEMPTS = 4;
+
+  private static final int IDLE_MILLIS = 1000;
+
+  private enum Outcome {
+    USED,
+    REJECTED,
+    /// Go finishes the handshake of a request that has timed out, and keeps the connection without sending anything.
+    IDLE
+  }
 
   private final ServerSocket listener;
   private final CompletableFuture<Boolean> accepted = new CompletableFuture<>();
@@ -35,20 +45,27 @@ final class FakeTlsPeer implements AutoCloseable {
   }
 
   private void serve() {
-    for (int attempt = 0; attempt < ATTEMPTS && !accepted.isDone(); attempt++) {
-      if (acceptsNextConnection()) {
-        accepted.complete(true);
+    int rejections = 0;
+    while (rejections < ATTEMPTS && !accepted.isDone()) {
+      switch (nextConnection()) {
+        case USED -> accepted.complete(true);
+        case REJECTED -> rejections++;
+        case IDLE -> {}
       }
     }
     accepted.complete(false);
   }
 
-  private boolean acceptsNextConnection() {
+  private Outcome nextConnection() {
     try (SSLSocket socket = (SSLSocket) listener.accept()) {
       socket.setHandshakeApplicationProtocolSelector((_, offered) -> offered.getFirst());
-      return socket.getInputStream().read() >= 0;
+      socket.startHandshake();
+      socket.setSoTimeout(IDLE_MILLIS);
+      return socket.getInputStream().read() >= 0 ? Outcome.USED : Outcome.REJECTED;
+    } catch (SocketTimeoutException silence) {
+      return Outcome.IDLE;
     } catch (IOException rejected) {
-      return false;
+      return Outcome.REJECTED;
     }
   }
 
