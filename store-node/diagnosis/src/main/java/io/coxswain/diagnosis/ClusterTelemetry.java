@@ -33,8 +33,8 @@ public record ClusterTelemetry(
       return measured.getMemberId();
     }
 
-    boolean involves(long id) {
-      return from == id || to() == id;
+    List<Long> ends() {
+      return List.of(from, to());
     }
   }
 

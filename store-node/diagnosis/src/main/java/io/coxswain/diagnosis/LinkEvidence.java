@@ -5,6 +5,7 @@ import static io.coxswain.diagnosis.HostEvidence.EXPLAINED_MARGIN;
 import io.coxswain.api.telemetry.LinkTelemetry;
 import io.coxswain.api.telemetry.LinkTelemetry.Path;
 import io.coxswain.diagnosis.ClusterTelemetry.Link;
+import java.util.Collections;
 import java.util.stream.Stream;
 
 /// Attributes the delays on a link to the network, to the hosts at its ends, or to neither. The network is blamed only on evidence.
@@ -102,8 +103,7 @@ record LinkEvidence(ClusterTelemetry cluster, Link link, Limits limits) {
   private boolean hasLossAtEitherEnd() {
     return cluster.links().stream()
         .anyMatch(other ->
-            other.measured().getLoss() > 0
-                && (other.involves(link.from()) || other.involves(link.to())));
+            other.measured().getLoss() > 0 && !Collections.disjoint(other.ends(), link.ends()));
   }
 
   /// An echo waits at both ends.

@@ -66,7 +66,7 @@ record LinkRules(ClusterTelemetry cluster, Limits limits) {
         : Optional.of(
             new Symptom(
                 Cause.ONE_WAY_PATH,
-                ends(link),
+                link.ends(),
                 true,
                 heard ? 1 : 0,
                 "connections %s fail, although %s"
@@ -109,7 +109,7 @@ record LinkRules(ClusterTelemetry cluster, Limits limits) {
         ? Optional.of(
             limits.lateness(
                 Cause.PACKET_LOSS,
-                ends(link),
+                link.ends(),
                 needed,
                 "%s of the messages %s are retransmitted".formatted(percent(loss), way(link))))
         : Optional.empty();
@@ -117,7 +117,7 @@ record LinkRules(ClusterTelemetry cluster, Limits limits) {
 
   /// A tie-breaker is meant to be far away.
   private Optional<Symptom> distance(Link link) {
-    if (cluster.spareTieBreakers().stream().anyMatch(ends(link)::contains)) {
+    if (cluster.spareTieBreakers().stream().anyMatch(link.ends()::contains)) {
       return Optional.empty();
     }
     double roundTrip = evidence(link).distanceMillis();
@@ -126,7 +126,7 @@ record LinkRules(ClusterTelemetry cluster, Limits limits) {
         ? Optional.of(
             limits.lateness(
                 Cause.NETWORK_SLOW,
-                ends(link),
+                link.ends(),
                 Math.min(needed, Timing.ELECTION_MILLIS_MAX),
                 "the round trip %s is %s".formatted(way(link), millis(roundTrip))))
         : Optional.empty();
@@ -160,16 +160,12 @@ record LinkRules(ClusterTelemetry cluster, Limits limits) {
         ? Optional.of(
             limits.lateness(
                 cause,
-                ends(link),
+                link.ends(),
                 needed,
                 "round trips %s repeatedly take %s instead of %s (%s)"
                     .formatted(
                         way(link), millis(roundTrip + delay), millis(roundTrip), attribution)))
         : Optional.empty();
-  }
-
-  private static List<Long> ends(Link link) {
-    return List.of(link.from(), link.to());
   }
 
   private String way(Link link) {
