@@ -184,7 +184,7 @@ final class MemberRules {
         Arrays.stream(voters)
             .mapToObj(voter -> new HostEvidence(cluster.of(voter), limits))
             .filter(other -> other.cpu().isPresent())
-            .mapToDouble(HostEvidence::delayMillis)
+            .mapToDouble(other -> other.during(measured.getContactDelays(), measured).delayMillis())
             .sum();
     double needed = limits.neededForContact(delay);
     return delay > ofCpu && limits.exceeds(needed, (double) limits.electionMillis())

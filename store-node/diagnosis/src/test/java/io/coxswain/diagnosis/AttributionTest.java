@@ -123,6 +123,18 @@ class AttributionTest {
   }
 
   @Test
+  void pausesThatHaveEndedDoNotHideLaterGapsInTheLeadersContact() {
+    onBusyHost(1, 40);
+    Peaks tolerated = recurring(200).toBuilder().setLastMinuteMillis(60).build();
+    patient.member(1).setPauses(tolerated).setCpuWaits(tolerated);
+    patient.member(1).setContactDelays(recurringFor(150_000, 500));
+    assertThat(named()).containsExactly("CpuStarved a");
+
+    patient.member(1).setContactDelays(recurringFor(18_000, 500));
+    assertThat(named()).containsExactly("TimingTooTight a", "CpuStarved a");
+  }
+
+  @Test
   void pausesThatHaveEndedStillExplainTheDelaysOfTheirTime() {
     afterLongWaits(2);
     patient.member(2).getDiskBuilder().setStalls(recurringFor(150_000, 1400));
