@@ -26,7 +26,8 @@ record LinkEvidence(ClusterTelemetry cluster, Link link, Limits limits) {
   double distanceMillis() {
     LinkTelemetry measured = link.measured();
     double millis = measured.getRoundTripMillis();
-    if (measured.getPath() == Path.DIRECT || millis > hostsMillis()) {
+    if (measured.getPath() == Path.DIRECT
+        || millis > hosts().mapToDouble(HostEvidence::delayMillis).sum()) {
       return millis;
     }
     // The hosts could have caused it, so the opposite direction has to agree.
@@ -67,24 +68,18 @@ record LinkEvidence(ClusterTelemetry cluster, Link link, Limits limits) {
     double delay = delayMillis();
     double kernel = link.measured().getTcpDelays().getRecurringMillis();
     boolean confirmed = kernel > Math.max(KERNEL_NOISE_MILLIS, KERNEL_SHARE_MIN * delay);
-    return confirmed && delay > Math.max(pauseMillis(sender()), pauseMillis(receiver()))
-        ? delay
-        : 0;
-  }
-
-  private double pauseMillis(HostEvidence host) {
-    return host.during(link.measured().getDelays(), cluster.of(link.from())).pauseMillis();
+    double pause = hostsDuringDelays().mapToDouble(HostEvidence::pauseMillis).reduce(0, Math::max);
+    return confirmed && delay > pause ? delay : 0;
   }
 
   /// The recurring delay of the echoes if neither the network nor the hosts account for it, and otherwise 0.
   double unknownMillis() {
     double delay = delayMillis();
-    double hosts = Math.max(hostsMillis(), waitsMillis(sender()) + waitsMillis(receiver()));
+    double hosts =
+        Math.max(
+            hostsDuringDelays().mapToDouble(HostEvidence::delayMillis).sum(),
+            hostsDuringDelays().mapToDouble(HostEvidence::longestWaitsMillis).sum());
     return jitterMillis() == 0 && delay > hosts ? delay : 0;
-  }
-
-  private double waitsMillis(HostEvidence host) {
-    return host.during(link.measured().getDelays(), cluster.of(link.from())).longestWaitsMillis();
   }
 
   /// The recurring delay of the echoes, or 0 if retransmissions explain it.
@@ -107,15 +102,11 @@ record LinkEvidence(ClusterTelemetry cluster, Link link, Limits limits) {
   }
 
   /// An echo waits at both ends.
-  private double hostsMillis() {
-    return sender().delayMillis() + receiver().delayMillis();
+  private Stream<HostEvidence> hosts() {
+    return link.ends().stream().map(id -> new HostEvidence(cluster.of(id), limits));
   }
 
-  private HostEvidence sender() {
-    return new HostEvidence(cluster.of(link.from()), limits);
-  }
-
-  private HostEvidence receiver() {
-    return new HostEvidence(cluster.of(link.to()), limits);
+  private Stream<HostEvidence> hostsDuringDelays() {
+    return hosts().map(host -> host.during(link.measured().getDelays(), cluster.of(link.from())));
   }
 }

@@ -160,7 +160,8 @@ final class MemberRules {
   private Optional<Symptom> backlog() {
     Peaks backlog = measured.getQueues().getBacklog();
     double wait = cluster.recurringMillis(backlog, id);
-    if (wait <= host.pauseMillis() || !limits.exceeds(wait, BACKLOG_MILLIS_MAX)) {
+    if (wait <= host.during(backlog, measured).pauseMillis()
+        || !limits.exceeds(wait, BACKLOG_MILLIS_MAX)) {
       return Optional.empty();
     }
     String evidence =

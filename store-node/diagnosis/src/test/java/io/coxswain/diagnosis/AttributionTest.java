@@ -135,6 +135,26 @@ class AttributionTest {
   }
 
   @Test
+  void pausesThatHaveEndedDoNotHideLaterDelaysBehindAProxy() {
+    afterLongWaits(2);
+    patient.link(1, 2).setPath(Path.OPAQUE).setDelays(recurringFor(150_000, 800));
+    assertThat(named()).containsExactly("CpuStarved b");
+
+    patient.link(1, 2).setDelays(recurringFor(18_000, 800));
+    assertThat(named()).containsExactlyInAnyOrder("UnknownDelay a to b", "CpuStarved b");
+  }
+
+  @Test
+  void anEarlierPauseDoesNotHideALaterBacklog() {
+    patient.member(1).setPauses(Peaks.newBuilder().setRecentMillis(1500).setLastMinuteMillis(0));
+    patient.member(1).getQueuesBuilder().setBacklog(recurringFor(150_000, 1400));
+    assertThat(named()).isEmpty();
+
+    patient.member(1).getQueuesBuilder().setBacklog(recurringFor(18_000, 1400));
+    assertThat(named()).containsExactly("Overloaded a");
+  }
+
+  @Test
   void pausesThatHaveEndedStillExplainTheDelaysOfTheirTime() {
     afterLongWaits(2);
     patient.member(2).getDiskBuilder().setStalls(recurringFor(150_000, 1400));
