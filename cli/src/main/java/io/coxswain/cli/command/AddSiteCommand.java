@@ -7,7 +7,7 @@ import io.coxswain.cli.cluster.UserError;
 import io.coxswain.crd.v1alpha1.Messages;
 import io.coxswain.crd.v1alpha1.SiteSpec;
 import io.coxswain.operator.view.ClusterNames;
-import java.net.URI;
+import io.coxswain.operator.view.SiteUrls;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -23,7 +23,6 @@ final class AddSiteCommand extends Subcommand {
   private static final String PEER_URL = "https://[-a-z0-9.{}]+:[0-9]*(\\{ordinal})?";
   private static final int NAME_CHARS_MAX = 40;
   private static final int REPLICAS_MAX = 9;
-  private static final int PORT_MAX = 65535;
 
   @Parameters(arity = "0..1", paramLabel = "NAME", description = OPTIONAL_NAME)
   @Nullable String name;
@@ -127,12 +126,7 @@ final class AddSiteCommand extends Subcommand {
   }
 
   private static void requirePeerUrl(SiteSpec site) {
-    String url = site.peerUrlOf("member-0", 0);
-    if (!site.peerURL().matches(PEER_URL)
-        || url.equals(site.peerURL())
-        || !url.matches("[^{}]+:[0-9]{1,5}")
-        || URI.create(url).getPort() < 1
-        || URI.create(url).getPort() > PORT_MAX) {
+    if (!site.peerURL().matches(PEER_URL) || !SiteUrls.areValid(site)) {
       throw new UserError("%s.", Messages.SITE_PEER_URL.replace("site.peerURL", "--peer-url"));
     }
   }

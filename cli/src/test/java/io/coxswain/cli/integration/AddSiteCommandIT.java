@@ -141,6 +141,7 @@ class AddSiteCommandIT {
           south | https://south:1            | --replicas=2       | its own https URL
           south | https://{member}.{site}:1  | --replicas=2       | its own https URL
           south | https://{member}:99999     | --replicas=2       | its own https URL
+          south | https://a:6553{ordinal}    | --replicas=2       | its own https URL
           south | http://{member}:1          | --replicas=2       | its own https URL
           """)
   void aMistakePrintsNoManifest(String site, String url, String flag, String message) {

@@ -13,7 +13,6 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -66,13 +65,7 @@ final class SpecRules {
     if (spec.wantedReplicas() == 0 && !site.leaves()) {
       return Optional.of(Messages.SITE_HIBERNATES);
     }
-    long urls =
-        IntStream.range(0, SiteUrls.PODS_MAX)
-            .mapToObj(ordinal -> SiteUrls.parse(site.peerUrlOf("member-" + ordinal, ordinal)))
-            .flatMap(Optional::stream)
-            .distinct()
-            .count();
-    return urls == SiteUrls.PODS_MAX ? Optional.empty() : Optional.of(Messages.SITE_PEER_URL);
+    return SiteUrls.areValid(site) ? Optional.empty() : Optional.of(Messages.SITE_PEER_URL);
   }
 
   private static Stream<PodSpec.Variable> variables(StoreClusterSpec spec) {

@@ -7,6 +7,7 @@ import io.coxswain.operator.storeclient.MemberReport;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /// The peer URLs of a site's members, and which members belong to the site.
 public final class SiteUrls {
@@ -18,6 +19,17 @@ public final class SiteUrls {
   /// The URL that `spec.site.peerURL` gives a pod.
   public static String wanted(ClusterView view, String pod) {
     return view.site().orElseThrow().peerUrlOf(pod, view.names().ordinal(pod).orElseThrow());
+  }
+
+  /// Whether the template gives every possible pod its own https URL with a port.
+  public static boolean areValid(SiteSpec site) {
+    long urls =
+        IntStream.range(0, PODS_MAX)
+            .mapToObj(ordinal -> parse(site.peerUrlOf("member-" + ordinal, ordinal)))
+            .flatMap(Optional::stream)
+            .distinct()
+            .count();
+    return urls == PODS_MAX;
   }
 
   /// The DNS name by which members recognize the certificate of a peer.
