@@ -14,8 +14,9 @@ record Debounce(Assessment before, Assessment.Builder next, long elapsedMillis, 
   /// Names and connections of a member that has just started take a while.
   private static final long PATH_BEGIN_MILLIS = 20_000;
 
-  /// A quorum that has moved away responds late until the distance has followed.
-  private static final long CONTACT_BEGIN_MILLIS = 16_000;
+  /// The evidence of another cause can lag. A quorum that has moved away responds late until the distance has followed, and a member
+  /// that loses its CPU echoes late before it reports its waits.
+  private static final long UNEXPLAINED_BEGIN_MILLIS = 16_000;
 
   private static final long END_MILLIS = 20_000;
 
@@ -46,7 +47,7 @@ record Debounce(Assessment before, Assessment.Builder next, long elapsedMillis, 
   private static long beginMillis(Cause cause) {
     return switch (cause) {
       case ONE_WAY_PATH -> PATH_BEGIN_MILLIS;
-      case TIMING_TOO_TIGHT -> CONTACT_BEGIN_MILLIS;
+      case TIMING_TOO_TIGHT, UNKNOWN_DELAY -> UNEXPLAINED_BEGIN_MILLIS;
       default -> BEGIN_MILLIS;
     };
   }

@@ -302,6 +302,17 @@ class AttributionTest {
   }
 
   @Test
+  void aDelayIsNotUnknownWhileAHostsFiguresCatchUpWithANewNeighbor() {
+    onBusyHost(2, 135);
+    patient.member(2).getHostBuilder().setRunQueueShare(0.16);
+    patient.link(1, 2).setPath(Path.DIRECT).setDelays(recurringFor(10_000, 746));
+    assertThat(patient.after(14)).extracting(Finding::getCause).containsExactly("CpuStarved");
+
+    onBusyHost(2, 482);
+    assertThat(named()).containsExactly("CpuStarved b");
+  }
+
+  @Test
   void theMedianOfOlderMembersIsNoDistanceUnlessTheKernelAgrees() {
     for (long id = 1; id <= 2; id++) {
       patient.member(id).setPauses(recurring(190));
