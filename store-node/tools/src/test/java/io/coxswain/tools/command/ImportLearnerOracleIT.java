@@ -39,6 +39,8 @@ class ImportLearnerOracleIT extends ImportFixture {
     }
     importer.restart();
     deleteMoreKeysThanARequestCanName();
+    awaitLevel(importer); // On busy cores, this backlog can outlast a switchover's deadline.
+    assertThat(etcd.ask("Put key: 'last'")).contains("revision");
     assertThat(switchOver(importer, "one").getStep()).as(importer.log()).isEqualTo(Step.SUCCEEDED);
     target.logIn("bob");
     target.logIn("root");
