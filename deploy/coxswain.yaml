@@ -2923,9 +2923,9 @@ metadata:
   labels:
     app.kubernetes.io/name: coxswain-operator
     app.kubernetes.io/instance: coxswain
-    app.kubernetes.io/version: "0.3.0-SNAPSHOT"
+    app.kubernetes.io/version: "0.4.0-SNAPSHOT"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: coxswain-0.3.0-SNAPSHOT
+    helm.sh/chart: coxswain-0.4.0-SNAPSHOT
 ---
 # Source: coxswain/templates/rbac.yaml
 apiVersion: rbac.authorization.k8s.io/v1
@@ -2935,9 +2935,9 @@ metadata:
   labels:
     app.kubernetes.io/name: coxswain-operator
     app.kubernetes.io/instance: coxswain
-    app.kubernetes.io/version: "0.3.0-SNAPSHOT"
+    app.kubernetes.io/version: "0.4.0-SNAPSHOT"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: coxswain-0.3.0-SNAPSHOT
+    helm.sh/chart: coxswain-0.4.0-SNAPSHOT
 rules:
   - apiGroups: [coxswain.dev]
     resources: [storeclusters]
@@ -3002,9 +3002,9 @@ metadata:
     rbac.authorization.k8s.io/aggregate-to-edit: "true"
     app.kubernetes.io/name: coxswain-operator
     app.kubernetes.io/instance: coxswain
-    app.kubernetes.io/version: "0.3.0-SNAPSHOT"
+    app.kubernetes.io/version: "0.4.0-SNAPSHOT"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: coxswain-0.3.0-SNAPSHOT
+    helm.sh/chart: coxswain-0.4.0-SNAPSHOT
 rules:
   - apiGroups: [coxswain.dev]
     resources: [storeclusters, storeclusters/scale, storetasks, storebackups]
@@ -3019,9 +3019,9 @@ metadata:
     rbac.authorization.k8s.io/aggregate-to-view: "true"
     app.kubernetes.io/name: coxswain-operator
     app.kubernetes.io/instance: coxswain
-    app.kubernetes.io/version: "0.3.0-SNAPSHOT"
+    app.kubernetes.io/version: "0.4.0-SNAPSHOT"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: coxswain-0.3.0-SNAPSHOT
+    helm.sh/chart: coxswain-0.4.0-SNAPSHOT
 rules:
   - apiGroups: [coxswain.dev]
     resources: [storeclusters, storetasks, storebackups]
@@ -3036,9 +3036,9 @@ metadata:
   labels:
     app.kubernetes.io/name: coxswain-operator
     app.kubernetes.io/instance: coxswain
-    app.kubernetes.io/version: "0.3.0-SNAPSHOT"
+    app.kubernetes.io/version: "0.4.0-SNAPSHOT"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: coxswain-0.3.0-SNAPSHOT
+    helm.sh/chart: coxswain-0.4.0-SNAPSHOT
 rules:
   - apiGroups: [""]
     resources: [nodes]
@@ -3055,9 +3055,9 @@ metadata:
   labels:
     app.kubernetes.io/name: coxswain-operator
     app.kubernetes.io/instance: coxswain
-    app.kubernetes.io/version: "0.3.0-SNAPSHOT"
+    app.kubernetes.io/version: "0.4.0-SNAPSHOT"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: coxswain-0.3.0-SNAPSHOT
+    helm.sh/chart: coxswain-0.4.0-SNAPSHOT
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -3075,9 +3075,9 @@ metadata:
   labels:
     app.kubernetes.io/name: coxswain-operator
     app.kubernetes.io/instance: coxswain
-    app.kubernetes.io/version: "0.3.0-SNAPSHOT"
+    app.kubernetes.io/version: "0.4.0-SNAPSHOT"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: coxswain-0.3.0-SNAPSHOT
+    helm.sh/chart: coxswain-0.4.0-SNAPSHOT
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -3097,9 +3097,9 @@ metadata:
   labels:
     app.kubernetes.io/name: coxswain-operator
     app.kubernetes.io/instance: coxswain
-    app.kubernetes.io/version: "0.3.0-SNAPSHOT"
+    app.kubernetes.io/version: "0.4.0-SNAPSHOT"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: coxswain-0.3.0-SNAPSHOT
+    helm.sh/chart: coxswain-0.4.0-SNAPSHOT
 rules:
   - apiGroups: [coordination.k8s.io]
     resources: [leases]
@@ -3118,9 +3118,9 @@ metadata:
   labels:
     app.kubernetes.io/name: coxswain-operator
     app.kubernetes.io/instance: coxswain
-    app.kubernetes.io/version: "0.3.0-SNAPSHOT"
+    app.kubernetes.io/version: "0.4.0-SNAPSHOT"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: coxswain-0.3.0-SNAPSHOT
+    helm.sh/chart: coxswain-0.4.0-SNAPSHOT
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -3139,9 +3139,9 @@ metadata:
   labels:
     app.kubernetes.io/name: coxswain-operator
     app.kubernetes.io/instance: coxswain
-    app.kubernetes.io/version: "0.3.0-SNAPSHOT"
+    app.kubernetes.io/version: "0.4.0-SNAPSHOT"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: coxswain-0.3.0-SNAPSHOT
+    helm.sh/chart: coxswain-0.4.0-SNAPSHOT
 spec:
   replicas: 1
   selector:
@@ -3153,9 +3153,9 @@ spec:
       labels:
         app.kubernetes.io/name: coxswain-operator
         app.kubernetes.io/instance: coxswain
-        app.kubernetes.io/version: "0.3.0-SNAPSHOT"
+        app.kubernetes.io/version: "0.4.0-SNAPSHOT"
         app.kubernetes.io/managed-by: Helm
-        helm.sh/chart: coxswain-0.3.0-SNAPSHOT
+        helm.sh/chart: coxswain-0.4.0-SNAPSHOT
     spec:
       serviceAccountName: coxswain
       # It ends at once when told to.
@@ -3169,7 +3169,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: operator
-          image: coxswain/operator:0.3.0-SNAPSHOT
+          image: coxswain/operator:0.4.0-SNAPSHOT
           imagePullPolicy: IfNotPresent
           env:
             - name: POD_NAME
@@ -3190,7 +3190,7 @@ spec:
             - name: COXSWAIN_STORE_IMAGE
               value: "coxswain/store-node"
             - name: COXSWAIN_STORE_VERSION
-              value: "0.3.0-SNAPSHOT"
+              value: "0.4.0-SNAPSHOT"
             - name: COXSWAIN_USER_IDS
               value: "auto"
           ports:
