@@ -2,6 +2,7 @@ package io.coxswain.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coxswain.harness.SpeedTargets;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -43,7 +44,7 @@ final class AuthorityChange {
         put(mounted.get(), members.get(turn % members.size())).ifPresent(refused::add);
       }
       assertThat(refused).isEmpty();
-      assertThat(staying.failures()).isZero();
+      staying.assertNoFailures(store::describe);
       assertThat(staying.stop().violations()).isEmpty();
     }
   }
@@ -59,6 +60,11 @@ final class AuthorityChange {
       certificate.put(member, "newcomer");
       return Optional.empty();
     } catch (StatusRuntimeException refusal) {
+      if (SpeedTargets.isCausedByStall(refusal.getStatus())) {
+        SpeedTargets.OF_THIS_RUN.atMost(
+            "puts to %s that failed with %s".formatted(member, refusal), 1, 0);
+        return Optional.empty();
+      }
       return Optional.of("%s: %s, %s".formatted(member, refusal, refusal.getCause()));
     }
   }

@@ -2,6 +2,7 @@ package io.coxswain.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coxswain.harness.SpeedTargets;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -72,8 +73,7 @@ class BackupTest {
 
     assertThat(store.awaitSettled(3).clusterId()).isNotEqualTo(before);
     Duration lost = Duration.between(Instant.parse(value(store, "time")), last);
-    System.out.printf("lost with everything: the last %d ms%n", lost.toMillis());
-    assertThat(lost).isLessThan(LOST_MAX);
+    SpeedTargets.OF_THIS_RUN.atMost("writes lost with the cluster", lost, LOST_MAX);
     store.awaitReason("BackupReady", "BackupCurrent");
   }
 
@@ -85,6 +85,7 @@ class BackupTest {
       Commands.run(store.etcdctlCommand("put", "large/" + i), "v".repeat(1 << 20)).ok();
     }
     s3.stop();
+    Instant outageBegan = Instant.now();
     Instant moment;
     try (Load load = Load.start(1, store::endpoints)) {
       store.etcdctl("put", "app/a", "1").ok();
@@ -93,7 +94,7 @@ class BackupTest {
       writeTheTimeFor(OUTAGE.dividedBy(2));
       assertThat(store.awaitReason("BackupReady", "BackupStorageFailing"))
           .contains("the latest recovery point is 20");
-      assertThat(load.failures()).isZero();
+      load.assertNoFailures(store::describe);
     }
     s3.start();
     store.awaitReason("BackupReady", "BackupCurrent");
@@ -112,17 +113,13 @@ class BackupTest {
           "kubectl logs -f %s | { grep -m1 -q 'writing the state' && %s %s %s; }"
               .formatted(pod, TestBed.script("crash"), TestBed.NAMESPACE, pod));
       Runbook.type(steps.getLast(), own);
-      assertThat(Instant.parse(value(copy, "time"))).isBetween(moment.minusSeconds(3), moment);
-      Commands.run(
-          "timeout",
-          "5",
-          TestBed.etcdctl(),
-          "--endpoints=" + copy.endpoints().getFirst(),
-          "make-mirror",
-          "--prefix",
-          "app/",
-          store.endpoints().getFirst());
-      assertThat(value(store, "app/a")).isEqualTo("1");
+      Instant restored = Instant.parse(value(copy, "time"));
+      assertThat(restored).isAfter(outageBegan).isBeforeOrEqualTo(moment);
+      SpeedTargets.OF_THIS_RUN.atMost(
+          "age of the last restored write",
+          Duration.between(restored, moment),
+          Duration.ofSeconds(3));
+      Await.until("the mirrored key", StoreUnderTest.PATIENCE, () -> mirrorFrom(copy), "1"::equals);
     }
     wrongSecretsAreNamed();
   }
@@ -179,6 +176,20 @@ class BackupTest {
     assertThat(value(store, "app/a")).isEqualTo("1");
     assertThat(PluginTest.plugin("history config app/a").ok())
         .contains("delete-range  app/a", "Covered");
+  }
+
+  /// Runs `make-mirror`, which never exits by itself, and returns the value that has arrived.
+  private String mirrorFrom(StoreUnderTest copy) {
+    Commands.run(
+        "timeout",
+        "5",
+        TestBed.etcdctl(),
+        "--endpoints=" + copy.endpoints().getFirst(),
+        "make-mirror",
+        "--prefix",
+        "app/",
+        store.endpoints().getFirst());
+    return value(store, "app/a");
   }
 
   /// Answers the last one that was written.

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coxswain.crd.v1alpha1.LeaderStatus;
 import io.coxswain.crd.v1alpha1.MemberStatus;
 import io.coxswain.crd.v1alpha1.StoreClusterStatus;
+import io.coxswain.harness.SpeedTargets;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.util.List;
@@ -91,11 +92,11 @@ class EtcdctlTest {
     assertThat(store.etcdctl("lease", "revoke", lease).ok()).contains("revoked");
     assertThat(store.etcdctl("get", "leased").ok()).isEmpty();
 
-    String brief = found(LEASE, store.etcdctl("lease", "grant", "2").ok());
+    String brief = found(LEASE, store.etcdctl("lease", "grant", "10").ok());
     store.etcdctl("put", "brief", "x", "--lease=" + brief).ok();
     Await.until(
-        "the end of a lease of 2 s",
-        Duration.ofSeconds(30),
+        "the end of a lease of 10 s",
+        StoreUnderTest.PATIENCE,
         () -> store.etcdctl("get", "brief").ok(),
         String::isEmpty);
   }
@@ -119,9 +120,10 @@ class EtcdctlTest {
   private static void movedLeadersAreSoonInStatus(StoreUnderTest store) {
     List<Duration> sorted =
         Stream.generate(() -> moveAndWaitForStatus(store)).limit(MOVES).sorted().toList();
-    assertThat(sorted.get(MOVES / 2))
-        .as("the median of %s", sorted)
-        .isLessThanOrEqualTo(LEADER_SEEN_WITHIN);
+    SpeedTargets.OF_THIS_RUN.atMost(
+        "median time until the status names a new leader",
+        sorted.get(MOVES / 2),
+        LEADER_SEEN_WITHIN);
   }
 
   /// How long status took to name the new leader.

@@ -32,7 +32,7 @@ class FarClusterTest {
       ClientCertificate client = ClientCertificate.of(kubernetes, TestBed.NAMESPACE, NAME);
       try (Load load = Load.start(2, store::endpoints, client::connect)) {
         load.awaitMoreWrites(10);
-        assertThat(load.failures()).as(store::describe).isZero();
+        load.assertNoFailures(store::describe);
         assertThat(store.podUids()).as("pods after the change of the timeouts").isEqualTo(first);
 
         store.patch("{\"spec\": {\"pod\": {\"env\": [{\"name\": \"ZONE\", \"value\": \"far\"}]}}}");

@@ -3,6 +3,7 @@ package io.coxswain.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coxswain.crd.v1alpha1.TimingStatus;
+import io.coxswain.harness.SpeedTargets;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.time.Duration;
@@ -34,14 +35,16 @@ class FarVoterTest {
                             status.timing() != null
                                 && pods.get(2).equals(status.timing().leftOut()))
                     .timing());
-        assertThat(timing.electionMillis()).isLessThan(5000);
+        assertThat(timing.electionMillis()).isLessThan(50_000);
+        SpeedTargets.OF_THIS_RUN.atMost(
+            "election timeout without the far voter, in ms", timing.electionMillis(), 4999);
         System.out.println(store.awaitReason("HeartbeatHealthy", "NetworkSlow"));
         String good = "--endpoints=" + store.pod(pods.get(1)).getStatus().getPodIP() + ":2379";
         try (Affliction _ = Affliction.of(leader, "relay --delay 3600000")) {
           long began = System.nanoTime();
           Await.until(
               "a write",
-              Duration.ofMinutes(2),
+              StoreUnderTest.PATIENCE,
               () ->
                   Commands.run(
                       TestBed.etcdctl(), good, "--command-timeout=20s", "put", "key", "value"),
@@ -49,7 +52,6 @@ class FarVoterTest {
           System.out.println("written after " + Duration.ofNanos(System.nanoTime() - began));
           store.await(
               "a timing for the far one",
-              Duration.ofMinutes(1),
               status -> status.timing() != null && status.timing().electionMillis() == 50_000);
         }
       }

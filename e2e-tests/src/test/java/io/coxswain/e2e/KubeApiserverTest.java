@@ -57,7 +57,7 @@ class KubeApiserverTest {
         kubectl patch deployment tenant --type=json --patch='[{"op": "add", \
         "path": "/spec/template/spec/containers/0/command/-", "value": "--etcd-compaction-interval=10s"}]'
         """);
-    TestBed.type("kubectl rollout status deployment/tenant --timeout=1m");
+    TestBed.type("kubectl rollout status deployment/tenant --timeout=110s");
   }
 
   private static void backUp(StoreUnderTest store, EtcdctlPod root) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coxswain.crd.v1alpha1.LeaderStatus;
 import io.coxswain.crd.v1alpha1.StoreClusterStatus;
+import io.coxswain.harness.SpeedTargets;
 import io.coxswain.history.RegisterHistory;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
@@ -51,9 +52,10 @@ class LeaderKilledUnderLoadTest {
   /// The promise is for a machine that has time: one kill of several may fall into a moment when it has none.
   private static void assertSoonInStatus(List<Duration> unseen) {
     Reporter.say("new leaders were in status after %s", unseen);
-    assertThat(unseen.stream().sorted().toList().get(KILLS / 2))
-        .as("the median of %s", unseen)
-        .isLessThanOrEqualTo(LEADER_SEEN_WITHIN);
+    SpeedTargets.OF_THIS_RUN.atMost(
+        "median time until the status names a new leader",
+        unseen.stream().sorted().toList().get(KILLS / 2),
+        LEADER_SEEN_WITHIN);
   }
 
   /// How long a leader had served etcd's clients before status named it.

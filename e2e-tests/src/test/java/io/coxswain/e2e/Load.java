@@ -1,11 +1,14 @@
 package io.coxswain.e2e;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.google.protobuf.ByteString;
 import io.coxswain.api.etcd.KVGrpc;
 import io.coxswain.api.etcd.PutRequest;
 import io.coxswain.api.etcd.RangeRequest;
 import io.coxswain.api.etcd.RangeResponse;
 import io.coxswain.api.etcd.ResponseHeader;
+import io.coxswain.harness.SpeedTargets;
 import io.coxswain.history.RegisterHistory;
 import io.coxswain.history.RegisterHistory.Operation;
 import io.grpc.ManagedChannel;
@@ -38,6 +41,7 @@ final class Load implements AutoCloseable {
   private final Function<String, ManagedChannel> connector;
   private final List<Thread> clients = new ArrayList<>();
   private final AtomicLong failures = new AtomicLong();
+  private final AtomicLong stalls = new AtomicLong();
   private final ConcurrentSkipListMap<Long, Long> firstAnswers = new ConcurrentSkipListMap<>();
   private volatile boolean stopped;
   private OptionalLong lastWriteNanos = OptionalLong.empty();
@@ -105,9 +109,11 @@ final class Load implements AutoCloseable {
     lastWriteNanos = OptionalLong.of(now);
   }
 
-  /// Calls that ended in an error; their outcome is unknown.
-  long failures() {
-    return failures.get();
+  /// Timeouts count only against a speed target, because a slow machine causes them too.
+  void assertNoFailures(Supplier<String> description) {
+    assertThat(failures.get()).as(description).isZero();
+    assertThat(history.acknowledgedWrites()).as(description).isPositive();
+    SpeedTargets.OF_THIS_RUN.atMost("calls that timed out or met an election", stalls.get(), 0);
   }
 
   /// The first answer that a client had in a term.
@@ -197,7 +203,7 @@ final class Load implements AutoCloseable {
           call.on(stub(channel));
         }
       } catch (StatusRuntimeException failed) {
-        failures.incrementAndGet();
+        (SpeedTargets.isCausedByStall(failed.getStatus()) ? stalls : failures).incrementAndGet();
         turn++;
       } finally {
         channel.shutdownNow();

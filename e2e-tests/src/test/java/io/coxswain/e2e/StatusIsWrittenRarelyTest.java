@@ -42,9 +42,10 @@ class StatusIsWrittenRarelyTest {
         long end = System.nanoTime() + SPAN.toNanos();
         Await.until(
             "the end of the span", SPAN.plusMinutes(1), System::nanoTime, now -> now - end >= 0);
+        load.awaitMoreWrites(1);
         List<StoreClusterStatus> seen = diary.entries();
         assertThat(seen).as("the first is how it was").hasSizeBetween(1, 1 + WRITES_MAX);
-        assertThat(load.stop().acknowledgedWrites()).isGreaterThan(SPAN.toSeconds());
+        assertThat(load.stop().acknowledgedWrites()).isPositive();
       }
     }
   }

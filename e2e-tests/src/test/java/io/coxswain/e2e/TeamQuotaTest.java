@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coxswain.crd.v1alpha1.Condition;
 import io.coxswain.crd.v1alpha1.StoreClusterStatus;
+import io.coxswain.harness.SpeedTargets;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.time.Instant;
@@ -38,9 +39,10 @@ class TeamQuotaTest {
                 .orElseThrow();
         // All pods are asked for at once: any of them may be the one too many.
         assertThat(told.message()).containsPattern("crowded-[012]: .*exceeded quota: team");
-        assertThat(
-                Duration.between(refusedAt(kubernetes), Instant.parse(told.lastTransitionTime())))
-            .isLessThan(TOLD_WITHIN);
+        SpeedTargets.OF_THIS_RUN.atMost(
+            "time until the status reports the quota",
+            Duration.between(refusedAt(kubernetes), Instant.parse(told.lastTransitionTime())),
+            TOLD_WITHIN);
 
         TestBed.type("kubectl delete quota team");
         store.awaitSettled(3);

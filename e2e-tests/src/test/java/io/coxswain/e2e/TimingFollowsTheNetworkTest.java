@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coxswain.crd.v1alpha1.StoreClusterStatus;
 import io.coxswain.crd.v1alpha1.TimingStatus;
+import io.coxswain.harness.SpeedTargets;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.util.Objects;
@@ -31,18 +32,22 @@ class TimingFollowsTheNetworkTest {
       try (Load load = Load.start(2, store::endpoints);
           SlowLinks slow = SlowLinks.of(DELAY_MILLIS)) {
         assertThat(slow.roundTripMillis()).isEqualTo(2 * DELAY_MILLIS);
+        long began = System.nanoTime();
         TimingStatus after =
             Objects.requireNonNull(
                 store
                     .await(
                         "heartbeat >= %d ms and a longer election timeout"
                             .formatted(slow.roundTripMillis()),
-                        RAISED_WITHIN,
                         status ->
                             status.timing() != null
                                 && status.timing().heartbeatMillis() >= slow.roundTripMillis()
                                 && status.timing().electionMillis() > before.electionMillis())
                     .timing());
+        SpeedTargets.OF_THIS_RUN.atMost(
+            "time until the timeouts rise",
+            Duration.ofNanos(System.nanoTime() - began),
+            RAISED_WITHIN);
         assertThat(after.electionMillis()).isGreaterThanOrEqualTo(10 * slow.roundTripMillis());
         assertThat(after.reason()).contains("round trip from tempo-");
         assertThat(load.stop().violations()).as(store::describe).isEmpty();

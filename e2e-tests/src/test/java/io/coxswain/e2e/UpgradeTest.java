@@ -8,7 +8,6 @@ import io.coxswain.crd.v1alpha1.VersionStatus;
 import io.coxswain.history.RegisterHistory;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -122,7 +121,7 @@ class UpgradeTest {
                 .isPresent());
     Await.until(
         "the Event FeatureLevelRaised",
-        Duration.ofSeconds(30),
+        StoreUnderTest.PATIENCE,
         () ->
             TestBed.type(
                 "kubectl get events -o name --field-selector reason=FeatureLevelRaised -n "

@@ -7,6 +7,7 @@
 ///   comparisons between versions.
 /// - [FreePorts] reserves loopback ports, also against other test processes.
 /// - [Poller] waits for a condition, and fails early when a process exits unexpectedly.
+/// - [SpeedTargets] takes the place of assertions that a slow machine would fail.
 /// - [Relay] forwards TCP connections to a member's peer port, and cuts, delays or resets them as [LinkRules] says. [PeerDelay]
 ///   puts relays into a running cluster for `deploy/local/three`. [RelayCommand] runs them for the benchmarks, and with [Redirection]
 ///   for pods.

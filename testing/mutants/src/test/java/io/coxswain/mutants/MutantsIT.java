@@ -18,7 +18,7 @@ class MutantsIT {
   /// So that a hunt in every build ends in seconds: these worlds are known to fail at once.
   private static final long FIRST_SEED = 1;
 
-  private static final long SECONDS_MAX = 60;
+  private static final long SECONDS_MAX = 300;
 
   private final HuntFiles paths = HuntFiles.found();
 

@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
 
 /// What a page of metrics says.
 public final class MetricText {
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
+  private static final Duration PATIENCE = Duration.ofMinutes(1);
   private static final Duration CHANGE_TIMEOUT = Duration.ofSeconds(30);
   private static final Pattern TYPE = Pattern.compile("# TYPE (\\S+) (\\S+)");
   private static final Pattern SAMPLE = Pattern.compile("(\\w+)(?:\\{(.*)})? (\\S+)");

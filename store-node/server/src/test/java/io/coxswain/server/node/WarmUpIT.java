@@ -146,7 +146,7 @@ class WarmUpIT {
     for (Thread thread : Thread.getAllStackTraces().keySet()) {
       boolean shared = thread.getName().matches("(grpc-|globalEventExecutor|ForkJoinPool).*");
       if (threads.equals(thread.getThreadGroup()) && !shared) {
-        assertThat(thread.join(Duration.ofSeconds(20))).as("%s has ended", thread).isTrue();
+        assertThat(thread.join(PATIENCE)).as("%s has ended", thread).isTrue();
       }
     }
     Process openFiles =

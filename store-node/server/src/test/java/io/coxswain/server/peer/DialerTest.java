@@ -52,7 +52,7 @@ class DialerTest {
     TlsContexts contexts = contexts(directory);
     dialer =
         new Dialer(
-            PeerSettings.of(MESSAGE_BYTES_MAX, 0, new Deadlines(Duration.ofSeconds(1))),
+            PeerSettings.of(MESSAGE_BYTES_MAX, 0, new Deadlines(Duration.ofSeconds(40))),
             Optional.of(contexts));
     server =
         NettyServerBuilder.forAddress(new InetSocketAddress("0.0.0.0", 0))

@@ -121,7 +121,7 @@ class AuthClusterIT {
     Metadata root = logIn(0, "root");
     var _ =
         as(root, LeaseGrpc.newBlockingStub(channels.get(0)))
-            .leaseGrant(LeaseGrantRequest.newBuilder().setID(7).setTTL(2).build());
+            .leaseGrant(LeaseGrantRequest.newBuilder().setID(7).setTTL(10).build());
     var _ =
         as(root, kv(0))
             .put(

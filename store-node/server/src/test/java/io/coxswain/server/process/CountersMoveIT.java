@@ -190,7 +190,7 @@ class CountersMoveIT {
   @Test
   void leases() throws Exception {
     LeaseGrpc.LeaseBlockingStub leases = LeaseGrpc.newBlockingStub(channel);
-    long id = leases.leaseGrant(LeaseGrantRequest.newBuilder().setTTL(2).build()).getID();
+    long id = leases.leaseGrant(LeaseGrantRequest.newBuilder().setTTL(10).build()).getID();
     BlockingQueue<LeaseKeepAliveResponse> renewals = new LinkedBlockingQueue<>();
     StreamObserver<LeaseKeepAliveRequest> renewing =
         LeaseGrpc.newStub(channel).leaseKeepAlive(into(renewals));
@@ -203,7 +203,7 @@ class CountersMoveIT {
     assertThat(moved(now, LEASES_RENEWED)).isEqualTo(1);
     assertThat(moved(now, LEASES_EXPIRED)).isEqualTo(1);
     assertThat(moved(now, LEASE_TTL)).isEqualTo(1);
-    assertThat(now.sum(LEASE_TTL.familyName() + "_sum")).isEqualTo(2);
+    assertThat(now.sum(LEASE_TTL.familyName() + "_sum")).isEqualTo(10);
   }
 
   @Test

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// A whole session with one real member, from an empty directory on: every answer is etcd's, revisions, counts and hashes included.
 class RecordedSessionIT {
   /// Bound of every wait; the machine may be slow.
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
+  private static final Duration PATIENCE = Duration.ofMinutes(1);
 
   private final HttpClient http = HttpClient.newBuilder().version(Version.HTTP_1_1).build();
 

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.coxswain.api.etcd.KVGrpc;
 import io.coxswain.api.etcd.PutRequest;
 import io.coxswain.harness.MemberProcess;
+import io.coxswain.harness.SpeedTargets;
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
@@ -25,15 +26,18 @@ public final class LatencyLoad {
   private final ManagedChannel channel;
   private final long begin = System.nanoTime();
   private final AtomicInteger failed = new AtomicInteger();
+  private final AtomicInteger stalled = new AtomicInteger();
   private final AtomicReference<String> firstFailure = new AtomicReference<>("");
   private volatile boolean over;
 
   /// What it measured.
   ///
+  /// @param stalled how many of the failed writes timed out or met an election
   /// @param firstFailure why the first failed; empty if none did
   public record Result(
       int writes,
       int failed,
+      int stalled,
       String firstFailure,
       double perSecond,
       double p50Millis,
@@ -81,6 +85,9 @@ public final class LatencyLoad {
         nanos.add(System.nanoTime() - start);
       } catch (StatusRuntimeException failure) {
         failed.incrementAndGet();
+        if (SpeedTargets.isCausedByStall(failure.getStatus())) {
+          stalled.incrementAndGet();
+        }
         firstFailure.compareAndSet("", failure.getStatus().toString());
       }
     }
@@ -101,6 +108,7 @@ public final class LatencyLoad {
     return new Result(
         sorted.length,
         failed.get(),
+        stalled.get(),
         firstFailure.get(),
         sorted.length / seconds,
         millis(sorted, 0.5),
