@@ -24,7 +24,7 @@ jobs:
     steps:
       - uses: actions/checkout@v5
         with:
-          # The history holds the earlier releases, and its length chooses the shard.
+          # The history holds the earlier releases.
           fetch-depth: 0
           persist-credentials: false
       - uses: actions/setup-java@v5
@@ -35,4 +35,7 @@ jobs:
         with:
           go-version: "1.26"
           cache: false
-      - run: sudo --preserve-env=JAVA_HOME env "PATH=$PATH" .ci/nightly ${{ matrix.options }}
+      # Without SUDO_USER, every check builds as root, and none meets files of another owner.
+      # SUDO_UID stays, because Git needs it to trust the runner's checkout.
+      # The runner's cargo finds its toolchain through RUSTUP_HOME.
+      - run: sudo --preserve-env=JAVA_HOME env --unset SUDO_USER "PATH=$PATH" "RUSTUP_HOME=$HOME/.rustup" .ci/nightly ${{ matrix.options }}

@@ -12,6 +12,7 @@ if [ -z "${COXSWAIN_OWN_NETWORK:-}" ]; then
   hash mmdebstrap systemd-nspawn || die "a program is missing" "apt-get install mmdebstrap systemd-container"
   compgen -G "$here/target/*.deb" >/dev/null || die "there is no package" "Run deploy/systemd/build first."
   if [ ! -e "$debian" ]; then
+    [ -r /usr/share/keyrings/debian-archive-keyring.gpg ] || die "Debian's signing keys are missing" "apt-get install debian-archive-keyring"
     step "fetching Debian"
     mmdebstrap --quiet --variant=apt --include=systemd --aptopt="$(apt-config dump Acquire)" bookworm "$debian.new.tar"
     mv "$debian.new.tar" "$debian"
