@@ -10,7 +10,8 @@ permissions:
   contents: read
 
 concurrency:
-  group: ci-${{ github.ref }}
+  # Each push to main has its own run, because the next one does not cover its changes.
+  group: ci-${{ github.event.pull_request.number || github.sha }}
   cancel-in-progress: true
 
 jobs:
@@ -20,7 +21,7 @@ jobs:
     steps:
       - uses: actions/checkout@v5
         with:
-          # The history holds the earlier releases, and its length chooses the shard.
+          # The history holds the earlier releases and the base of the change.
           fetch-depth: 0
           persist-credentials: false
       - uses: actions/setup-java@v5
@@ -31,4 +32,8 @@ jobs:
         with:
           go-version: "1.26"
           cache: false
-      - run: sudo --preserve-env=JAVA_HOME env "PATH=$PATH" .ci/run
+      # Without SUDO_USER, every check builds as root, and none meets files of another owner.
+      # SUDO_UID stays, because Git needs it to trust the runner's checkout.
+      - run: sudo --preserve-env=JAVA_HOME env --unset SUDO_USER "PATH=$PATH" .ci/run --base "$BASE"
+        env:
+          BASE: ${{ github.event.pull_request.base.sha || github.event.before }}

@@ -42,7 +42,7 @@ jobs:
         run: GOBIN=/usr/local/bin go install github.com/google/osv-scanner/v2/cmd/osv-scanner@v2.2.2
       - name: Test
         # Both Maven tiers, with the comparison with etcd. The others need a machine of their own: see nightly.yaml.
-        run: .ci/run --only 'maven/*'
+        run: .ci/run --base none --only 'maven/*'
       - name: Make the release
         env:
           REGISTRY: ${{ vars.RELEASE_REGISTRY }}

@@ -1,20 +1,26 @@
 package io.coxswain.rules;
 
+import static io.coxswain.rules.CiTables.CHECKS;
+import static io.coxswain.rules.CiTables.GROUPS;
 import static java.util.stream.Collectors.groupingBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coxswain.harness.Checkout;
+import io.coxswain.rules.CiTables.Check;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// Every test class is in a tier that runs it, and no test can skip itself. `docs/dev/testing.md`
-/// describes the tiers.
+/// Every test class is in a tier that runs it, no test can skip itself, and a change to any source
+/// directory selects a check. `docs/dev/testing.md` describes the tiers.
 class TiersTest {
-  private static final int SHARD_SECONDS_MAX = 600;
+  private static final int SHARD_SECONDS_MAX = 750;
 
   private static final Pattern TEST_METHOD =
       Pattern.compile("(?m)^\\s*@(Test|ParameterizedTest|RepeatedTest|TestFactory)\\b");
@@ -35,6 +41,9 @@ class TiersTest {
           "(?m)^import io\\.coxswain\\.harness\\.(\\w+Process|ProcessCluster|RealEtcd);|new"
               + " ProcessBuilder\\(");
 
+  private static final String IGNORED_BY_GIT =
+      "e2e-tests/out/.*|.*/__pycache__/.*|.*/\\.[^/]*|.*\\.iml";
+
   /// The suite of a client library, which `testing/clients/run` builds by itself.
   private static final String OUTSIDE_THE_BUILD = "testing/clients/";
 
@@ -51,26 +60,12 @@ class TiersTest {
     }
   }
 
-  /// A row of `.ci/checks`.
-  private record Check(String name, String when, int seconds, String command) {
-    static Check parse(String row) {
-      List<String> columns = List.of(row.split(" +", 4));
-      return new Check(
-          columns.get(0), columns.get(1), Integer.parseInt(columns.get(2)), columns.get(3));
-    }
-
-    boolean isInAShard() {
-      return when.matches("\\d+");
-    }
-  }
-
   private static final List<Source> SOURCES =
       SourceTree.allSources().stream().map(Source::of).toList();
-  private static final List<Check> CHECKS =
-      SourceTree.lines(SourceTree.root().resolve(".ci/checks")).stream()
-          .filter(row -> !row.isBlank() && !row.startsWith("#"))
-          .map(Check::parse)
-          .toList();
+
+  /// All files but those in hidden directories.
+  private static final List<String> FILES =
+      Checkout.sourceFiles(SourceTree.root()).stream().map(SourceTree::name).toList();
 
   @Test
   void everyTestClassHasANameThatMavenRuns() {
@@ -113,7 +108,8 @@ class TiersTest {
   @Test
   void checksHaveDistinctNamesAndAKnownTurn() {
     assertThat(CHECKS).extracting(Check::name).doesNotHaveDuplicates();
-    assertThat(CHECKS).allMatch(check -> check.when().matches("setup|every|nightly|[1-9]\\d*"));
+    assertThat(CHECKS)
+        .allMatch(check -> check.when().matches("setup|every|core|nightly|[1-9]\\d*"));
   }
 
   @Test
@@ -124,10 +120,52 @@ class TiersTest {
             .collect(groupingBy(check -> Integer.valueOf(check.when())));
     assertThat(shards).containsOnlyKeys(IntStream.rangeClosed(1, shards.size()).boxed().toList());
     assertThat(shards.values())
-        .filteredOn(shard -> shard.size() > 1)
         .allSatisfy(shard ->
             assertThat(shard.stream().mapToInt(Check::seconds).sum())
                 .isLessThanOrEqualTo(SHARD_SECONDS_MAX));
+  }
+
+  @Test
+  void everyIntegrationTestIsInAPartOfMavenFull() {
+    List<String> includes =
+        CHECKS.stream().filter(Check::isPartOfMavenFull).map(Check::command).toList();
+    assertThat(
+            testClasses()
+                .map(Source::path)
+                .filter(path -> path.endsWith("IT.java"))
+                .map(path -> path.replaceFirst(".*/java/(io/coxswain/\\w+)/.*", "$1/**/*IT.java"))
+                .distinct())
+        .as("the packages with integration tests, against the rows maven/full/* of .ci/checks")
+        .containsExactlyInAnyOrderElementsOf(includes);
+  }
+
+  @Test
+  void everySourceDirectorySelectsACheck() {
+    List<Predicate<String>> patterns =
+        Stream.concat(
+                CHECKS.stream().flatMap(Check::patterns),
+                GROUPS.getOrDefault("everything", List.of()).stream())
+            .distinct()
+            .map(CiTables::coveredBy)
+            .toList();
+    assertThat(
+            FILES.stream()
+                .filter(file -> file.contains("/") && !file.matches(IGNORED_BY_GIT))
+                .filter(file -> patterns.stream().noneMatch(pattern -> pattern.test(file))))
+        .as("files that select no check; add their directory to a group in .ci/paths")
+        .isEmpty();
+  }
+
+  @Test
+  void everyPathPatternMatchesAFile() {
+    assertThat(
+            GROUPS.values().stream()
+                .flatMap(List::stream)
+                .distinct()
+                .filter(pattern -> !Files.exists(SourceTree.root().resolve(pattern)))
+                .filter(pattern -> FILES.stream().noneMatch(CiTables.coveredBy(pattern))))
+        .as("patterns in .ci/paths that match nothing; correct or remove them")
+        .isEmpty();
   }
 
   @Test

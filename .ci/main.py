@@ -1,0 +1,163 @@
+"""The commands behind .ci/run and .ci/nightly, whose headers describe the options."""
+
+import argparse
+import os
+import sys
+import time
+from pathlib import Path
+
+import history
+import selection
+from runner import Runner
+from selection import BUDGET_SECONDS, Change, Choice
+from table import Check, Table, UsageError, parse
+
+ROOT = Path()
+
+
+def main(command: str, arguments: list[str]) -> int:
+    try:
+        table = parse((ROOT / ".ci/checks").read_text(), (ROOT / ".ci/paths").read_text())
+        options = parse_options(command, arguments, table)
+        return run(table, options) if command == "run" else nightly(table, options)
+    except UsageError as error:
+        print(f".ci/{command}: {error}", file=sys.stderr)
+        return 2
+
+
+def parse_options(command: str, arguments: list[str], table: Table) -> argparse.Namespace:
+    script = (ROOT / ".ci" / command).read_text()
+    header = script[script.index("\n") + 1:script.index("\nset -")]
+    parser = argparse.ArgumentParser(f".ci/{command}", usage="--help lists the options", add_help=False, allow_abbrev=False)
+    parser.add_argument("-h", "--help", action="store_true")
+    parser.add_argument("--only", action="append", default=[])
+    parser.add_argument("--skip", action="append", default=[])
+    parser.add_argument("--shard")
+    parser.add_argument("--list", action="store_true")
+    if command == "run":
+        parser.add_argument("--base")
+    else:
+        parser.add_argument("--resume", action="store_true")
+    options = parser.parse_args(arguments)
+    if options.help:
+        print("\n".join(line[2:] for line in header.splitlines()))
+        sys.exit(0)
+    # A misspelled name must not pass as a run of no checks.
+    for glob in options.only + options.skip:
+        if not any(check.is_named_by([glob]) for check in table.checks):
+            raise UsageError(f"no row of .ci/checks matches '{glob}'. .ci/nightly --list shows them all.")
+    if options.shard is not None and not any(check.when == options.shard for check in table.checks):
+        raise UsageError(f"no row of .ci/checks has '{options.shard}' in the column \"when\".")
+    return options
+
+
+def restrict(checks: list[Check], only: list[str], table: Table) -> list[Check]:
+    """The checks that --only allows, in the order of the table, with those that they need."""
+    named = [check for check in checks if check.is_named_by(only or ["*"])]
+    if not named or (not only and all(check.when == "setup" for check in named)):
+        raise UsageError("these options select no check. --list shows what runs, and .ci/checks when.")
+    return [check for check in table.checks
+            if check.when == "setup" or check in named or any(part.is_part_of(check) for part in named)]
+
+
+def steps(checks: list[Check], skip: list[str]) -> list[tuple[Check, list[Check]]]:
+    """Each check that has a process of its own, with the parts that run in it."""
+    def runs_in(part: Check, check: Check) -> bool:
+        return part.is_part_of(check) and not part.is_named_by(skip)
+    return [(check, [part for part in checks if runs_in(part, check)])
+            for check in checks if not any(runs_in(check, other) for other in checks)]
+
+
+def read_changes(revision: str | None) -> list[Change] | None:
+    try:
+        base = history.find_base(ROOT, revision)
+        changes = history.changes_since(ROOT, base)
+    except history.UnknownHistory as reason:
+        print(f"The base is unknown ({reason}), so all core checks are selected.")
+        return None
+    print(f"Files changed since {base[:12]}: {len(changes)}")
+    return changes
+
+
+def choose(table: Table, options: argparse.Namespace) -> list[Choice]:
+    """The candidates of this run, the most important first."""
+    exact = [name for name in options.only if not set(name) & set("*?[")]
+    requested = [check for check in table.checks if check.when == options.shard or check.is_named_by(exact)]
+    for check in requested:
+        if check.when == "nightly":
+            raise UsageError(f"{check.name} is a nightly check. Run: .ci/nightly --only {check.name}")
+    choices = selection.by_paths(table, read_changes(options.base), requested)
+    if options.shard is None:
+        choices = selection.with_rotation(table, choices, history.count_commits(ROOT))
+    allowed = restrict([choice.check for choice in choices], options.only, table)
+    return [choice for choice in choices if choice.check in allowed]
+
+
+def why_left_out(choice: Choice) -> str:
+    cause = "runs only in .ci/nightly" if choice.check.when == "nightly" else f"its {choice.check.seconds} s do not fit the budget"
+    return f"{choice.reason}; {cause}"
+
+
+def print_plan(table: Table, choices: list[Choice]) -> None:
+    fit = selection.fitting(choices, BUDGET_SECONDS)
+    print(f"\nSelected, {sum(choice.check.seconds for choice in fit)} s on a slow machine, with a budget of {BUDGET_SECONDS} s:")
+    for choice in sorted(fit, key=lambda choice: table.checks.index(choice.check)):
+        print(f"  {choice.check.name:<34} {choice.check.seconds:>5} s  {choice.reason}")
+    if len(fit) < len(choices):
+        print("\nLeft out. A faster machine runs those for which it has time:")
+        for choice in (choice for choice in choices if choice not in fit):
+            print(f"  {choice.check.name:<34} {why_left_out(choice)}")
+
+
+def run(table: Table, options: argparse.Namespace) -> int:
+    choices = choose(table, options)
+    by_check = {choice.check: choice for choice in choices}
+    pending = [choice for choice in choices if not choice.check.is_named_by(options.skip)]
+    print_plan(table, pending)
+    if options.list:
+        return 0
+    with Runner() as runner:
+        for check, parts in steps([check for check in table.checks if check in by_check], options.skip):
+            if check.is_named_by(options.skip):
+                runner.record(check, "skipped")
+            elif by_check[check] not in selection.fitting(pending, BUDGET_SECONDS - runner.elapsed()):
+                runner.record(check, "left out", note=why_left_out(by_check[check]))
+            elif not runner.run(check, parts):
+                return 1
+            pending = [choice for choice in pending if choice.check not in [check, *parts]]
+    return 0
+
+
+def nightly(table: Table, options: argparse.Namespace) -> int:
+    checks = [check for check in table.checks if check.when == "setup" or options.shard in (None, check.when)]
+    checks = restrict(checks, options.only, table)
+    seed = os.environ["SEED"] = os.environ.get("SEED") or str(int(time.time()))
+    print(f"SEED={seed}")
+    if options.list:
+        for check in (check for check in checks if not check.is_named_by(options.skip)):
+            print(f"{check.name:<34} {check.when:<8} {check.seconds:<5} {check.command}")
+        return 0
+
+    journal = ROOT / "target/nightly.tsv"  # name, result, seconds, commit, seed
+    journal.parent.mkdir(exist_ok=True)
+    rows = [row.split("\t") for row in journal.read_text().splitlines()] if options.resume and journal.exists() else []
+    earlier = {name: seconds if result == "passed" else "" for name, result, seconds, *_ in rows}
+    status = 0
+    with Runner() as runner, journal.open("a" if options.resume else "w", buffering=1) as results:
+        for check, parts in steps(checks, options.skip):
+            if check.is_named_by(options.skip):
+                runner.record(check, "skipped")
+            elif check.when != "setup" and all(earlier.get(each.name) for each in [check, *parts]):
+                runner.record(check, "passed", earlier[check.name])
+            else:
+                began = runner.elapsed()
+                passed = runner.run(check, parts)
+                status = status if passed else 1
+                outcome = ["passed" if passed else "FAILED", runner.elapsed() - began, history.describe(ROOT), seed]
+                for each in [check, *parts]:
+                    print(each.name, *outcome, sep="\t", file=results)
+    return status
+
+
+if __name__ == "__main__":
+    sys.exit(main(sys.argv[1], sys.argv[2:]))

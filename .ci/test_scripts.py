@@ -1,0 +1,134 @@
+"""Runs .ci/run and .ci/nightly in a small repository whose checks only record that they ran."""
+
+import os
+import shutil
+import subprocess
+import tempfile
+import unittest
+from pathlib import Path
+
+from history import UnknownHistory, changes_since, find_base
+from selection import BUDGET_SECONDS, Change
+
+CHECKS = f"""
+setup/a       setup    0  -  echo setup >>ran
+maven/full    every    0  -  echo "full:$PARTS" >>ran
+maven/full/a  core     0  a  A
+maven/full/b  core     0  b  B
+fault/a       1        0  a  echo "a:$COXSWAIN_BUILT" >>ran; [ ! -e broken ]
+fault/huge    2        {BUDGET_SECONDS + 1}  a  echo huge >>ran
+e2e/b         3        0  b  echo "b:$COXSWAIN_TESTBED" >>ran
+seeds/a       nightly  0  -  echo "seed:$SEED:$COXSWAIN_SPEED_TARGETS" >>ran
+"""
+
+
+class RepositoryTest(unittest.TestCase):
+    def setUp(self) -> None:
+        self.temporary = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        self.root = self.temporary / "repository"
+        shutil.copytree(Path(__file__).parent, self.root / ".ci")
+        self.write(".ci/checks", CHECKS)
+        self.write(".ci/paths", "everything pom.xml\na a\nb b\n")
+        self.write(".gitignore", "ran\nbroken\ntarget\n")
+        self.write("deploy/local/down", "#!/bin/sh\necho down >>ran\n").chmod(0o755)
+        self.write("a/file", "1\n2\n3\n")
+        self.git("init")
+        self.first = self.commit(hour=1)
+
+    def write(self, path: str, text: str) -> Path:
+        file = self.root / path
+        file.parent.mkdir(parents=True, exist_ok=True)
+        file.write_text(text)
+        return file
+
+    def git(self, *arguments: str, **variables: str) -> str:
+        environment = {"PATH": os.environ["PATH"], **variables}
+        return subprocess.check_output(["git", "-c", "user.name=test", "-c", "user.email=test@example.com", *arguments],
+                                       cwd=self.root, env=environment, text=True, stderr=subprocess.DEVNULL).strip()
+
+    def commit(self, hour: int) -> str:
+        self.git("add", "--all")
+        self.git("commit", "--allow-empty", "--message=change", GIT_COMMITTER_DATE=f"2020-01-01T{hour:02}:00:00Z")
+        return self.git("rev-parse", "HEAD")
+
+    def ci(self, *words: str, status: int = 0) -> list[str]:
+        """Returns what ran, and keeps the output."""
+        ran = self.write("ran", "")
+        done = subprocess.run([self.root / ".ci" / words[0], *words[1:]], env={"PATH": os.environ["PATH"], "SEED": "7"},
+                              stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False)
+        self.output = done.stdout
+        self.assertEqual(done.returncode, status, self.output)
+        return ran.read_text().split()
+
+    def test_the_default_base_is_four_hours_before_head(self) -> None:
+        base = self.commit(hour=5)
+        self.commit(hour=7)
+        self.commit(hour=10)
+        self.assertEqual(find_base(self.root, None), base)
+
+    def test_a_branch_is_compared_with_the_commit_at_which_it_began(self) -> None:
+        ahead = self.commit(hour=2)
+        self.git("checkout", "--detach", self.first)
+        self.commit(hour=3)
+        self.assertEqual(find_base(self.root, ahead), self.first)
+
+    def test_a_shallow_clone_and_a_wrong_revision_have_no_base(self) -> None:
+        self.commit(hour=10)
+        self.git("clone", "--depth=1", self.root.as_uri(), str(self.temporary / "shallow"))
+        for root, revision in (self.temporary / "shallow", None), (self.root, "0" * 40), (self.root, ""), (self.root, "--all"):
+            with self.assertRaises(UnknownHistory):
+                find_base(root, revision)
+
+    def test_renamed_binary_and_untracked_files_are_changes(self) -> None:
+        self.git("mv", "a/file", "a/new\tnäme")
+        self.write("binary", "\0")
+        self.commit(hour=2)
+        self.write("b/untracked", "1\n2\n")
+        self.assertCountEqual(changes_since(self.root, self.first),
+                              [Change(("a/file", "a/new\tnäme"), 0), Change(("binary",), 0), Change(("b/untracked",), 2)])
+
+    def test_an_uncommitted_deletion_selects_checks_and_reports_those_left_out(self) -> None:
+        (self.root / "a/file").unlink()
+        self.assertEqual(self.ci("run", "--base", "HEAD"), ["setup", "full:A", "a:1", "down", "b:9", "down"])
+        self.assertRegex(self.output, r"fault/huge +left out +- +3 changed lines; its \d+ s do not fit")
+
+    def test_without_git_all_core_checks_run(self) -> None:
+        shutil.rmtree(self.root / ".git")
+        self.assertEqual(self.ci("run", "--only", "maven/*"), ["setup", "full:A,B"])
+
+    def test_only_skip_shard_and_list(self) -> None:
+        self.assertEqual(self.ci("run", "--base", "HEAD", "--shard", "2"), ["setup", "full:none", "huge"])
+        self.assertEqual(self.ci("run", "--base", "HEAD", "--only", "maven/full/b"), ["setup", "full:B"])
+        self.assertEqual(self.ci("run", "--skip", "maven/full/a", "--skip", "e2e/*"), ["setup", "full:B", "a:1"])
+        self.assertEqual(self.ci("run", "--skip", "maven/full", "--skip", "e2e/*"), ["setup", "a:"])
+        self.assertEqual(self.ci("run", "--list"), [])
+
+    def test_options_that_select_nothing_are_rejected(self) -> None:
+        for options in ["--only", "typo"], ["--shard", "9"], ["--only", "seeds/*"], ["--only", "seeds/a"]:
+            self.assertEqual(self.ci("run", *options, status=2), [])
+
+    def test_run_stops_at_a_failure(self) -> None:
+        self.write("broken", "")
+        self.assertEqual(self.ci("run", status=1), ["setup", "full:A,B", "a:1"])
+
+    def test_nightly_continues_after_a_failure_and_resumes_with_it(self) -> None:
+        broken = self.write("broken", "")
+        self.assertEqual(self.ci("nightly", status=1), ["setup", "full:A,B", "a:1", "huge", "down", "b:9", "seed:7:1", "down"])
+        broken.unlink()
+        self.assertEqual(self.ci("nightly", "--resume"), ["setup", "a:"])
+
+    def test_a_signal_stops_the_check_and_removes_the_cluster(self) -> None:
+        self.write(".ci/checks", "e2e/a 1 0 - trap 'echo stopped >>ran; exit' TERM; echo waiting; while :; do sleep 0.1; done")
+        with subprocess.Popen([self.root / ".ci/run"], stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, text=True) as run:
+            assert run.stdout
+            self.assertIn("waiting\n", run.stdout)
+            run.terminate()
+            self.assertRegex(run.stdout.read(), "e2e/a +FAILED")
+        self.assertEqual(run.returncode, 143)
+        ran = (self.root / "ran").read_text().split()
+        self.assertEqual((ran[0], ran[1], ran[-1]), ("down", "stopped", "down"))
+
+    def test_the_clock_leaves_out_a_check_that_fitted_at_the_start(self) -> None:
+        self.write(".ci/checks", f"slow every 0 - sleep 1\nlate 1 {BUDGET_SECONDS} - echo late >>ran")
+        self.assertEqual(self.ci("run"), [])
+        self.assertRegex(self.output, "late +left out")

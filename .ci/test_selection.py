@@ -1,0 +1,113 @@
+"""Tests the selection with a small table, and with the project's own."""
+
+import unittest
+from pathlib import Path
+
+from selection import BUDGET_SECONDS, Change, Choice, by_paths, fitting, with_rotation
+from table import Table, UsageError, covers, parse
+
+HERE = Path(__file__).parent
+PROJECT = parse((HERE / "checks").read_text(), (HERE / "paths").read_text())
+SMALL = parse(f"""
+verify  every    {BUDGET_SECONDS - 250}  docs  true
+core    core     50   both  true
+a       1        100  a     X=1 bin/a --flag some/argument
+b       2        100  b     bin/run BTest
+c       3        100  c     true
+long    nightly  1    a     true
+""", """
+everything pom.xml
+docs       *.md
+a          src/a
+b          src/b
+c          src/{c,d}
+both       @a
+both       @b
+""")
+
+
+def names(choices: list[Choice]) -> list[str]:
+    return [choice.check.name for choice in choices]
+
+
+def select(table: Table, *paths: str) -> list[Choice]:
+    return by_paths(table, [Change((path,), 1) for path in paths], [])
+
+
+class TableTest(unittest.TestCase):
+    def test_a_pattern_matches_whole_names(self) -> None:
+        self.assertTrue(covers(("src/a",), "src/a/deep/File.java"))
+        self.assertTrue(covers(("src/*/wal",), "src/x/y/wal/File.java"))
+        self.assertFalse(covers(("src/a",), "src/ab/File.java"))
+
+    def test_a_check_covers_its_script_and_test_class(self) -> None:
+        self.assertEqual(SMALL.checks[2].patterns, ("src/a", "bin/a"))
+        self.assertEqual(SMALL.checks[3].patterns, ("src/b", "bin/run", "*/BTest.java"))
+
+    def test_mistakes_are_named(self) -> None:
+        with self.assertRaisesRegex(UsageError, "group 'typo'"):
+            parse("a 1 10 typo true", "everything pom.xml")
+        with self.assertRaisesRegex(UsageError, "five columns"):
+            parse("a 1 10 bin/a", "everything pom.xml")
+
+
+class SelectionTest(unittest.TestCase):
+    def test_the_most_changed_lines_come_first(self) -> None:
+        choices = by_paths(SMALL, [Change(("src/a/1",), 5), Change(("src/b/1",), 6), Change(("src/c/1",), 4), Change(("src/d/1",), 4)], [])
+        self.assertEqual(names(choices), ["core", "c", "b", "a", "long", "verify"])
+        self.assertEqual(names(fitting(choices, BUDGET_SECONDS)), ["core", "c", "b", "verify"])
+
+    def test_the_clock_drops_the_least_important_and_never_a_required_check(self) -> None:
+        choices = select(SMALL, "src/a/1", "src/b/1", "src/b/2")
+        self.assertEqual(names(fitting(choices, BUDGET_SECONDS - 1)), ["core", "b", "verify"])
+        self.assertEqual(names(fitting(choices, -1)), ["core", "verify"])
+
+    def test_a_nightly_check_never_fits(self) -> None:
+        self.assertNotIn("long", names(fitting(select(SMALL, "src/a/1"), 10 * BUDGET_SECONDS)))
+
+    def test_a_rename_without_changed_lines_selects_both_sides(self) -> None:
+        self.assertEqual(names(by_paths(SMALL, [Change(("src/b/1", "src/c/1"), 0)], [])), ["core", "b", "c", "verify"])
+
+    def test_doubt_selects_all_core_checks(self) -> None:
+        for choices in by_paths(SMALL, None, []), select(SMALL, "pom.xml"), select(SMALL, "new/file"):
+            self.assertEqual(names(choices), ["verify", "core"])
+        self.assertEqual(names(select(SMALL, "README.md")), ["verify"])
+
+    def test_the_number_of_commits_changes_only_the_rotation(self) -> None:
+        choices = select(SMALL, "src/c/1")
+        self.assertEqual([names(with_rotation(SMALL, choices, commits)) for commits in range(4)],
+                         [["c", "verify", other] for other in "abaa"])
+
+
+class ProjectTest(unittest.TestCase):
+    def selected(self, path: str) -> set[str]:
+        return {choice.check.name for choice in select(PROJECT, path) if choice.check.when not in ("setup", "every")}
+
+    def test_every_run_has_the_test_command_of_the_readme(self) -> None:
+        self.assertIn("./mvnw -B -ntp verify", [choice.check.command for choice in fitting(select(PROJECT), 0)])
+
+    def test_all_core_checks_fit_the_budget(self) -> None:
+        self.assertLessEqual(sum(choice.check.seconds for choice in by_paths(PROJECT, None, [])), BUDGET_SECONDS)
+
+    def test_rotation_reaches_every_check_in_a_shard(self) -> None:
+        reached = {choice.check for commits in range(100) for choice in with_rotation(PROJECT, select(PROJECT), commits)}
+        self.assertEqual([check.name for check in PROJECT.checks if check.shard and check not in reached], [])
+
+    def test_a_page_selects_only_the_test_that_executes_it(self) -> None:
+        self.assertEqual(self.selected("docs/concepts.md"), set())
+        self.assertEqual(self.selected("docs/runbooks/more-memory.md"), {"e2e/MoreMemory"})
+
+    def test_the_operator_selects_no_test_of_the_member(self) -> None:
+        selected = self.selected("operator/src/main/java/io/coxswain/operator/plan/GrowVolumes.java")
+        self.assertLessEqual({"maven/full/operator", "e2e/FirstLight", "e2e/VolumeExpansion"}, selected)
+        self.assertEqual({name for name in selected if name.startswith("fault/") or name == "maven/full/server"}, set())
+
+    def test_storage_selects_the_disk_faults(self) -> None:
+        group = next(check for check in PROJECT.checks if check.name == "fault/power-loss").patterns[0]
+        selected = self.selected(group.replace("*", "java/io/coxswain") + "/Any.java")
+        self.assertLessEqual({"maven/full/server", "fault/chaos-short", "fault/upgrade", "fault/disks", "e2e/FirstLight"}, selected)
+        self.assertNotIn("maven/full/operator", selected)
+
+    def test_the_checks_with_three_nodes_come_last(self) -> None:
+        with_three = ["COXSWAIN_TESTBED_NODES=3" in check.command for check in PROJECT.checks]
+        self.assertEqual(with_three, sorted(with_three))
