@@ -23,6 +23,8 @@ def main(command: str, arguments: list[str]) -> int:
     except UsageError as error:
         print(f".ci/{command}: {error}", file=sys.stderr)
         return 2
+    except BrokenPipeError:  # as in `.ci/run --list | head`
+        return 1
 
 
 def parse_options(command: str, arguments: list[str], table: Table) -> argparse.Namespace:
