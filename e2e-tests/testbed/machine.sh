@@ -78,6 +78,17 @@ create_cgroups() { # NAME
     for file in cpuset.cpus cpuset.mems; do # a new cpuset of version 1 is empty, and an empty one takes no process
       [ ! -s "$root/$file" ] || [ -e "$root/cgroup.controllers" ] || cat "$root/$file" >"$root/$cgroup_prefix-$1/$file"
     done
+    [ ! -e "$root/cgroup.controllers" ] || enable_controllers "$root" "$root/$cgroup_prefix-$1"
+  done
+}
+
+# With cgroup v2, the kubelet demands controllers that systemd does not enable, such as hugetlb. Enabling them in the node's group too
+# keeps systemd from disabling them again.
+enable_controllers() { # GROUP...
+  local group
+  for group; do
+    sed 's/[^ ][^ ]*/+&/g' "$group/cgroup.controllers" >"$group/cgroup.subtree_control" ||
+      die "cannot enable the cgroup controllers in $group" "In a container, use the host's cgroup namespace (--cgroupns=host)."
   done
 }
 

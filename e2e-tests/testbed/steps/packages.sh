@@ -4,10 +4,11 @@
 missing_packages() {
   command -v containerd >/dev/null || echo containerd
   command -v runc >/dev/null || echo runc
-  [ -x /usr/lib/cni/ptp ] || [ -x /opt/cni/bin/ptp ] || echo containernetworking-plugins
+  [ -x /usr/lib/cni/ptp ] || [ -x /usr/libexec/cni/ptp ] || [ -x /opt/cni/bin/ptp ] || echo containernetworking-plugins
   command -v iptables >/dev/null || echo iptables
   command -v conntrack >/dev/null || echo conntrack
   command -v ip >/dev/null || echo iproute2
+  command -v sysctl >/dev/null || echo procps
   command -v openssl >/dev/null || echo openssl
   command -v curl >/dev/null || echo curl
   is_static_busybox || echo busybox-static
