@@ -34,6 +34,12 @@ set -euf
 
 # Coxswain: the build needs JDK 25 whatever the machine's default java is (docs/decisions/001-jdk-found-by-the-wrapper.md).
 . "$(dirname "$0")/.mvn/find-jdk.sh" || exit 1
+# The scripts and the launchers use the JDK of the last build. A read-only checkout goes without the record.
+jdk_record=$(dirname "$0")/.mvn/jdk-home
+JAVA_HOME=$(CDPATH='' cd -- "$JAVA_HOME" && pwd)
+if [ "$(cat "$jdk_record" 2>/dev/null)" != "$JAVA_HOME" ]; then
+  { rm -f "$jdk_record" && printf '%s\n' "$JAVA_HOME" >"$jdk_record"; } 2>/dev/null || true
+fi
 
 # OS specific support.
 native_path() { printf %s\\n "$1"; }

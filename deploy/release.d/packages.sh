@@ -18,6 +18,7 @@ make_plugin() {
   local file=kubectl-coxswain-$version.tar.gz
   step "making the plugin's archive and its krew manifest"
   cp "$tree/LICENSE" "$tree/cli/target/coxswain/"
+  rm -rf "$tree/cli/target/coxswain/conf" # it holds only the path of this machine's JDK
   archive "$tree/cli/target" coxswain "$file"
   sed -e "s|@version@|$version|" -e "s|@uri@|${url:+${url//&/\\&}/}$file|" -e "s|@sha256@|$(sha256sum "$files/$file" | cut -d' ' -f1)|" \
     "$steps/krew.yaml" >"$files/krew-coxswain.yaml"

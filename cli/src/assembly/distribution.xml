@@ -10,6 +10,14 @@
       <outputDirectory>bin</outputDirectory>
       <fileMode>0755</fileMode>
     </fileSet>
+    <fileSet>
+      <!-- The launcher prefers the JDK of the build. Images and release archives leave this file out. -->
+      <directory>${maven.multiModuleProjectDirectory}/.mvn</directory>
+      <outputDirectory>conf</outputDirectory>
+      <includes>
+        <include>jdk-home</include>
+      </includes>
+    </fileSet>
   </fileSets>
   <dependencySets>
     <dependencySet>

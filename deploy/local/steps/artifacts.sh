@@ -8,7 +8,7 @@ sources_fingerprint() {
   (
     cd "$repo" || exit
     find pom.xml mvnw .mvn certificates cli crds store-node operator testing/harness deploy/image helm/coxswain/Chart.yaml \
-      -type f -not -path '*/target/*' -not -path '*/src/test/*' -print0 | sort -z | xargs -0 sha256sum
+      -type f -not -name jdk-home -not -path '*/target/*' -not -path '*/src/test/*' -print0 | sort -z | xargs -0 sha256sum
   ) | sha256sum | cut -d' ' -f1
 }
 

@@ -14,6 +14,14 @@
       <directory>src/distribution/conf</directory>
       <outputDirectory>conf</outputDirectory>
     </fileSet>
+    <fileSet>
+      <!-- The launcher prefers the JDK of the build. Images and release archives leave this file out. -->
+      <directory>${maven.multiModuleProjectDirectory}/.mvn</directory>
+      <outputDirectory>conf</outputDirectory>
+      <includes>
+        <include>jdk-home</include>
+      </includes>
+    </fileSet>
   </fileSets>
   <dependencySets>
     <dependencySet>
