@@ -1,6 +1,9 @@
 # shellcheck shell=bash
 # What the scripts that make images, packages and releases share.
 
+# shellcheck source=../../.mvn/require-linux.sh
+. "$(dirname "${BASH_SOURCE[0]}")/../../.mvn/require-linux.sh"
+
 die() { # WHAT [WHAT TO DO]
   echo "${0##*/}: $1" >&2
   [ -z "${2:-}" ] || echo "  $2" >&2

@@ -1,6 +1,9 @@
 # shellcheck shell=bash disable=SC2154 # settings.sh, sourced before this file, has the settings
 # What the scripts of the test bed share: progress, refusals, waiting on a condition.
 
+# shellcheck source=../../.mvn/require-linux.sh
+source "$(dirname "${BASH_SOURCE[0]}")/../../.mvn/require-linux.sh"
+
 umask 022 # what is made here is read by containers under other users; secrets are made under 077
 
 say() { printf '%s\n' "$*" >&2; }
@@ -36,4 +39,4 @@ as_owner() { # COMMAND...
 
 is_borrowed() { [ "$(id -u)" = 0 ] && [ "${SUDO_USER:-root}" != root ] && [ "$(stat --format %U "$repo")" = "$SUDO_USER" ]; }
 
-kubectl() { "$bin/kubectl" --kubeconfig "$kubeconfig" "$@"; }
+kubectl() { KUBECONFIG=$kubeconfig "$bin/kubectl" "$@"; }

@@ -4,7 +4,6 @@
 free_gib() { df --output=avail -B1G "$1" | awk 'NR == 2 { print $1 }'; }
 
 preflight() {
-  [ "$(uname -s)" = Linux ] || die "the test bed runs on Linux only" "This is $(uname -s); run it in a Linux virtual machine."
   [ "$(id -u)" = 0 ] || die "the test bed needs root" "It makes network and process namespaces and runs containers. Type sudo -s, and then $0 again."
   mkdir -p "$bed"
   local free filesystem
