@@ -7,8 +7,9 @@ get_cluster() {
     link_tools
     image_repository=docker.io/coxswain
   elif [ -n "$foreign_kubeconfig" ]; then
-    use_foreign_cluster
-    image_repository=$registry
+    link_tools
+    deliver_images
+    image_repository=${registry:-docker.io/coxswain}
   else
     "$testbed/up"
     "$testbed/load-image" "$images/store-node.tar" "$images/operator.tar"
@@ -32,29 +33,13 @@ start_k3s() {
 k3s_runs() { [ -s "$kubeconfig.container" ] && [ "$(docker inspect --format '{{.State.Running}}' "$(cat "$kubeconfig.container")" 2>/dev/null)" = true ]; }
 
 link_tools() {
+  local program family path
   mkdir -p "$bin"
-  ln -sfn "$(type -P kubectl)" "$bin/kubectl"
-  ln -sfn "$("$tools" --quick etcd)/etcdctl" "$bin/etcdctl"
-  ln -sfn "$("$tools" --quick helm)/helm" "$bin/helm"
-}
-
-use_foreign_cluster() {
-  local name
-  link_tools
-  ln -sfn "$("$tools" --quick crane)/crane" "$bin/crane"
-  kubectl get --raw /readyz >/dev/null || die "the cluster in $kubeconfig does not respond" "See kubectl's error above."
-  for name in store-node operator; do
-    step "pushing $registry/$name:$version"
-    push_image "$images/$name.tar" "$registry/$name:$version"
+  for program in kubectl helm etcdctl crane; do
+    # In a shell that has sourced `env`, the PATH leads to the link itself.
+    if path=$(type -P "$program") && [ "$path" != "$bin/$program" ]; then ln -sfn "$(realpath --no-symlinks "$path")" "$bin/$program"; fi
   done
-}
-
-push_image() { # FILE REFERENCE
-  local layout
-  layout=$(mktemp -d)
-  tar -xf "$1" -C "$layout"
-  # A registry on a private address without TLS is a trial's; crane speaks plain HTTP to it only when told.
-  "$bin/crane" push ${plain_http:+--insecure} "$layout" "$2" >/dev/null ||
-    die "$2 could not be pushed" "Log in first (docker login), or add --plain-http for a registry without TLS. See crane's error above."
-  rm -r "$layout"
+  for family in "${built_tools[@]}"; do
+    ln -sf --target-directory "$bin" "$("$tools" --quick "$family")"/*
+  done
 }

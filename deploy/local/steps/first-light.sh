@@ -9,10 +9,7 @@ first_light() {
   leader=$(leader_pod)
   forward_to "$(other_pod "$leader")"
   step "writing and reading a key"
-  etcdctl put greeting ahoy >/dev/null || die "etcdctl could not write" "See etcdctl's error above."
-  [ "$(etcdctl get greeting --print-value-only)" = ahoy ] || die "etcdctl read a different value than it wrote"
-  say "$ etcdctl put greeting ahoy; etcdctl get greeting"
-  etcdctl get greeting >&2
+  if [ -x "$bin/etcdctl" ]; then greet_with_etcdctl; else greet_with_curl; fi
   say "$ kubectl get stc"
   kubectl --namespace default get stc >&2
   delete_leader_while_writing "$leader"
@@ -21,6 +18,34 @@ first_light() {
 }
 
 etcdctl() { env -u ETCDCTL_ENDPOINTS "$bin/etcdctl" --endpoints "$endpoint" --command-timeout=5s "$@"; }
+
+greet_with_etcdctl() {
+  etcdctl put greeting ahoy >/dev/null || die "etcdctl could not write" "See etcdctl's error above."
+  [ "$(etcdctl get greeting --print-value-only)" = ahoy ] || die "etcdctl read a different value than it wrote"
+  say "$ etcdctl put greeting ahoy; etcdctl get greeting"
+  etcdctl get greeting >&2
+}
+
+greet_with_curl() {
+  put_key greeting ahoy || die "curl could not write" "See curl's error above."
+  [ "$(get_values greeting greetinh)" = ahoy ] || die "curl read a different value than it wrote"
+  say "wrote and read greeting=ahoy with curl, through etcd's JSON API; etcdctl works too, but is not on the PATH"
+}
+
+# etcd's JSON API, so that an existing cluster needs no etcdctl.
+call_kv() { # METHOD KEY FIELD VALUE
+  curl --silent --show-error --fail --noproxy '*' --max-time 5 "$endpoint/v3/kv/$1" \
+    --data "{\"key\": \"$(printf %s "$2" | base64)\", \"$3\": \"$(printf %s "$4" | base64)\"}"
+}
+
+put_key() { call_kv put "$1" value "$2" >/dev/null; } # KEY VALUE
+
+get_values() { # KEY RANGE-END
+  local value
+  for value in $(call_kv range "$1" range_end "$2" | grep -o '"value": *"[^"]*' | cut -d'"' -f4); do
+    base64 --decode <<<"$value" && echo
+  done
+}
 
 leader_pod() { kubectl --namespace default get stc "$cluster" -o jsonpath='{.status.leader.name}'; }
 has_leader() { [ -n "$(leader_pod)" ]; }
@@ -34,7 +59,7 @@ other_pod() { # POD: a member that is not this one
 # The client speaks to a follower through the API server: that works from everywhere, and outlives the leader's pod.
 forward_to() { # POD: sets `endpoint`
   # Not by the function: its subshell would take the signal, and leave kubectl running.
-  "$bin/kubectl" --kubeconfig "$kubeconfig" --namespace default port-forward "pod/$1" :2379 >"$state/forward.log" 2>&1 &
+  KUBECONFIG=$kubeconfig "$bin/kubectl" --namespace default port-forward "pod/$1" :2379 >"$state/forward.log" 2>&1 &
   forwarder=$!
   wait_until 30 "a connection to $1" grep -q '^Forwarding from 127.0.0.1' "$state/forward.log"
   endpoint=http://$(sed -n 's/^Forwarding from \(127\.0\.0\.1:[0-9]*\).*/\1/p' "$state/forward.log" | head -n 1)
@@ -51,7 +76,7 @@ write_until_told() {
   local n=0
   while [ ! -e "$state/stop-writing" ]; do
     n=$((n + 1))
-    if etcdctl put "first-light/$n" "$n" >/dev/null 2>&1; then echo "$n $(date +%s%3N)" >>"$state/acknowledged"; fi
+    if put_key "first-light/$n" "$n" 2>/dev/null; then echo "$n $(date +%s%3N)" >>"$state/acknowledged"; fi
   done
 }
 
@@ -59,7 +84,7 @@ acknowledged_at_least() { [ "$(wc -l <"$state/acknowledged")" -ge "$1" ]; }
 
 delete_leader_while_writing() { # LEADER
   local uid seen
-  etcdctl del --prefix first-light/ >/dev/null
+  call_kv deleterange first-light/ range_end first-light0 >/dev/null
   rm -f "$state/stop-writing"
   : >"$state/acknowledged"
   write_until_told &
@@ -91,7 +116,7 @@ all_ready() {
 
 check_nothing_was_lost() {
   local lost
-  lost=$(comm -23 <(cut -d' ' -f1 "$state/acknowledged" | sort) <(etcdctl get --prefix first-light/ --print-value-only | grep . | sort))
+  lost=$(comm -23 <(cut -d' ' -f1 "$state/acknowledged" | sort) <(get_values first-light/ first-light0 | sort))
   [ -z "$lost" ] || die "acknowledged writes were lost: $(tr '\n' ' ' <<<"$lost")"
   step "$(wc -l <"$state/acknowledged") writes were acknowledged and none was lost; the longest gap between writes was $(longest_pause) ms"
 }

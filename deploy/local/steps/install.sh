@@ -9,8 +9,8 @@ install_operator() {
   # The tag stays the same from build to build; the annotation makes a new image a new pod.
   helm upgrade --install "$release" "$repo/helm/coxswain" --namespace "$operator_namespace" --create-namespace \
     --set "watchNamespaces={*}" --set "image.repository=$image_repository/operator" \
-    --set "storeImage.repository=$image_repository/store-node" \
-    --set "podAnnotations.image=$(sha256sum "$images/operator.tar" | cut -c1-16)" >/dev/null ||
+    --set "storeImage.repository=$image_repository/store-node" ${registry:+--set image.pullPolicy=Always} --skip-crds \
+    --set-string "podAnnotations.image=$(sha256sum "$images/operator.tar" | cut -c1-16)" >/dev/null ||
     die "helm could not install the chart" "See helm's error above."
   kubectl --namespace "$operator_namespace" rollout status "deployment/$release" --timeout=180s >/dev/null ||
     explain_and_die "the operator did not become ready" "$operator_namespace"
@@ -19,7 +19,9 @@ install_operator() {
 
 create_example() {
   step "applying ${example#"$repo/"}"
+  touch "$state/example-created"
   kubectl apply --namespace default -f "$example" >/dev/null || die "the API server rejected the example" "See kubectl's error above."
+  kubectl annotate --namespace default --overwrite "stc/$cluster" "$example_annotation=true" >/dev/null
   kubectl wait --namespace default --for=condition=Available "stc/$cluster" --timeout=300s >/dev/null ||
     explain_and_die "$cluster did not become Available" default
   step "$cluster is Available"

@@ -6,19 +6,10 @@ declare -A seconds_of=([kubernetes]=340 [coredns]=10 [helm]=15 [etcd]=15 [crane]
 declare -A source_of=()
 if command -v micromamba >/dev/null; then seconds_of[kubernetes]=10 source_of[kubernetes]=conda-forge; fi
 
-needed_tools() {
-  if [ -z "$foreign_kubeconfig" ]; then
-    echo "${bed_tools[@]}"
-  else
-    echo helm etcd ${registry:+crane}
-  fi
-}
-
 # Sets missing_tools, and java_began if the Java programs have to be built.
 announce_plan() {
-  local needed missing family
-  read -ra needed <<<"$(needed_tools)"
-  missing=$("$tools" --quick --missing "${needed[@]}")
+  local missing='' family
+  [ ${#built_tools[@]} = 0 ] || missing=$("$tools" --quick --missing "${built_tools[@]}")
   read -ra missing_tools <<<"${missing//$'\n'/ }"
   # Who comes first compiles the client libraries of Kubernetes.
   if [[ $missing != *kubernetes* || -n ${source_of[kubernetes]:-} ]]; then
@@ -32,8 +23,8 @@ announce_plan() {
   say "These components must be built first, and are cached for later runs. With $(nproc) cores: $(time_left "${missing_tools[@]}")."
   [ -z "$java_began" ] || plan_row java "Coxswain and its images (Maven)"
   for family in "${missing_tools[@]}"; do plan_row "$family" "$family (${source_of[$family]:-Go})"; done
-  plan_row cluster "starting Kubernetes, the operator and the example"
-  say "(Estimates for 2 cores. Maven and Go build in parallel; a slow network adds time.)"
+  plan_row cluster "installing the operator and starting the example"
+  say "(Estimates for 2 cores. The builds run in parallel; a slow network adds time.)"
   if [[ $missing == *kubernetes* && -z ${source_of[kubernetes]:-} ]]; then
     say "With micromamba on the PATH, Kubernetes is downloaded from conda-forge instead of built, which is faster."
   fi
