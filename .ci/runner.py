@@ -34,7 +34,7 @@ class Runner:
         for name, result, seconds, note in [("check", "result", "seconds", ""), *self._results, ("total", "", str(self.elapsed()), "")]:
             print(f"{name:<34} {result:<8} {seconds:>7}  {note}".rstrip())
         counts = Counter(result for _, result, _, _ in self._results)
-        print(f"\n{counts['passed']} passed, {counts['FAILED']} failed, {counts['skipped']} skipped, {counts['left out']} left out")
+        print(f"\n{counts['passed']} passed, {counts['FAILED']} failed, {counts['skipped']} skipped")
 
     def elapsed(self) -> int:
         return int(time.monotonic() - self._began)
