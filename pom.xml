@@ -25,39 +25,40 @@
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
     <!-- Versions that resolve together; one place for all of them. -->
-    <archunit.version>1.5.0</archunit.version>
+    <archunit.version>1.5.1</archunit.version>
     <assertj.version>3.27.7</assertj.version>
-    <awssdk.version>2.59.7</awssdk.version>
+    <awssdk.version>2.61.7</awssdk.version>
     <cronutils.version>9.2.1</cronutils.version>
     <errorprone.version>2.50.0</errorprone.version>
-    <fabric8.version>7.5.2</fabric8.version>
-    <grpc.version>1.85.1</grpc.version>
-    <grpc.codegen.version>1.83.1</grpc.codegen.version>
-    <gson.version>2.14.0</gson.version>
-    <guava.version>33.6.0-jre</guava.version>
+    <!-- JOSDK 5 is built for fabric8 7. The CRD generator plugin must exist in this version. -->
+    <fabric8.version>7.9.0</fabric8.version>
+    <grpc.version>1.86.0</grpc.version>
+    <gson.version>2.15.0</gson.version>
+    <guava.version>33.8.0-jre</guava.version>
     <helm.version>0.0.21</helm.version>
-    <jackson.version>2.22.4</jackson.version>
+    <jackson.version>2.23.1</jackson.version>
     <jazzer.version>0.30.0</jazzer.version>
     <jmh.version>1.37</jmh.version>
     <josdk.version>5.2.3</josdk.version>
-    <jspecify.version>1.0.0</jspecify.version>
+    <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
-    <logback.version>1.6.6</logback.version>
+    <logback.version>1.6.10</logback.version>
     <!-- The last line for Jackson 2, which the Kubernetes client has anyway; 9 brings Jackson 3 along. -->
     <logstash.version>8.1</logstash.version>
-    <micrometer.version>1.17.2</micrometer.version>
+    <micrometer.version>1.18.1</micrometer.version>
     <jose4j.version>0.9.7</jose4j.version>
-    <bouncycastle.version>1.86</bouncycastle.version>
-    <tcnative.version>2.0.81.Final</tcnative.version>
-    <netty.version>4.2.17.Final</netty.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
+    <netty.version>4.2.22.Final</netty.version>
     <nullaway.version>0.14.3</nullaway.version>
     <picocli.version>4.7.7</picocli.version>
-    <prometheus.version>1.7.0</prometheus.version>
-    <protobuf.version>4.36.2</protobuf.version>
+    <prometheus.version>1.10.0</prometheus.version>
+    <protobuf.version>4.37.1</protobuf.version>
+    <!-- The version of release 0.3, which must open our files after a rollback. RocksDB does not
+         promise that an older version opens the files of a newer one. -->
     <rocksdb.version>11.8.1</rocksdb.version>
     <s3proxy.version>4.1.0</s3proxy.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <snakeyaml.version>2.5</snakeyaml.version>
+    <snakeyaml.version>2.7</snakeyaml.version>
     <testcontainers.version>2.0.5</testcontainers.version>
     <tink.version>1.24.0</tink.version>
 
@@ -120,6 +121,14 @@
         <scope>import</scope>
       </dependency>
       <dependency>
+        <!-- Overrides the older Netty that gRPC asks for, and selects the matching tcnative. -->
+        <groupId>io.netty</groupId>
+        <artifactId>netty-bom</artifactId>
+        <version>${netty.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
         <groupId>com.google.protobuf</groupId>
         <artifactId>protobuf-bom</artifactId>
         <version>${protobuf.version}</version>
@@ -155,10 +164,10 @@
         <scope>import</scope>
       </dependency>
       <dependency>
-        <!-- The CRD generator needs it; the version that the Jackson BOM names was never published. -->
+        <!-- The CRD generator needs it; the version that the Jackson BOM names is not published. -->
         <groupId>com.fasterxml.jackson.module</groupId>
         <artifactId>jackson-module-jsonSchema</artifactId>
-        <version>2.20.0</version>
+        <version>2.23.0</version>
       </dependency>
       <dependency>
         <groupId>org.jspecify</groupId>
@@ -194,37 +203,6 @@
         <groupId>org.bitbucket.b_c</groupId>
         <artifactId>jose4j</artifactId>
         <version>${jose4j.version}</version>
-      </dependency>
-      <dependency>
-        <!-- The release that grpc-netty names; the native parts have to match. -->
-        <groupId>io.netty</groupId>
-        <artifactId>netty-transport-classes-epoll</artifactId>
-        <version>${netty.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.netty</groupId>
-        <artifactId>netty-transport-native-epoll</artifactId>
-        <version>${netty.version}</version>
-        <classifier>linux-x86_64</classifier>
-      </dependency>
-      <dependency>
-        <groupId>io.netty</groupId>
-        <artifactId>netty-transport-native-epoll</artifactId>
-        <version>${netty.version}</version>
-        <classifier>linux-aarch_64</classifier>
-      </dependency>
-      <dependency>
-        <!-- BoringSSL; the release that Netty names. -->
-        <groupId>io.netty</groupId>
-        <artifactId>netty-tcnative-boringssl-static</artifactId>
-        <version>${tcnative.version}</version>
-        <classifier>linux-x86_64</classifier>
-      </dependency>
-      <dependency>
-        <groupId>io.netty</groupId>
-        <artifactId>netty-tcnative-boringssl-static</artifactId>
-        <version>${tcnative.version}</version>
-        <classifier>linux-aarch_64</classifier>
       </dependency>
       <dependency>
         <groupId>io.prometheus</groupId>
@@ -431,7 +409,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
           <configuration>
             <argLine>${coxswain.test.args} ${coxswain.test.jit}</argLine>
             <trimStackTrace>false</trimStackTrace>
@@ -448,7 +426,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
           <configuration>
             <includes>
               <include>${coxswain.tests.integration}</include>
@@ -469,7 +447,7 @@
         <plugin>
           <groupId>io.github.ascopes</groupId>
           <artifactId>protobuf-maven-plugin</artifactId>
-          <version>5.1.8</version>
+          <version>5.1.12</version>
         </plugin>
         <plugin>
           <groupId>io.fabric8</groupId>
@@ -479,7 +457,7 @@
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>3.6.4</version>
+          <version>3.8.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -492,7 +470,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.7.0</version>
+        <version>3.8.0</version>
         <executions>
           <execution>
             <id>tools</id>
