@@ -18,8 +18,9 @@ public record Release(int major, int minor) implements Comparable<Release> {
   private static final Map<Integer, Release> OLDEST_BY_LEVEL =
       Map.of(1, new Release(0, 2), 2, new Release(0, 3));
 
-  /// The upgrades that may skip a minor release.
-  private static final Map<Release, Release> SKIPS = Map.of(new Release(0, 1), new Release(0, 3));
+  /// The furthest direct upgrade of the releases that may skip minor releases.
+  private static final Map<Release, Release> SKIPS =
+      Map.of(new Release(0, 1), new Release(0, 4), new Release(0, 2), new Release(0, 4));
 
   /// The release of a version such as `0.3.1` or `v0.3`; empty if the text is no version.
   public static Optional<Release> parse(@Nullable String version) {

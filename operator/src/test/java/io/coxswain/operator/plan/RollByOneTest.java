@@ -298,9 +298,9 @@ class RollByOneTest {
 
   @Test
   void aRefusedVersionChangesNothingAndAnEmptyOneKeepsTheLast() {
-    cluster.version = "0.4.0";
+    cluster.version = "0.5.0";
     assertThat(world.decide().why()).isEqualTo(Reason.VERSION_REFUSED);
-    assertThat(says()).contains("starting with 0.3");
+    assertThat(says()).contains("starting with 0.4");
     cluster.version = "1.1.0";
     assertThat(world.decide().why()).isEqualTo(Reason.VERSION_REFUSED);
     cluster.version = "0.0.9";

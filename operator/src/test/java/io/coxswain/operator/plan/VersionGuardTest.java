@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coxswain.crd.v1alpha1.ImageSpec;
 import io.coxswain.crd.v1alpha1.UpdateSpec;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -39,7 +42,11 @@ class VersionGuardTest {
           0.3.0      | 1.0.0          | updating
           0.4.0      | 0.3.0          | updating
           1.0.0      | 0.4.0          | updating
-          0.2.0      | 0.4.0          | starting with 0.3
+          0.1.0      | 0.4.0          | updating
+          0.2.0      | 0.4.0          | updating
+          0.3.0      | 0.4.0          | updating
+          0.2.0      | 0.5.0          | starting with 0.4
+          0.4.0      | 0.2.0          | feature level 2; set spec.version back to 0.4.0
           0.3.0      | 1.1.0          | starting with 0.4
           0.3.0      | 2.0.0          | cannot upgrade
           0.2.0      | 0.1.0          | may not be able to read the data
@@ -68,6 +75,30 @@ class VersionGuardTest {
     UpgradeScenario scenario = new UpgradeScenario("0.3.0");
     scenario.cluster.image = new ImageSpec(null, tag, null, null, null);
     assertThat(responseTo(scenario, version)).contains(response);
+  }
+
+  /// Fails when a new minor version is started and `Release` is not adapted.
+  @Test
+  void everyReleaseUpgradesDirectlyToThisVersion() throws IOException {
+    List<String> released =
+        Files.readAllLines(Path.of(System.getProperty("coxswain.root"), "RELEASES")).stream()
+            .filter(line -> !line.isBlank() && !line.startsWith("#"))
+            .map(line -> line.split("\\s+", -1)[1])
+            .toList();
+    String version = System.getProperty("coxswain.version");
+
+    assertThat(released)
+        .isNotEmpty()
+        .allSatisfy(from ->
+            assertThat(responseTo(new UpgradeScenario(from), version))
+                .as("from %s to %s", from, version)
+                .contains(ACCEPTED));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0.3.0, updating", "0.2.0, updating", "0.1.0, may not be able to read the data"})
+  void anUpgradeThatSkippedAReleaseIsRolledBackAtLevelOne(String to, String response) {
+    assertThat(responseTo(upgradedTo("0.4.0"), to)).contains(response);
   }
 
   @Test
@@ -130,12 +161,12 @@ class VersionGuardTest {
 
   @Test
   void noMemberSkipsAReleaseAfterAnUnfinishedRollback() {
-    UpgradeScenario scenario = upgradedTo("0.3.0");
+    UpgradeScenario scenario = upgradedTo("0.4.0");
     scenario.cluster.update = new UpdateSpec(UpdateSpec.Type.ON_DELETE, null, null);
     scenario.cluster.version = "0.2.0";
     scenario.run(3);
     scenario.cluster.deletePod("config-2");
     scenario.run(3);
-    assertThat(responseTo(scenario, "0.4.0")).contains("cannot upgrade from 0.2 to 0.4.0");
+    assertThat(responseTo(scenario, "0.5.0")).contains("cannot upgrade from 0.2 to 0.5.0");
   }
 }

@@ -26,7 +26,7 @@ class ReleasedFlagsTest {
           System.getProperty("coxswain.root"), "operator/src/test/resources/released-flags.txt");
 
   @Test
-  void membersAndTheBackupAgentGetOnlyFlagsOfThePreviousRelease() throws IOException {
+  void membersAndTheBackupAgentGetOnlyFlagsOfTheOldestRollbackTarget() throws IOException {
     ModelCluster cluster = ModelCluster.applied(3);
     cluster.version = "0.2.0";
     cluster.tls = TlsSpec.STANDARD;
