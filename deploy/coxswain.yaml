@@ -3158,7 +3158,7 @@ spec:
         helm.sh/chart: coxswain-0.4.0-SNAPSHOT
     spec:
       serviceAccountName: coxswain
-      # It ends at once when told to.
+      # The operator needs up to 8 seconds to finish its reconciles and release its Lease.
       terminationGracePeriodSeconds: 10
       securityContext:
         fsGroup: 65532

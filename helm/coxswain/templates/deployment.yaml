@@ -23,7 +23,7 @@ spec:
       {{- end }}
     spec:
       serviceAccountName: {{ include "coxswain.serviceAccountName" . }}
-      # It ends at once when told to.
+      # The operator needs up to 8 seconds to finish its reconciles and release its Lease.
       terminationGracePeriodSeconds: 10
       {{- with .Values.imagePullSecrets }}
       imagePullSecrets:

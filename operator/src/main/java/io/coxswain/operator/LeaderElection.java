@@ -3,34 +3,43 @@ package io.coxswain.operator;
 import io.coxswain.operator.controller.Rights;
 import io.coxswain.operator.metrics.Metric;
 import io.coxswain.operator.metrics.OperatorMetrics;
+import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.extended.leaderelection.LeaderCallbacks;
 import io.javaoperatorsdk.operator.api.config.ConfigurationServiceOverrider;
 import io.javaoperatorsdk.operator.api.config.LeaderElectionConfigurationBuilder;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Which of several operators works: the one that holds the lease. The others stand by.
+/// Elects the operator replica that reconciles: the holder of a Lease. The others stand by.
 ///
-/// Each release of the chart has a lease of its own. Operators of two releases, or of two versions that name the lease
-/// differently while one replaces the other, may so work on one StoreCluster at once. That does no harm, because every
-/// write carries a precondition; and it is over soon in an upgrade, because the new Role names the new lease only: an
-/// operator that can't renew its lease ends after ten seconds.
+/// The holder renews the Lease every 2 seconds, and the Lease expires after 15. The holder exits
+/// when it finds another holder, or when renewals have failed for 10 seconds. It checks that only
+/// between attempts, and an attempt at a silent API server lasts until its requests time out. The
+/// exit then takes about half a minute, so a standby can take over before it.
+///
+/// Operators of two Helm releases have a Lease each, and can also overlap. Both overlaps are
+/// harmless, because every write carries a precondition.
 final class LeaderElection {
   private static final Logger LOG = LoggerFactory.getLogger(LeaderElection.class);
 
   private final Optional<Rights.Lease> lease;
   private final String identity;
-  private volatile boolean leads;
+  private final CompletableFuture<Boolean> elected = new CompletableFuture<>();
+  private volatile boolean stopping;
 
   /// @param lease empty: this operator is the only one
   /// @param identity who holds the lease
   LeaderElection(Optional<Rights.Lease> lease, String identity, OperatorMetrics metrics) {
     this.lease = lease;
     this.identity = identity;
-    this.leads = lease.isEmpty();
-    metrics.gauge(Metric.LEADER, () -> leads ? 1 : 0);
+    if (lease.isEmpty()) {
+      onElected();
+    }
+    metrics.gauge(Metric.LEADER, () -> elected.isDone() ? 1 : 0);
   }
 
   void configure(ConfigurationServiceOverrider overrider) {
@@ -39,17 +48,52 @@ final class LeaderElection {
             LeaderElectionConfigurationBuilder.aLeaderElectionConfiguration(held.name())
                 .withLeaseNamespace(held.namespace())
                 .withIdentity(identity)
-                .withExitOnStopLeading(true)
+                // JOSDK would also exit in a graceful shutdown, before the Lease is released.
+                .withExitOnStopLeading(false)
                 .withLeaderCallbacks(
-                    new LeaderCallbacks(() -> leads(true), () -> leads(false), this::tell))
+                    new LeaderCallbacks(this::onElected, this::onStopLeading, this::tell))
                 .build()));
   }
 
-  private void leads(boolean now) {
-    leads = now;
+  /// Runs an action once this replica is the leader, or at once if it already is.
+  void whenElected(Runnable action) {
+    var _ = elected.thenRun(action);
   }
 
-  /// @param leader null: the lease was given back
+  /// Declares that the election is about to be stopped on purpose, so its end is no lost Lease.
+  void expectStop() {
+    stopping = true;
+  }
+
+  /// Releases the Lease if this replica holds it. Renewals and reconciles must have ended.
+  void release(KubernetesClient client) {
+    lease
+        .map(held -> client.leases().inNamespace(held.namespace()).withName(held.name()).get())
+        .filter(found ->
+            found.getSpec() != null && identity.equals(found.getSpec().getHolderIdentity()))
+        .ifPresent(found -> clearHolder(client, found));
+  }
+
+  /// The update carries the resourceVersion, so it fails if another replica has taken the Lease.
+  private static void clearHolder(KubernetesClient client, Lease held) {
+    held.getSpec().setHolderIdentity(null);
+    client.resource(held).update();
+    LOG.info("released the leader election Lease");
+  }
+
+  private void onElected() {
+    elected.complete(true);
+  }
+
+  private void onStopLeading() {
+    if (!stopping) {
+      LOG.error("lost the leader election Lease and is exiting");
+      // System.exit would run the shutdown hook, which lets reconciles continue.
+      Runtime.getRuntime().halt(1);
+    }
+  }
+
+  /// @param leader null: the Lease was released
   private void tell(@Nullable String leader) {
     if (identity.equals(leader)) {
       LOG.info("acquired the leader election Lease");

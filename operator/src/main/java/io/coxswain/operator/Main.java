@@ -32,8 +32,7 @@ public final class Main {
 
   private Main() {}
 
-  /// Runs until it is told to stop, and then ends at once: a pass that is cut short is like a crash, which
-  /// the next pass makes good.
+  /// Runs until a signal starts the [GracefulShutdown], or the Lease is lost.
   public static void main(String[] arguments) {
     StrayOutput.capture();
     OperatorSettings settings;
@@ -93,7 +92,8 @@ public final class Main {
     controller.register(operator, settings.watchNamespaces());
     mayBegin.set(true);
     operator.start();
-    controller.watchTasks(settings.watchNamespaces());
+    new GracefulShutdown(operator, controller, election).install();
+    election.whenElected(() -> controller.watchTasks(settings.watchNamespaces()));
     started.set(true);
     LOG.info("started");
   }
@@ -145,7 +145,7 @@ public final class Main {
     }
   }
 
-  private static void configure(
+  static void configure(
       ConfigurationServiceOverrider overrider, KubernetesClient client, LeaderElection election) {
     overrider
         .withKubernetesClient(client)
@@ -153,5 +153,6 @@ public final class Main {
         // A right that is taken away while the operator starts comes back some time.
         .withStopOnInformerErrorDuringStartup(false);
     election.configure(overrider);
+    GracefulShutdown.configure(overrider);
   }
 }

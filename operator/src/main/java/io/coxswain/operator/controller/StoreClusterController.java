@@ -154,11 +154,16 @@ public final class StoreClusterController implements AutoCloseable {
             TimeUnit.MILLISECONDS);
   }
 
-  /// From now on StoreTasks are looked for: once the operator has started, for a standby must not answer them.
+  /// Starts to check StoreTasks and StoreBackups. Only the leader may, because a check can reject one.
   ///
   /// @param namespaces served namespaces; empty: all
   public void watchTasks(Set<String> namespaces) {
     tasks.start(namespaces);
+  }
+
+  /// Ends [#watchTasks], and waits for the checks in progress.
+  public void stopWatchingTasks() {
+    tasks.drain();
   }
 
   @Override

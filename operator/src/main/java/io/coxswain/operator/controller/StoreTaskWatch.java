@@ -174,6 +174,11 @@ final class StoreTaskWatch implements AutoCloseable {
     writer.write(new TaskAnswer(task, phase, task.status().begun(), why), clock.instant());
   }
 
+  /// Accepts no further check, and waits for the accepted ones.
+  void drain() {
+    looks.close();
+  }
+
   @Override
   public void close() {
     looks.shutdownNow();

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 import io.coxswain.operator.DirectClient;
 import io.fabric8.kubernetes.client.ConfigBuilder;
@@ -57,13 +58,14 @@ public final class RecordingApiServer implements AutoCloseable {
   private final Map<String, Refusal> discovery = new ConcurrentHashMap<>();
   private volatile boolean populated;
 
-  RecordingApiServer() throws IOException {
+  public RecordingApiServer() throws IOException {
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
     server.createContext("/", this::answer);
     server.createContext("/apis/authorization.k8s.io/", this::review);
     server.createContext("/version", this::discover);
     server.createContext("/apis/security.openshift.io", this::discover);
+    server.createContext("/openapi", this::discover);
     server.start();
   }
 
@@ -142,10 +144,19 @@ public final class RecordingApiServer implements AutoCloseable {
     return clusters;
   }
 
-  KubernetesClient client(Interceptor... interceptors) {
+  /// Hands the requests below a path to another handler.
+  public void serve(String path, HttpHandler handler) {
+    server.createContext(path, handler);
+  }
+
+  public String url() {
+    return "http://127.0.0.1:" + server.getAddress().getPort();
+  }
+
+  public KubernetesClient client(Interceptor... interceptors) {
     return DirectClient.open(
         new ConfigBuilder()
-            .withMasterUrl("http://127.0.0.1:" + server.getAddress().getPort())
+            .withMasterUrl(url())
             .withNamespace("demo")
             .withOnlyHttpWatches(true)
             .build(),
@@ -153,7 +164,7 @@ public final class RecordingApiServer implements AutoCloseable {
   }
 
   /// `verb group/resource`, such as `patch coxswain.dev/storeclusters/status`.
-  synchronized Set<String> rights() {
+  public synchronized Set<String> rights() {
     return new TreeSet<>(rights);
   }
 
@@ -169,6 +180,13 @@ public final class RecordingApiServer implements AutoCloseable {
     Matcher path = PATH.matcher(exchange.getRequestURI().getPath());
     if (!path.matches()) {
       throw new IllegalStateException("unexpected request for " + exchange.getRequestURI());
+    }
+    if ("websocket".equalsIgnoreCase(exchange.getRequestHeaders().getFirst("Upgrade"))) {
+      // The client then falls back to an HTTP watch.
+      try (exchange) {
+        send(exchange, 200, "{}");
+      }
+      return;
     }
     String query = String.valueOf(exchange.getRequestURI().getQuery());
     boolean watched = query.contains("watch=true");

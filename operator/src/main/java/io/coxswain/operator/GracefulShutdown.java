@@ -1,0 +1,58 @@
+package io.coxswain.operator;
+
+import com.google.common.util.concurrent.Uninterruptibles;
+import io.coxswain.operator.controller.StoreClusterController;
+import io.coxswain.operator.observe.ApiErrors;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.javaoperatorsdk.operator.Operator;
+import io.javaoperatorsdk.operator.api.config.ConfigurationServiceOverrider;
+import java.time.Duration;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The shutdown hook: waits for the running reconciles, and then releases the Lease.
+///
+/// At the timeout the process exits and leaves the Lease to expire, because a request of an
+/// unfinished reconcile may still take effect. The next leader recovers as from a crash.
+record GracefulShutdown(
+    Operator operator, StoreClusterController controller, LeaderElection election) {
+  private static final Logger LOG = LoggerFactory.getLogger(GracefulShutdown.class);
+
+  /// Shorter than the chart's `terminationGracePeriodSeconds`. Renewals stop with the shutdown, so
+  /// it must also end before the Lease expires.
+  private static final Duration TIMEOUT = Duration.ofSeconds(8);
+
+  static void configure(ConfigurationServiceOverrider overrider) {
+    overrider
+        // After this time JOSDK interrupts the reconciles and returns without waiting for them.
+        // The process must be gone by then.
+        .withReconciliationTerminationTimeout(Duration.ofHours(1))
+        .withCloseClientOnStop(false);
+  }
+
+  void install() {
+    Runtime.getRuntime().addShutdownHook(new Thread(this::stopInTime, "shutdown-hook"));
+  }
+
+  private void stopInTime() {
+    LOG.info("stopping the operator");
+    Thread stopping = Thread.ofPlatform().name("shutdown").start(this::stop);
+    Uninterruptibles.joinUninterruptibly(stopping, TIMEOUT);
+    if (stopping.isAlive()) {
+      LOG.warn("timed out waiting for a reconcile or the API server; a held Lease will expire");
+    }
+  }
+
+  void stop() {
+    election.expectStop();
+    operator.stop();
+    controller.stopWatchingTasks();
+    try {
+      election.release(operator.getKubernetesClient());
+    } catch (KubernetesClientException failure) {
+      LOG.atWarn()
+          .addKeyValue("reason", ApiErrors.describe(failure))
+          .log("cannot release the leader election Lease, so it will expire");
+    }
+  }
+}
