@@ -5,14 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coxswain.crd.v1alpha1.FeatureLevelStatus;
 import io.coxswain.crd.v1alpha1.StoreClusterStatus;
 import io.coxswain.crd.v1alpha1.VersionStatus;
+import io.coxswain.harness.Release;
 import io.coxswain.history.RegisterHistory;
+import io.coxswain.server.version.FeatureLevel;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import org.junit.jupiter.api.Test;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 @EndToEnd(
     "The last release in RELEASES upgrades to these sources under load, and rolls back until the"
@@ -21,22 +26,32 @@ class UpgradeTest {
   private static final String NAMESPACE = "upgraded";
   private static final String CHART = TestBed.inRepository("helm/coxswain");
 
-  @Test
-  void fromTheLastRelease() {
-    Path release = lastRelease();
-    String old = release.getFileName().toString();
+  /// The last release and, if it leaves no feature level to raise, the last one that does.
+  static Stream<Release> releases() throws IOException {
+    Release older = Release.all().stream().filter(UpgradeTest::hasLowerLevel).toList().getLast();
+    return Stream.of(Release.last(), older).distinct();
+  }
+
+  private static boolean hasLowerLevel(Release release) {
+    return release.format() < FeatureLevel.HIGHEST.format();
+  }
+
+  @ParameterizedTest
+  @MethodSource("releases")
+  void fromARelease(Release release) {
+    Path built = build(release);
     for (String program : List.of("operator", "store-node")) {
-      Path image = release.resolve(program + ".tar");
+      Path image = built.resolve(program + ".tar");
       Commands.run(TestBed.script("load-image"), image.toString()).ok();
     }
     TestBed.scaleOperator(0);
     try {
-      // The last release runs its pods with a fixed UID.
+      // Release 0.2 runs its pods with a fixed UID.
       TestBed.type(
           "kubectl apply -f - <<<'{\"apiVersion\":\"v1\",\"kind\":\"Namespace\",\"metadata\":{\"name\":\"%s\",\"labels\":{\"testbed.coxswain.dev/any-uid\":\"true\"}}}'"
               .formatted(NAMESPACE));
-      install(release.resolve("chart").toString());
-      upgradeAClusterOf(old);
+      install(built.resolve("chart").toString());
+      upgradeAClusterOf(release);
     } finally {
       TestBed.type("helm uninstall coxswain --ignore-not-found --wait --namespace " + NAMESPACE);
       applyDefinitions(CHART);
@@ -45,13 +60,14 @@ class UpgradeTest {
     }
   }
 
-  private static Path lastRelease() {
-    List<String> said =
-        Commands.run(TestBed.inRepository("deploy/release.d/previous")).ok().lines().toList();
+  private static Path build(Release release) {
+    String script = TestBed.inRepository("deploy/release.d/previous");
+    List<String> said = Commands.run(script, release.version()).ok().lines().toList();
     return Path.of(said.getLast());
   }
 
-  private static void upgradeAClusterOf(String old) {
+  private static void upgradeAClusterOf(Release release) {
+    String old = release.version();
     try (KubernetesClient kubernetes = TestBed.connect();
         StoreUnderTest store =
             StoreUnderTest.create(
@@ -72,12 +88,12 @@ class UpgradeTest {
         String present =
             TestBed.type("sed -n 's/^appVersion: //p' %s/Chart.yaml".formatted(CHART)).strip();
         rollOut(store, load, present);
-        Instant firstSoak = awaitSoak(store);
-        rollOut(store, load, old);
-        rollOut(store, load, present);
-        assertThat(awaitSoak(store)).as("the start of the second soak time").isAfter(firstSoak);
-        raiseTheLevel(store);
-        requireRefusedRollback(store, old, present);
+        if (hasLowerLevel(release)) {
+          rollBackAndRaiseTheLevel(store, load, old, present);
+        } else {
+          awaitHighestLevelWithoutSoak(store);
+          rollOut(store, load, old);
+        }
         load.awaitMoreWrites(100);
 
         RegisterHistory history = load.stop();
@@ -86,6 +102,26 @@ class UpgradeTest {
       }
       assertThat(store.etcdctl("get", "written-by").ok()).contains(old).isEqualTo(written);
     }
+  }
+
+  private static void rollBackAndRaiseTheLevel(
+      StoreUnderTest store, Load load, String old, String present) {
+    Instant firstSoak = awaitSoak(store);
+    rollOut(store, load, old);
+    rollOut(store, load, present);
+    assertThat(awaitSoak(store)).as("the start of the second soak time").isAfter(firstSoak);
+    raiseTheLevel(store);
+    requireRefusedRollback(store, old, present);
+  }
+
+  private static void awaitHighestLevelWithoutSoak(StoreUnderTest store) {
+    Integer highest = FeatureLevel.HIGHEST.number();
+    store.await(
+        "the highest feature level in force, with no raise pending",
+        status ->
+            level(status)
+                .filter(level -> highest.equals(level.current()) && level.raiseAt() == null)
+                .isPresent());
   }
 
   private static void rollOut(StoreUnderTest store, Load load, String version) {

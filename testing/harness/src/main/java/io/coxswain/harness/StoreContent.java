@@ -1,10 +1,13 @@
 package io.coxswain.harness;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
 import com.google.protobuf.TextFormat;
 import io.coxswain.api.admin.AdminGrpc;
 import io.coxswain.api.admin.DescribeRequest;
 import io.coxswain.api.admin.Identity;
+import io.coxswain.api.admin.ListTenantsRequest;
+import io.coxswain.api.admin.ReadCoordinationRequest;
 import io.coxswain.api.etcd.AuthGrpc;
 import io.coxswain.api.etcd.AuthRoleGetRequest;
 import io.coxswain.api.etcd.AuthRoleListRequest;
@@ -31,6 +34,10 @@ import io.coxswain.api.etcd.WatchRequest;
 import io.coxswain.api.etcd.WatchResponse;
 import io.coxswain.api.mvcc.Event;
 import io.coxswain.api.mvcc.KeyValue;
+import io.coxswain.api.site.CoordinationRecord;
+import io.coxswain.api.standby.DescribeStandbyRequest;
+import io.coxswain.api.standby.StandbyGrpc;
+import io.coxswain.api.standby.StandbyStatus;
 import io.grpc.Channel;
 import io.grpc.StatusException;
 import io.grpc.stub.AbstractStub;
@@ -122,6 +129,39 @@ public record StoreContent(Channel channel) {
     return lines;
   }
 
+  /// Each tenant with its usage, which a backup keeps. Leases count toward their owner's tenant.
+  public List<String> tenants() {
+    return timed(AdminGrpc.newBlockingStub(channel))
+        .listTenants(ListTenantsRequest.getDefaultInstance())
+        .getTenantsList()
+        .stream()
+        .map(status ->
+            "tenant %s used: keys=%d bytes=%d history=%d leases=%d counting=%b"
+                .formatted(
+                    line(status.getTenant()),
+                    status.getKeys().getUsed(),
+                    status.getBytes().getUsed(),
+                    status.getHistoryBytes(),
+                    status.getLeases().getUsed(),
+                    status.getCounting()))
+        .toList();
+  }
+
+  /// The incarnation ID, the standby state and the coordination record of a data directory.
+  public List<String> coordination() {
+    StandbyStatus standby =
+        timed(StandbyGrpc.newBlockingStub(channel))
+            .describe(DescribeStandbyRequest.getDefaultInstance());
+    CoordinationRecord record =
+        timed(AdminGrpc.newBlockingStub(channel))
+            .readCoordination(ReadCoordinationRequest.getDefaultInstance())
+            .getRecord();
+    return List.of(
+        "incarnation %x".formatted(standby.getIncarnation()),
+        "standby " + line(standby.getState()),
+        "coordination " + line(record));
+  }
+
   /// The IDs and the member list, which etcd also reports.
   public List<String> members() {
     MemberListResponse list =
@@ -207,6 +247,10 @@ public record StoreContent(Channel channel) {
             kv.getVersion(),
             kv.getLease(),
             quoted(kv.getValue()));
+  }
+
+  private static String line(Message message) {
+    return "{" + TextFormat.printer().emittingSingleLine(true).printToString(message).strip() + "}";
   }
 
   private static String quoted(ByteString bytes) {

@@ -56,6 +56,10 @@ class GoldenFilesTest {
       assertServesData(client, release);
       assertThat(new StoreContent(client.channel).cluster())
           .containsExactlyElementsOf(reported(release, "cluster.txt"));
+      if (release.hasLevelTwo()) {
+        assertThat(new StoreContent(client.channel).coordination())
+            .containsExactlyElementsOf(reported(release, "coordination.txt"));
+      }
       client.ask("Put key: 'new' value: 'written'");
       assertThat(new StoreContent(client.channel).data(false))
           .anyMatch(line -> line.matches("key \"new\" .* value=\"written\""));
@@ -109,6 +113,10 @@ class GoldenFilesTest {
     }
     assertThat(new StoreContent(client.channel).data(release.hasUsersAndBackups()))
         .containsExactlyElementsOf(reported(release, "data.txt"));
+    if (release.hasLevelTwo()) {
+      assertThat(new StoreContent(client.channel).tenants())
+          .containsExactlyElementsOf(reported(release, "tenants.txt"));
+    }
   }
 
   private static List<String> reported(Release release, String name) throws IOException {

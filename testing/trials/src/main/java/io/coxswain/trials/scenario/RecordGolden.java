@@ -1,5 +1,6 @@
 package io.coxswain.trials.scenario;
 
+import io.coxswain.api.admin.TenantMode;
 import io.coxswain.api.etcd.CompactionRequest;
 import io.coxswain.api.etcd.MemberAddRequest;
 import io.coxswain.api.etcd.MemberRemoveRequest;
@@ -13,7 +14,9 @@ import io.coxswain.trials.TrialFailed;
 import io.coxswain.trials.Workplace;
 import io.coxswain.trials.versions.BackupAgent;
 import io.coxswain.trials.versions.Build;
+import io.coxswain.trials.versions.ClusterFeatureLevel;
 import io.coxswain.trials.versions.GoldenZip;
+import io.coxswain.trials.versions.LevelTwoData;
 import io.coxswain.trials.versions.SampleData;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -100,8 +103,14 @@ public final class RecordGolden {
     if (release.hasUsersAndBackups()) {
       member.addFlag("--bcrypt-cost=4");
     }
+    if (release.hasLevelTwo()) {
+      member.addFlag("--site=west");
+    }
     member.start();
     member.awaitLeader();
+    member.await(
+        "to raise its feature level",
+        () -> member.content().featureLevel() == ClusterFeatureLevel.supportedBy(member));
     writeUntilFlushed();
     if (release.hasUsersAndBackups()) {
       writeTailWithBackups();
@@ -110,6 +119,10 @@ public final class RecordGolden {
     }
     Files.write(out.resolve("data.txt"), member.content().data(release.hasUsersAndBackups()));
     Files.write(out.resolve("cluster.txt"), member.content().cluster());
+    if (release.hasLevelTwo()) {
+      Files.write(out.resolve("tenants.txt"), member.content().tenants());
+      Files.write(out.resolve("coordination.txt"), member.content().coordination());
+    }
     member.kill();
     if (flushes() != 1) {
       throw new TrialFailed("The member flushed twice, so its WAL has no tail. Raise FLUSH_INDEX.");
@@ -119,10 +132,21 @@ public final class RecordGolden {
   }
 
   private void writeUntilFlushed() throws InterruptedException {
+    if (release.hasLevelTwo()) {
+      LevelTwoData.demoteAndPromote(member);
+    }
     compact(SampleData.writeKeys(member, 1));
     addAndRemoveLearner();
     if (release.hasUsersAndBackups()) {
       SampleData.enableAuth(member);
+    }
+    if (release.hasLevelTwo()) {
+      LevelTwoData.grantOwnedLease(member);
+      LevelTwoData.addTenant(member, "root", 1, TenantMode.TENANT_MODE_ENFORCE);
+      LevelTwoData.updateCoordination(member, "flushed");
+    }
+    if (flushes() > 0) {
+      throw new TrialFailed("The member flushed before the first round ended. Raise FLUSH_INDEX.");
     }
     while (member.status().getRaftAppliedIndex() < FLUSH_INDEX) {
       member.put("padding", "");
@@ -130,10 +154,14 @@ public final class RecordGolden {
     member.await("to flush its state store", () -> flushes() > 0);
   }
 
-  private void writeTail() {
+  private void writeTail() throws InterruptedException {
     // The compaction keeps a part of the flushed history.
     compact(member.readIndex() - 5);
     var _ = SampleData.writeKeys(member, 2);
+    if (release.hasLevelTwo()) {
+      LevelTwoData.addTenant(member, "bob", 2, TenantMode.TENANT_MODE_OBSERVE);
+      LevelTwoData.updateCoordination(member, "in the WAL");
+    }
   }
 
   /// The agents take their snapshots first, so the archived Raft log holds the tail.

@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/// Upgrades a cluster of a release to this checkout. The last release is also rolled back, and bootstraps a cluster together with this
-/// checkout.
+/// Upgrades a cluster of a release to this checkout. A release that allows a rollback is also
+/// rolled back, and bootstraps a cluster together with this checkout.
 ///
 /// ```
 /// testing/trials/upgrade [--from VERSION]
@@ -43,13 +43,14 @@ public final class Upgrade {
   private static void run(Release release, Report report) throws IOException, InterruptedException {
     Build old = Build.of(release);
     Path home = Workplace.fresh();
-    boolean last = release.equals(Release.last());
     try (UpgradeRun run = new UpgradeRun(release, old, home.resolve("upgrade"), report)) {
-      run.run(last);
+      run.run();
     }
-    if (last) {
+    if (release.isRollbackTarget()) {
       bootstrapMixed(old, home.resolve("mixed"));
-      report.say("a cluster that both versions bootstrap stays at the feature level of " + old);
+      report.say(
+          "a cluster that both versions bootstrap has a feature level that %s supports"
+              .formatted(old));
     }
   }
 
@@ -58,7 +59,7 @@ public final class Upgrade {
     Build main = Build.ofCheckout();
     try (MixedCluster cluster = MixedCluster.ofReleases(home, List.of())) {
       cluster.bootstrap(old, main, main);
-      // Only a leader of this checkout would raise the level of a new cluster.
+      // Only a leader of this checkout could raise the level too far.
       MemberProcess leader = cluster.members().getLast();
       cluster.transferLeadership(leader);
       AtomicInteger round = new AtomicInteger();
@@ -69,8 +70,13 @@ public final class Upgrade {
                 () -> SampleData.writeKeys(member, round.incrementAndGet()));
       }
       cluster.requireEqualHashes();
-      new ClusterFeatureLevel(cluster)
-          .require(ClusterFeatureLevel.supportedBy(cluster.members().getFirst()));
+      ClusterFeatureLevel level = new ClusterFeatureLevel(cluster);
+      int oldLevel = ClusterFeatureLevel.supportedBy(cluster.members().getFirst());
+      if (oldLevel == ClusterFeatureLevel.supportedBy(leader)) {
+        level.await(oldLevel);
+      } else {
+        level.requireAtMost(oldLevel);
+      }
     }
   }
 }

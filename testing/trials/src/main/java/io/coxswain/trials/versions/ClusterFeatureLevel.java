@@ -27,13 +27,32 @@ public record ClusterFeatureLevel(MixedCluster cluster) {
   /// @throws TrialFailed unless every member reports this level
   public void require(int level) throws InterruptedException {
     for (MemberProcess member : cluster.members()) {
-      var _ = cluster.retry("a read at " + member.name(), member::readIndex);
-      int found = member.content().featureLevel();
+      int found = inForceAt(member);
       if (found != level) {
         throw new TrialFailed(
             "%s reports the feature level %d instead of %d."
                 .formatted(member.name(), found, level));
       }
+    }
+  }
+
+  /// @throws TrialFailed if a member reports a higher level
+  public void requireAtMost(int level) throws InterruptedException {
+    for (MemberProcess member : cluster.members()) {
+      int found = inForceAt(member);
+      if (found > level) {
+        throw new TrialFailed(
+            "%s reports the feature level %d, which is above %d."
+                .formatted(member.name(), found, level));
+      }
+    }
+  }
+
+  /// Waits until a new cluster has raised itself to this level.
+  public void await(int level) throws InterruptedException {
+    for (MemberProcess member : cluster.members()) {
+      member.await(
+          "to reach feature level " + level, () -> member.content().featureLevel() == level);
     }
   }
 
@@ -80,6 +99,25 @@ public record ClusterFeatureLevel(MixedCluster cluster) {
               .formatted(member.name(), old));
     }
     member.stop();
+  }
+
+  /// Starts a stopped member with a build that is too old and that checks the format file.
+  ///
+  /// @throws TrialFailed unless it exits with `FORMAT_TOO_NEW`
+  public void requireFormatTooNew(MemberProcess member, Build old)
+      throws IOException, InterruptedException {
+    old.start(member);
+    member.expectExit();
+    if (member.awaitExit() == 0 || !member.logTail(1).contains("[FORMAT_TOO_NEW]")) {
+      throw new TrialFailed(
+          "%s should have exited with FORMAT_TOO_NEW on %s. Its log ends with:%n%s"
+              .formatted(member.name(), old, member.logTail()));
+    }
+  }
+
+  private int inForceAt(MemberProcess member) throws InterruptedException {
+    var _ = cluster.retry("a read at " + member.name(), member::readIndex);
+    return member.content().featureLevel();
   }
 
   private static Status tryRaise(MemberProcess called) {

@@ -29,7 +29,7 @@ public final class SampleData {
   public static final String PASSWORD = "pw";
 
   /// Long enough that no lease expires in a test.
-  private static final long TTL_SECONDS = 86_400;
+  static final long TTL_SECONDS = 86_400;
 
   private static final long LEASE_IDS_PER_ROUND = 0x100;
 

@@ -43,13 +43,14 @@ public final class UpgradeRun implements AutoCloseable {
     agent = new BackupAgent(home.resolve("agent"), cluster.members(), Optional.of(key));
   }
 
-  /// @param withRollback whether the cluster returns to the release, and is upgraded again, before its feature level is raised
-  public void run(boolean withRollback) throws IOException, InterruptedException {
+  /// Upgrades the cluster. Before the feature level is raised, it rolls back and upgrades again if
+  /// the release allows that.
+  public void run() throws IOException, InterruptedException {
     bootstrap();
     try (CheckedLoad load = new CheckedLoad(cluster)) {
       load.awaitProgress();
       upgradeWithSnapshots(load);
-      if (withRollback) {
+      if (release.isRollbackTarget()) {
         rollBack(load);
         restart(member(0), main, load);
         restart(member(1), main, load);
@@ -67,6 +68,7 @@ public final class UpgradeRun implements AutoCloseable {
   private void bootstrap() throws IOException, InterruptedException {
     cluster.bootstrap(old, old, old);
     oldLevel = ClusterFeatureLevel.supportedBy(member(0));
+    level.await(oldLevel);
     var _ = SampleData.writeKeys(member(0), round++);
     leases = member(0).content().leases();
     if (release.hasUsersAndBackups()) {
@@ -135,13 +137,17 @@ public final class UpgradeRun implements AutoCloseable {
     MemberProcess member = member(2);
     long id = member.status().getHeader().getMemberId();
     cluster.stop(member);
-    level.requireRejected(member, old, id);
+    if (release.hasLevelTwo()) {
+      level.requireFormatTooNew(member, old);
+    } else {
+      level.requireRejected(member, old, id);
+    }
     cluster.start(member, main);
     requireSnapshotsFrom(member, Set.of());
     exercise(member, load);
     level.require(newLevel);
     report.say(
-        "the peers reject m2 with %s, and it rejoins with main and its own data".formatted(old));
+        "m2 cannot rejoin with %s, and it rejoins with main and its own data".formatted(old));
   }
 
   private boolean hasHigherLevel() {
