@@ -53,6 +53,7 @@
     <picocli.version>4.7.7</picocli.version>
     <prometheus.version>1.10.0</prometheus.version>
     <protobuf.version>4.37.1</protobuf.version>
+    <recordbuilder.version>52</recordbuilder.version>
     <!-- The version of release 0.3, which must open our files after a rollback. RocksDB does not
          promise that an older version opens the files of a newer one. -->
     <rocksdb.version>11.8.1</rocksdb.version>
@@ -220,6 +221,13 @@
         <groupId>io.prometheus</groupId>
         <artifactId>prometheus-metrics-exposition-textformats</artifactId>
         <version>${prometheus.version}</version>
+      </dependency>
+      <dependency>
+        <!-- Only the compiler needs its annotations. -->
+        <groupId>io.soabase.record-builder</groupId>
+        <artifactId>record-builder-core</artifactId>
+        <version>${recordbuilder.version}</version>
+        <scope>provided</scope>
       </dependency>
       <dependency>
         <groupId>org.rocksdb</groupId>

@@ -6,6 +6,7 @@ import io.coxswain.cli.cluster.KubernetesCluster;
 import io.coxswain.cli.cluster.UserError;
 import io.coxswain.crd.v1alpha1.Messages;
 import io.coxswain.crd.v1alpha1.SiteSpec;
+import io.coxswain.crd.v1alpha1.SiteSpecBuilder;
 import io.coxswain.operator.view.ClusterNames;
 import io.coxswain.operator.view.SiteUrls;
 import java.util.Objects;
@@ -72,7 +73,7 @@ final class AddSiteCommand extends Subcommand {
     if (replicas != null && (replicas < 1 || replicas > REPLICAS_MAX)) {
       throw new UserError("--replicas must be from 1 to %d.", REPLICAS_MAX);
     }
-    SiteSpec wanted = new SiteSpec(site, peerUrl, role(), null, null, null);
+    SiteSpec wanted = SiteSpecBuilder.builder().name(site).peerURL(peerUrl).role(role()).build();
     requirePeerUrl(wanted);
     try (KubernetesCluster cluster =
         target().kubernetes(name, "Start the new members with --site; see docs/sites.md.")) {

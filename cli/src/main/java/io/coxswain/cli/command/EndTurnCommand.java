@@ -32,10 +32,7 @@ final class EndTurnCommand extends Subcommand {
               .formatted(site),
           site);
       requests.task(
-          cluster,
-          terminal(),
-          "end-turn",
-          sites.task(null, null, new StoreTaskSpec.OtherSite(site)));
+          cluster, terminal(), "end-turn", StoreTaskSpec.endTurn(cluster.names().name(), site));
     }
     return 0;
   }

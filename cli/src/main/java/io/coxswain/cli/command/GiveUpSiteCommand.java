@@ -36,7 +36,7 @@ final class GiveUpSiteCommand extends Subcommand {
           cluster,
           terminal(),
           "give-up-site",
-          sites.task(new StoreTaskSpec.OtherSite(site), null, null));
+          StoreTaskSpec.giveUpSite(cluster.names().name(), site));
     }
     return 0;
   }

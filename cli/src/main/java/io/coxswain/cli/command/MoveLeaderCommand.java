@@ -41,12 +41,11 @@ final class MoveLeaderCommand extends Subcommand {
     try (Cluster cluster = target().open(name)) {
       if (cluster instanceof KubernetesCluster kubernetes) {
         Requests.requireMembers(kubernetes, to == null ? List.of() : List.of(to));
-        StoreTaskSpec.MoveLeader move = new StoreTaskSpec.MoveLeader(to);
         requests.task(
             kubernetes,
             terminal(),
             "move",
-            new StoreTaskSpec(kubernetes.names().name(), move, null, null, null, null, null, null));
+            StoreTaskSpec.moveLeader(kubernetes.names().name(), to));
       } else {
         askLeader(cluster);
       }

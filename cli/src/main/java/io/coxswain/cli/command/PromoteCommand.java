@@ -40,24 +40,11 @@ final class PromoteCommand extends Subcommand {
           terminal(),
           warning(cluster.title(), KubernetesCluster.status(resource).standby()),
           cluster.names().name());
-      StoreTaskSpec.Promote promote = new StoreTaskSpec.Promote(force ? true : null);
       requests.task(
           cluster,
           terminal(),
           "promote",
-          new StoreTaskSpec(
-              cluster.names().name(),
-              null,
-              null,
-              null,
-              null,
-              null,
-              null,
-              null,
-              promote,
-              null,
-              null,
-              null));
+          StoreTaskSpec.promote(cluster.names().name(), force ? true : null));
     }
     return 0;
   }

@@ -88,13 +88,12 @@ final class RecoverCommand extends Subcommand {
                   survivor == null ? "the surviving member with the most recent data" : survivor,
                   cluster.title()),
           cluster.names().name());
-      StoreTaskSpec.RecoverQuorum recover =
-          new StoreTaskSpec.RecoverQuorum(survivor, abandonSites.isEmpty() ? null : abandonSites);
       requests.task(
           cluster,
           terminal(),
           "recover",
-          new StoreTaskSpec(cluster.names().name(), null, null, null, recover, null, null, null));
+          StoreTaskSpec.recoverQuorum(
+              cluster.names().name(), survivor, abandonSites.isEmpty() ? null : abandonSites));
     } else if (Rejoin.condition(resource, "DataLossPossible", Reason.QUORUM_RECOVERED).isEmpty()) {
       throw new UserError(
           "%s has not lost its quorum: %s. Run kubectl coxswain diagnose %s -n %s.",

@@ -40,12 +40,11 @@ final class ReplaceCommand extends Subcommand {
           "This deletes the volume %s of %s, which holds one of %d copies of the data. The operator rejects the request unless the other members form a quorum."
               .formatted(cluster.names().volume(member), cluster.title(), copies),
           member);
-      StoreTaskSpec.ReplaceMember replace = new StoreTaskSpec.ReplaceMember(member);
       requests.task(
           cluster,
           terminal(),
           "replace",
-          new StoreTaskSpec(cluster.names().name(), null, null, replace, null, null, null, null));
+          StoreTaskSpec.replaceMember(cluster.names().name(), member));
     }
     return 0;
   }

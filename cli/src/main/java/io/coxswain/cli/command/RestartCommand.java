@@ -37,12 +37,11 @@ final class RestartCommand extends Subcommand {
             cluster.title() + " has only one member, so it is unavailable during the restart.",
             "yes");
       }
-      StoreTaskSpec.Restart restart = new StoreTaskSpec.Restart(members.isEmpty() ? null : members);
       requests.task(
           cluster,
           terminal(),
           "restart",
-          new StoreTaskSpec(cluster.names().name(), null, restart, null, null, null, null, null));
+          StoreTaskSpec.restart(cluster.names().name(), members.isEmpty() ? null : members));
     }
     return 0;
   }

@@ -4,6 +4,8 @@ import io.coxswain.cli.cluster.KubernetesCluster;
 import io.coxswain.cli.cluster.UserError;
 import io.coxswain.crd.v1alpha1.BackupStatus;
 import io.coxswain.crd.v1alpha1.RestoreSpec;
+import io.coxswain.crd.v1alpha1.RestoreSpecBuilder;
+import io.coxswain.crd.v1alpha1.RestoreSpecFromBuilder;
 import io.coxswain.crd.v1alpha1.StoreBackup;
 import io.coxswain.crd.v1alpha1.StoreBackupStatus;
 import io.coxswain.crd.v1alpha1.StoreCluster;
@@ -73,10 +75,7 @@ final class RestoreCommand extends Subcommand {
               .formatted(cluster.title(), moment),
           cluster.names().name());
       requests.task(
-          cluster,
-          terminal(),
-          "restore",
-          new StoreTaskSpec(cluster.names().name(), null, null, null, null, null, spec(), null));
+          cluster, terminal(), "restore", StoreTaskSpec.restore(cluster.names().name(), spec()));
       if (!requests.noWait) {
         terminal()
             .say(
@@ -108,8 +107,10 @@ final class RestoreCommand extends Subcommand {
 
   private RestoreSpec spec() {
     return backup != null
-        ? new RestoreSpec(new RestoreSpec.From(backup, null, null, null), null, null)
-        : new RestoreSpec(null, at(), null);
+        ? RestoreSpecBuilder.builder()
+            .from(RestoreSpecFromBuilder.builder().backup(backup).build())
+            .build()
+        : RestoreSpecBuilder.builder().at(at()).build();
   }
 
   private String ofBackup(String backup, KubernetesCluster cluster, StoreCluster resource) {

@@ -119,13 +119,12 @@ record SiteManifests(
             .map(SitesStatus.Member::peerURL)
             .limit(ENDPOINTS_MAX)
             .toList();
-    return new SiteSpec(
-        wanted.name(),
-        wanted.peerURL(),
-        wanted.role(),
-        Objects.requireNonNullElse(inviting.own().peerCertificateName(), invitingNames.peerHost()),
-        new SiteSpec.Join(endpoints, secretName(names)),
-        null);
+    return wanted
+        .withPeerCertificateName(
+            Objects.requireNonNullElse(
+                inviting.own().peerCertificateName(), invitingNames.peerHost()))
+        .withJoin(new SiteSpec.Join(endpoints, secretName(names)))
+        .withLeave(null);
   }
 
   private ObjectNode secret(KubernetesCluster cluster) {

@@ -5,13 +5,9 @@ import io.coxswain.cli.cluster.UserError;
 import io.coxswain.crd.v1alpha1.SiteSpec;
 import io.coxswain.crd.v1alpha1.SitesStatus;
 import io.coxswain.crd.v1alpha1.StoreCluster;
-import io.coxswain.crd.v1alpha1.StoreTaskSpec;
-import io.coxswain.crd.v1alpha1.StoreTaskSpec.OtherSite;
-import io.coxswain.crd.v1alpha1.StoreTaskSpec.TakeOwnership;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /// A StoreCluster that is one site of a cluster, and what its operator has reported about all sites.
 record Sites(String title, StoreCluster resource, SiteSpec own, SitesStatus status) {
@@ -48,14 +44,6 @@ record Sites(String title, StoreCluster resource, SiteSpec own, SitesStatus stat
     if (site.equals(own.name())) {
       throw new UserError("%s is the site of %s itself. %s", site, title, instead);
     }
-  }
-
-  /// Exactly one argument must be set.
-  StoreTaskSpec task(
-      @Nullable OtherSite giveUp, @Nullable TakeOwnership take, @Nullable OtherSite endTurn) {
-    String name = resource.getMetadata().getName();
-    return new StoreTaskSpec(
-        name, null, null, null, null, null, null, null, null, giveUp, take, endTurn);
   }
 
   /// The other sites that have members.

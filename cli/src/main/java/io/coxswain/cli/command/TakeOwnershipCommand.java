@@ -29,7 +29,8 @@ final class TakeOwnershipCommand extends Subcommand {
   @Override
   public Integer call() throws IOException, InterruptedException {
     try (KubernetesCluster cluster = target().kubernetes(name, "See docs/sites.md.")) {
-      Sites sites = Sites.of(cluster);
+      // Fails for a cluster without sites.
+      var _ = Sites.of(cluster);
       if (acceptDifferences) {
         consent.require(
             terminal(),
@@ -37,8 +38,11 @@ final class TakeOwnershipCommand extends Subcommand {
                 .formatted(cluster.title()),
             cluster.names().name());
       }
-      var take = new StoreTaskSpec.TakeOwnership(acceptDifferences ? true : null);
-      requests.task(cluster, terminal(), "take-ownership", sites.task(null, take, null));
+      requests.task(
+          cluster,
+          terminal(),
+          "take-ownership",
+          StoreTaskSpec.takeOwnership(cluster.names().name(), acceptDifferences ? true : null));
     }
     return 0;
   }

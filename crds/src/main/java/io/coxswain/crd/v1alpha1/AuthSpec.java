@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.crdv2.generator.v1.SchemaCustomizer;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Size;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @SchemaCustomizer(value = ListMap.class, input = "users by name")
+@RecordBuilder
 public record AuthSpec(
     @JsonPropertyDescription(
             "Whether every request must be authenticated. If false, the operator creates the users"
@@ -24,7 +26,8 @@ public record AuthSpec(
             "The users to manage. Each gets a Secret NAME-user-USER for clients to mount. Removing"
                 + " a user from the list deletes the user and its Secret immediately. The Secret"
                 + " NAME-root is for administrators.")
-        @Size(max = 64) @Nullable List<UserSpec> users) {
+        @Size(max = 64) @Nullable List<UserSpec> users)
+    implements AuthSpecBuilder.With {
   /// Whether callers are to be judged.
   public boolean judgesCallers() {
     return !Boolean.FALSE.equals(enabled);

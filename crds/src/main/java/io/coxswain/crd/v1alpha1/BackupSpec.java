@@ -8,6 +8,7 @@ import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import org.jspecify.annotations.Nullable;
 
 /// Backups that run by themselves.
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
             + " self.schedule.matches('^(@(hourly|daily|weekly|monthly)|[-*/,0-9A-Za-z]+("
             + " [-*/,0-9A-Za-z]+){4})$')",
     message = Messages.BACKUP_SCHEDULE)
+@RecordBuilder
 public record BackupSpec(
     @JsonPropertyDescription(
             "Where backups are stored. Deleting the cluster does not delete its backups.")
@@ -43,11 +45,16 @@ public record BackupSpec(
     @JsonPropertyDescription(
             "A generic ephemeral volume for the working files of the backup agent and of restores."
                 + " Default: the node's disk.")
-        @Nullable ScratchSpec scratch) {
+        @Nullable ScratchSpec scratch)
+    implements BackupSpecBuilder.With {
   /// The form of `retention.age`.
   public static final String AGE = "^([1-9][0-9]{0,4}[hd]|[1-9][0-9]{0,3}w)$";
 
   /// Backups whose working files are on the node's disk.
+  ///
+  /// @deprecated Use [BackupSpecBuilder].
+  @Deprecated(since = "0.4.0")
+  @SuppressWarnings("InlineMeSuggester")
   public BackupSpec(
       BackupStorageSpec storage,
       @Nullable String schedule,
@@ -60,6 +67,7 @@ public record BackupSpec(
   /// Whichever limit comes first counts.
   @JsonIgnoreProperties(ignoreUnknown = true)
   @JsonInclude(JsonInclude.Include.NON_NULL)
+  @RecordBuilder
   public record Retention(
       @JsonPropertyDescription("Number of snapshots to keep.") @Min(1) @Max(1000) @Nullable Integer count,
       @JsonPropertyDescription(
@@ -67,7 +75,8 @@ public record BackupSpec(
           @Size(max = 6) @ValidationRule(
               value = "self.matches('" + BackupSpec.AGE + "')",
               message = Messages.BACKUP_AGE)
-          @Nullable String age) {}
+          @Nullable String age)
+      implements BackupSpecRetentionBuilder.With {}
 
   /// Whether the log is shipped, unless it rests.
   public boolean shipsLog() {

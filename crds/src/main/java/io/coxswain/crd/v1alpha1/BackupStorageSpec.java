@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import org.jspecify.annotations.Nullable;
 
 /// Where backups lie, and what it takes to read them.
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 @ValidationRule(
     value = "has(self.s3) ? has(self.s3.bucket) && !has(self.claimName) : has(self.claimName)",
     message = Messages.BACKUP_STORAGE)
+@RecordBuilder
 public record BackupStorageSpec(
     @JsonPropertyDescription(
             "A bucket in AWS S3 or an S3-compatible service. Set either s3 or claimName.")
@@ -25,13 +27,15 @@ public record BackupStorageSpec(
             "A Secret whose entry named key holds at least 32 random bytes. Backups are encrypted"
                 + " with this key and cannot be restored without it, so keep a copy outside"
                 + " Kubernetes.")
-        @Size(max = 253) @Pattern(CertificateSourceSpec.OBJECT_NAME) @Nullable String encryptionSecretName) {
+        @Size(max = 253) @Pattern(CertificateSourceSpec.OBJECT_NAME) @Nullable String encryptionSecretName)
+    implements BackupStorageSpecBuilder.With {
   static final String URL = "^https?://[^\\s,$]+$";
   static final String PATH = "^[-_./:=+A-Za-z0-9]*$";
 
   /// A bucket.
   @JsonIgnoreProperties(ignoreUnknown = true)
   @JsonInclude(JsonInclude.Include.NON_NULL)
+  @RecordBuilder
   public record S3(
       @JsonPropertyDescription("Name of an existing bucket, without s3://.")
           @Size(min = 3, max = 63) @Pattern("^[-_.A-Za-z0-9]+$") String bucket,
@@ -61,5 +65,6 @@ public record BackupStorageSpec(
       @JsonPropertyDescription(
               "Server-side encryption: AES256 or aws:kms. Default: the bucket's setting.")
           @Size(max = 16) @Pattern("^(AES256|aws:kms)$") @Nullable String serverSideEncryption,
-      @JsonPropertyDescription("ID of the KMS key to use with aws:kms.") @Size(max = 2048) @Nullable String kmsKeyId) {}
+      @JsonPropertyDescription("ID of the KMS key to use with aws:kms.") @Size(max = 2048) @Nullable String kmsKeyId)
+      implements BackupStorageSpecS3Builder.With {}
 }

@@ -7,6 +7,7 @@ import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import org.jspecify.annotations.Nullable;
 
 /// The origin of a certificate that the operator does not sign itself.
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 @ValidationRule(
     value = "has(self.issuerRef) != has(self.secretName)",
     message = Messages.CERTIFICATE_SOURCE)
+@RecordBuilder
 public record CertificateSourceSpec(
     @JsonPropertyDescription(
             "A cert-manager issuer. The operator requests a certificate with the required names"
@@ -23,13 +25,15 @@ public record CertificateSourceSpec(
     @JsonPropertyDescription(
             "A Secret in this namespace with tls.crt, tls.key and ca.crt. You renew it; the"
                 + " operator validates and copies it.")
-        @Size(max = 253) @Pattern(OBJECT_NAME) @Nullable String secretName) {
+        @Size(max = 253) @Pattern(OBJECT_NAME) @Nullable String secretName)
+    implements CertificateSourceSpecBuilder.With {
 
   static final String OBJECT_NAME = "^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$";
 
   /// An issuer, as cert-manager's Certificates name it.
   @JsonIgnoreProperties(ignoreUnknown = true)
   @JsonInclude(JsonInclude.Include.NON_NULL)
+  @RecordBuilder
   public record IssuerRef(
       @JsonPropertyDescription("Name of the issuer.")
           @Required
@@ -38,5 +42,6 @@ public record CertificateSourceSpec(
               "Issuer, ClusterIssuer, or the kind of an external issuer. Default: Issuer.")
           @Size(max = 63) @Nullable String kind,
       @JsonPropertyDescription("API group of the issuer. Default: cert-manager.io.")
-          @Size(max = 253) @Nullable String group) {}
+          @Size(max = 253) @Nullable String group)
+      implements CertificateSourceSpecIssuerRefBuilder.With {}
 }

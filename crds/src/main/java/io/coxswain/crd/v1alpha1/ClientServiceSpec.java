@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Size;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// The Service that clients connect to, in Kubernetes' own words.
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
+@RecordBuilder
 public record ClientServiceSpec(
     @JsonPropertyDescription(
             "Service type: ClusterIP, NodePort or LoadBalancer. The last two expose the store"
@@ -27,7 +29,8 @@ public record ClientServiceSpec(
         @Size(max = 16) @Pattern("^(SingleStack|PreferDualStack|RequireDualStack)$") @Nullable String ipFamilyPolicy,
     @JsonPropertyDescription(
             "IP families of the Service: IPv4, IPv6 or both. Default: the Kubernetes default.")
-        @Size(max = 2) @Nullable List<@Size(max = 4) @Pattern("^IPv[46]$") String> ipFamilies) {
+        @Size(max = 2) @Nullable List<@Size(max = 4) @Pattern("^IPv[46]$") String> ipFamilies)
+    implements ClientServiceSpecBuilder.With {
   /// The Service of a spec that says nothing of it.
-  public static final ClientServiceSpec STANDARD = new ClientServiceSpec(null, null, null, null);
+  public static final ClientServiceSpec STANDARD = ClientServiceSpecBuilder.builder().build();
 }

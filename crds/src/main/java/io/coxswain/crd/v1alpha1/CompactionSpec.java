@@ -5,11 +5,13 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import org.jspecify.annotations.Nullable;
 
 /// How much history the store keeps.
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
+@RecordBuilder
 public record CompactionSpec(
     @JsonPropertyDescription(
             "How long old revisions can be read and watched before they are compacted, such as 5m"
@@ -18,4 +20,5 @@ public record CompactionSpec(
         @Size(max = 20) @ValidationRule(
             value = "self.matches('" + TimePatterns.COMPACTION_RETENTION + "')",
             message = Messages.COMPACTION_RETENTION)
-        @Nullable String retention) {}
+        @Nullable String retention)
+    implements CompactionSpecBuilder.With {}

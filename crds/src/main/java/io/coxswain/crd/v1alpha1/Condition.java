@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Size;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import org.jspecify.annotations.Nullable;
 
 /// One answer to one question about the cluster, in Kubernetes' standard form.
@@ -11,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// @param lastTransitionTime RFC 3339, UTC, whole seconds; moves only when `status` flips
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
+@RecordBuilder
 public record Condition(
     @JsonPropertyDescription("Condition type, such as Available.") @Size(min = 1, max = 64) String type,
     @JsonPropertyDescription("True, False or Unknown.") @Size(max = 7) String status,
@@ -18,4 +20,5 @@ public record Condition(
     @JsonPropertyDescription("What happened and what to do about it.") @Size(max = 1024) String message,
     @JsonPropertyDescription("The metadata.generation that this condition is based on.")
         @Nullable Long observedGeneration,
-    @JsonPropertyDescription("When the status last changed.") @Size(max = 32) String lastTransitionTime) {}
+    @JsonPropertyDescription("When the status last changed.") @Size(max = 32) String lastTransitionTime)
+    implements ConditionBuilder.With {}

@@ -4,11 +4,13 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Size;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import org.jspecify.annotations.Nullable;
 
 /// The cluster's feature level, and the progress towards the next one.
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
+@RecordBuilder
 public record FeatureLevelStatus(
     @JsonPropertyDescription("The feature level in force.") @Nullable Integer current,
     @JsonPropertyDescription("The highest feature level that all members support.")
@@ -26,4 +28,5 @@ public record FeatureLevelStatus(
                 + " the request is sent.")
         @Nullable Boolean raising,
     @JsonPropertyDescription("When the supported level will be put in force, or what prevents it.")
-        @Size(max = 512) @Nullable String message) {}
+        @Size(max = 512) @Nullable String message)
+    implements FeatureLevelStatusBuilder.With {}

@@ -8,6 +8,7 @@ import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 @ValidationRule(
     value = "!(has(self.tag) && has(self.digest))",
     message = Messages.IMAGE_TAG_OR_DIGEST)
+@RecordBuilder
 public record ImageSpec(
     @JsonPropertyDescription(
             "Image registry and name, without a tag. Default: the operator's setting"
@@ -33,7 +35,8 @@ public record ImageSpec(
     @JsonPropertyDescription("Image pull policy. Default: IfNotPresent.")
         @Nullable PullPolicy pullPolicy,
     @JsonPropertyDescription("Secrets in the cluster's namespace that hold registry credentials.")
-        @Size(max = 10) @Nullable List<SecretName> pullSecrets) {
+        @Size(max = 10) @Nullable List<SecretName> pullSecrets)
+    implements ImageSpecBuilder.With {
 
   /// When the kubelet asks the registry.
   public enum PullPolicy {
@@ -57,6 +60,8 @@ public record ImageSpec(
   }
 
   /// A Secret in the same namespace.
+  @RecordBuilder
   public record SecretName(
-      @JsonPropertyDescription("Name of the Secret.") @Required @Size(min = 1, max = 253) String name) {}
+      @JsonPropertyDescription("Name of the Secret.") @Required @Size(min = 1, max = 253) String name)
+      implements ImageSpecSecretNameBuilder.With {}
 }

@@ -7,6 +7,7 @@ import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @ValidationRule(value = "has(self.learner) == has(oldSelf.learner)", message = Messages.IMPORT_WAY)
+@RecordBuilder
 public record ImportSpec(
     @JsonPropertyDescription(
             "Client URLs of the source etcd. List the members themselves, because a Service drops"
@@ -27,10 +29,12 @@ public record ImportSpec(
     @JsonPropertyDescription(
             "Experimental. Replicates as a learner of etcd 3.6 or 3.7 instead of as a client, so"
                 + " that users can change during the import.")
-        @Nullable Learner learner) {
+        @Nullable Learner learner)
+    implements ImportSpecBuilder.With {
   /// How etcd's members reach the importer.
   @JsonIgnoreProperties(ignoreUnknown = true)
   @JsonInclude(JsonInclude.Include.NON_NULL)
+  @RecordBuilder
   public record Learner(
       @JsonPropertyDescription(
               "The URL at which etcd's members reach the importer. It must route to port 2380 of"
@@ -38,5 +42,6 @@ public record ImportSpec(
           @Size(max = 253) @Pattern(BackupStorageSpec.URL) @Nullable String peerURL,
       @JsonPropertyDescription(
               "A Secret with ca.crt, tls.crt and tls.key. Required if etcd uses peer TLS.")
-          @Size(max = 253) @Pattern(CertificateSourceSpec.OBJECT_NAME) @Nullable String secretName) {}
+          @Size(max = 253) @Pattern(CertificateSourceSpec.OBJECT_NAME) @Nullable String secretName)
+      implements ImportSpecLearnerBuilder.With {}
 }

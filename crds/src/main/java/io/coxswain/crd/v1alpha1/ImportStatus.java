@@ -5,11 +5,13 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Size;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import org.jspecify.annotations.Nullable;
 
 /// How far the cluster is with taking over from etcd.
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
+@RecordBuilder
 public record ImportStatus(
     @JsonPropertyDescription(
             "Following: the cluster replicates from etcd and rejects client writes. Open: the"
@@ -18,7 +20,8 @@ public record ImportStatus(
     @JsonPropertyDescription(
             "Number of revisions that the cluster is behind etcd. Absent if unknown.")
         @Nullable Long lagRevisions,
-    @JsonPropertyDescription("Result of the switchover.") @Size(max = 1024) @Nullable String message) {
+    @JsonPropertyDescription("Result of the switchover.") @Size(max = 1024) @Nullable String message)
+    implements ImportStatusBuilder.With {
   /// Where an import is.
   public enum Phase {
     @JsonProperty("Following")

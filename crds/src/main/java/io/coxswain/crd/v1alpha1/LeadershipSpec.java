@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Size;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -11,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// Where the leader should be. Wishes: a member that is far better off otherwise leads all the same.
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
+@RecordBuilder
 public record LeadershipSpec(
     @JsonPropertyDescription(
             "Zones that the leader should be in, such as those with the most clients.")
@@ -18,7 +20,8 @@ public record LeadershipSpec(
     @JsonPropertyDescription(
             "Members (such as config-2), nodes or zones that should host the leader only if no"
                 + " other can.")
-        @Size(max = 50) @Nullable List<@Size(min = 1, max = 253) String> avoid) {
+        @Size(max = 50) @Nullable List<@Size(min = 1, max = 253) String> avoid)
+    implements LeadershipSpecBuilder.With {
   /// No wishes.
   public static final LeadershipSpec STANDARD = new LeadershipSpec(null, null);
 

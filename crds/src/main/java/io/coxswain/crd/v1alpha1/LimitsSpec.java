@@ -10,12 +10,14 @@ import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
 import io.fabric8.kubernetes.api.model.Quantity;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import org.jspecify.annotations.Nullable;
 
 /// The resource limits of one user. An absent limit is unlimited.
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @SchemaCustomizer(value = ByteQuantity.class, input = "bytes")
+@RecordBuilder
 public record LimitsSpec(
     @JsonPropertyDescription(
             "Maximum size of the keys, values and uncompacted history under the prefixes that the"
@@ -31,7 +33,8 @@ public record LimitsSpec(
             "Maximum number of the user's watchers on each member. Default: unlimited.")
         @Min(1) @Nullable Long watchers,
     @JsonPropertyDescription(LimitsSpec.WEIGHT) @Min(1) @Max(1000) @Nullable Integer weight,
-    @JsonPropertyDescription(LimitsSpec.MODE) @Default("Enforce") @Nullable Mode mode) {
+    @JsonPropertyDescription(LimitsSpec.MODE) @Default("Enforce") @Nullable Mode mode)
+    implements LimitsSpecBuilder.With {
   static final String WEIGHT =
       "Share of a busy member's capacity, relative to other tenants, users and connections."
           + " Default: 1.";

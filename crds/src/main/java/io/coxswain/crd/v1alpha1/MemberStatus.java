@@ -5,11 +5,13 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Size;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import org.jspecify.annotations.Nullable;
 
 /// One member and its pod.
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
+@RecordBuilder
 public record MemberStatus(
     @JsonPropertyDescription("Name of the member's pod.") @Size(min = 1, max = 64) String name,
     @JsonPropertyDescription("Member ID, as etcdctl prints it.") @Size(max = 16) @Nullable String memberId,
@@ -29,9 +31,14 @@ public record MemberStatus(
     @JsonPropertyDescription("Restart count of the member's container.") @Nullable Integer restarts,
     @JsonPropertyDescription("The container's last termination message.") @Size(max = 512) @Nullable String lastError,
     @JsonPropertyDescription("When the member entered this phase.") @Size(max = 32) String since,
-    @JsonPropertyDescription("UID of the PVC that holds the member's data.") @Size(max = 64) @Nullable String volumeUid) {
+    @JsonPropertyDescription("UID of the PVC that holds the member's data.") @Size(max = 64) @Nullable String volumeUid)
+    implements MemberStatusBuilder.With {
 
   /// A member whose PVC is not known.
+  ///
+  /// @deprecated Use [MemberStatusBuilder].
+  @Deprecated(since = "0.4.0")
+  @SuppressWarnings("InlineMeSuggester")
   public MemberStatus(
       String name,
       @Nullable String memberId,

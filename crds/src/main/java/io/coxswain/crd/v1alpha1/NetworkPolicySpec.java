@@ -7,6 +7,7 @@ import io.fabric8.crdv2.generator.v1.SchemaCustomizer;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyPeer;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @SchemaCustomizer(value = AsInPods.class, input = "clients")
+@RecordBuilder
 public record NetworkPolicySpec(
     @JsonPropertyDescription(
             "Whether to create the NetworkPolicy. Default: true if networkPolicy is set.")
@@ -23,7 +25,8 @@ public record NetworkPolicySpec(
             "Peers that may connect to port 2379, in the format of a NetworkPolicy's ingress from."
                 + " Include anything that scrapes metrics from that port. The members and the"
                 + " operator are always allowed. Default: all pods in the cluster's namespace.")
-        @Size(max = 100) @Nullable List<NetworkPolicyPeer> clients) {
+        @Size(max = 100) @Nullable List<NetworkPolicyPeer> clients)
+    implements NetworkPolicySpecBuilder.With {
   /// The policy of a spec that says nothing of it.
   static final NetworkPolicySpec NONE = new NetworkPolicySpec(false, null);
 

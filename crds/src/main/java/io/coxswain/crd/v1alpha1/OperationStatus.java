@@ -5,11 +5,13 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Size;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import org.jspecify.annotations.Nullable;
 
 /// The change in flight, written before its first side effect.
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
+@RecordBuilder
 public record OperationStatus(
     @JsonPropertyDescription("The kind of operation.") Type type,
     @JsonPropertyDescription("Name of the affected member's pod.") @Size(max = 64) String member,
@@ -20,24 +22,29 @@ public record OperationStatus(
             "The member and volume that this operation removes. It deletes no other volume.")
         @Nullable Leaving leaving,
     @JsonPropertyDescription("Earlier failed attempts to add this member.")
-        @Nullable FailedJoins failedJoins) {
+        @Nullable FailedJoins failedJoins)
+    implements OperationStatusBuilder.With {
 
   /// A member that the operator removes, and its volume.
   @JsonIgnoreProperties(ignoreUnknown = true)
   @JsonInclude(JsonInclude.Include.NON_NULL)
+  @RecordBuilder
   public record Leaving(
       @JsonPropertyDescription("ID of the member to remove.") @Size(max = 16) String memberId,
       @JsonPropertyDescription(
               "UID of the PersistentVolumeClaim to delete afterwards. Absent if the PVC is kept.")
-          @Size(max = 64) @Nullable String volumeUid) {}
+          @Size(max = 64) @Nullable String volumeUid)
+      implements OperationStatusLeavingBuilder.With {}
 
   /// Attempts that missed the join deadline.
   @JsonIgnoreProperties(ignoreUnknown = true)
   @JsonInclude(JsonInclude.Include.NON_NULL)
+  @RecordBuilder
   public record FailedJoins(
       @JsonPropertyDescription("Number of failed attempts.") int count,
       @JsonPropertyDescription("When the next attempt starts.") @Size(max = 32) String retryAt,
-      @JsonPropertyDescription("Why the member failed to join.") @Size(max = 512) String why) {}
+      @JsonPropertyDescription("Why the member failed to join.") @Size(max = 512) String why)
+      implements OperationStatusFailedJoinsBuilder.With {}
 
   /// What is being done.
   public enum Type {

@@ -14,6 +14,7 @@ import io.fabric8.kubernetes.api.model.PodSecurityContext;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.Toleration;
 import io.fabric8.kubernetes.api.model.TopologySpreadConstraint;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 @SchemaCustomizer(value = AsInPods.class, input = "topologySpreadConstraints")
 @SchemaCustomizer(value = AsInPods.class, input = "securityContext")
 @SchemaCustomizer(value = ListMap.class, input = "env by name")
+@RecordBuilder
 public record PodSpec(
     @JsonPropertyDescription(
             "CPU, memory and ephemeral storage of the store container. Default: requests of 100m"
@@ -58,8 +60,13 @@ public record PodSpec(
                 + " default: runAsNonRoot, the RuntimeDefault seccomp profile, runAsUser 65532, and"
                 + " a runAsGroup and fsGroup equal to runAsUser. On OpenShift, or with {}, the"
                 + " three IDs have no default, so that the platform can assign them.")
-        @Nullable PodSecurityContext securityContext) {
+        @Nullable PodSecurityContext securityContext)
+    implements PodSpecBuilder.With {
   /// Pods with the default security context.
+  ///
+  /// @deprecated Use [PodSpecBuilder].
+  @Deprecated(since = "0.4.0")
+  @SuppressWarnings("InlineMeSuggester")
   public PodSpec(
       @Nullable Resources resources,
       @Nullable Map<String, String> labels,
@@ -85,7 +92,7 @@ public record PodSpec(
 
   /// Pods that differ from the default in their resources alone.
   public static PodSpec of(@Nullable Resources resources) {
-    return new PodSpec(resources, null, null, null, null, null, null, null, null);
+    return PodSpecBuilder.builder().resources(resources).build();
   }
 
   /// With less, the kernel kills a member as soon as it is used: with 160Mi at the fourth value of 700 kB.
@@ -103,11 +110,13 @@ public record PodSpec(
               + " !self.name.startsWith('ETCD_')",
       message = Messages.RESERVED_VARIABLE)
   @SchemaCustomizer(value = AsInPods.class, input = "valueFrom")
+  @RecordBuilder
   public record Variable(
       @JsonPropertyDescription("Name of the variable.") @Required @Size(min = 1, max = 253) String name,
       @JsonPropertyDescription("Value of the variable.") @Size(max = 32_768) @Nullable String value,
       @JsonPropertyDescription("Source of the value, as in a pod spec.")
-          @Nullable EnvVarSource valueFrom) {}
+          @Nullable EnvVarSource valueFrom)
+      implements PodSpecVariableBuilder.With {}
 
   /// Requests and limits of the store container.
   @JsonIgnoreProperties(ignoreUnknown = true)
@@ -139,11 +148,13 @@ public record PodSpec(
               + MEMORY_LIMIT_MIN
               + "'))",
       message = Messages.MEMORY_LIMIT_TOO_LOW)
+  @RecordBuilder
   public record Resources(
       @JsonPropertyDescription("Resources that the scheduler reserves for the container.")
           @Nullable Amounts requests,
       @JsonPropertyDescription("Maximum resources that the container may use.")
-          @Nullable Amounts limits) {}
+          @Nullable Amounts limits)
+      implements PodSpecResourcesBuilder.With {}
 
   /// An amount of each resource.
   @JsonIgnoreProperties(ignoreUnknown = true)
@@ -164,6 +175,7 @@ public record PodSpec(
               + " ? self.ephemeral__dash__storage >= 0 : isQuantity(self.ephemeral__dash__storage)"
               + " && !quantity(self.ephemeral__dash__storage).isLessThan(quantity('0')))",
       message = Messages.EPHEMERAL_STORAGE)
+  @RecordBuilder
   public record Amounts(
       @JsonPropertyDescription("CPU in cores, such as 500m, '0.5' or 2.") @Nullable Quantity cpu,
       @JsonPropertyDescription("Memory in bytes, such as 512Mi or 1.5Gi.")
@@ -172,8 +184,13 @@ public record PodSpec(
               "Space on the node's disk, such as 4Gi. Members need it only for logs. The backup"
                   + " agent gets the same amount, and needs more unless backup.scratch is set.")
           @JsonProperty("ephemeral-storage")
-          @Nullable Quantity ephemeralStorage) {
+          @Nullable Quantity ephemeralStorage)
+      implements PodSpecAmountsBuilder.With {
     /// CPU and memory only.
+    ///
+    /// @deprecated Use [PodSpecAmountsBuilder].
+    @Deprecated(since = "0.4.0")
+    @SuppressWarnings("InlineMeSuggester")
     public Amounts(@Nullable Quantity cpu, @Nullable Quantity memory) {
       this(cpu, memory, null);
     }

@@ -14,6 +14,7 @@ import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import io.fabric8.kubernetes.api.model.Quantity;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import org.jspecify.annotations.Nullable;
 
 /// Limits on a key prefix, which apply to all clients together.
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @SchemaCustomizer(value = ByteQuantity.class, input = "bytes")
 @ValidationRule(value = "has(self.prefix)", message = Messages.PREFIX_LIMITS_PREFIX)
+@RecordBuilder
 public record PrefixLimitsSpec(
     @JsonPropertyDescription(
             "Name of this entry. Metrics and kubectl coxswain top show it as coxswain:prefix:NAME.")
@@ -37,9 +39,10 @@ public record PrefixLimitsSpec(
         @Nullable String bytes,
     @JsonPropertyDescription("Maximum number of keys under the prefix. Default: unlimited.") @Min(1) @Nullable Long keys,
     @JsonPropertyDescription(LimitsSpec.WEIGHT) @Min(1) @Max(1000) @Nullable Integer weight,
-    @JsonPropertyDescription(LimitsSpec.MODE) @Default("Enforce") @Nullable Mode mode) {
+    @JsonPropertyDescription(LimitsSpec.MODE) @Default("Enforce") @Nullable Mode mode)
+    implements PrefixLimitsSpecBuilder.With {
   /// The same limits in the form that users have.
   public LimitsSpec asLimits() {
-    return new LimitsSpec(bytes, keys, null, null, weight, mode);
+    return LimitsSpecBuilder.builder().bytes(bytes).keys(keys).weight(weight).mode(mode).build();
   }
 }

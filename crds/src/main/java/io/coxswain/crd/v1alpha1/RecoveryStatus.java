@@ -4,12 +4,14 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Size;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// A quorum that was lost for good, and the one member that goes on without the others.
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
+@RecordBuilder
 public record RecoveryStatus(
     @JsonPropertyDescription(
             "ID of the cluster that lost its quorum. Members other than the survivor cannot start"
@@ -22,4 +24,5 @@ public record RecoveryStatus(
     @JsonPropertyDescription(
             "Names and UIDs of the other pods that may still run with the lost cluster's data. The"
                 + " operator recreates them first.")
-        @Nullable Map<String, String> others) {}
+        @Nullable Map<String, String> others)
+    implements RecoveryStatusBuilder.With {}

@@ -9,11 +9,13 @@ import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import org.jspecify.annotations.Nullable;
 
 /// The data that a cluster begins with, or goes back to.
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
+@RecordBuilder
 public record RestoreSpec(
     @JsonPropertyDescription("The backups to restore from. Default: the storage in spec.backup.")
         @Nullable From from,
@@ -25,7 +27,8 @@ public record RestoreSpec(
             "Amount to add to the restored revision. Earlier revisions are marked compacted, so"
                 + " that no client sees a revision twice. 0 keeps revisions and history. Default:"
                 + " 1000000000.")
-        @Min(0) @Max(1e15) @Nullable Long bumpRevision) {
+        @Min(0) @Max(1e15) @Nullable Long bumpRevision)
+    implements RestoreSpecBuilder.With {
   /// Whose backups.
   @JsonIgnoreProperties(ignoreUnknown = true)
   @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -37,6 +40,7 @@ public record RestoreSpec(
           "!has(self.failedEntry) || !(has(self.backup) || has(self.storage) || has(self.clusterId)"
               + " || has(self.file))",
       message = Messages.RESTORE_FAILED_ENTRY)
+  @RecordBuilder
   public record From(
       @JsonPropertyDescription("Name of a StoreBackup in this namespace.")
           @Size(max = 253) @Pattern(CertificateSourceSpec.OBJECT_NAME) @Nullable String backup,
@@ -55,8 +59,13 @@ public record RestoreSpec(
       @JsonPropertyDescription(
               "Restores the first member's own data, up to the Raft log entry at which the members"
                   + " exit with APPLY_FAILED. Needs no backup. Only in a StoreTask.")
-          @Nullable FailedEntry failedEntry) {
+          @Nullable FailedEntry failedEntry)
+      implements RestoreSpecFromBuilder.With {
     /// A source among the backups.
+    ///
+    /// @deprecated Use [RestoreSpecFromBuilder].
+    @Deprecated(since = "0.4.0")
+    @SuppressWarnings("InlineMeSuggester")
     public From(
         @Nullable String backup,
         @Nullable BackupStorageSpec storage,
@@ -68,11 +77,13 @@ public record RestoreSpec(
 
   /// A Raft log entry that cannot be applied.
   @JsonIgnoreProperties(ignoreUnknown = true)
+  @RecordBuilder
   public record FailedEntry(
       @JsonPropertyDescription("Index of the entry. It and all later entries are discarded.")
           @Required
           @Min(1) long index,
-      @JsonPropertyDescription("Term of the entry.") @Required @Min(1) long term) {}
+      @JsonPropertyDescription("Term of the entry.") @Required @Min(1) long term)
+      implements RestoreSpecFailedEntryBuilder.With {}
 
   /// Which moment.
   @JsonIgnoreProperties(ignoreUnknown = true)
@@ -83,9 +94,11 @@ public record RestoreSpec(
           "!has(self.time) || self.time.matches('^[0-9]{4}-[0-9]{2}-[0-9]{2}[Tt ][0-9:.]{5,}"
               + " ?([Zz]|UTC|[-+][0-9]{2}(:?[0-9]{2})?)$')",
       message = Messages.RESTORE_TIME)
+  @RecordBuilder
   public record At(
       @JsonPropertyDescription(
               "Restores the writes made up to this time, such as 2026-12-25T04:00:00Z.")
           @Size(max = 40) @Nullable String time,
-      @JsonPropertyDescription("Restores exactly this revision.") @Min(1) @Nullable Long revision) {}
+      @JsonPropertyDescription("Restores exactly this revision.") @Min(1) @Nullable Long revision)
+      implements RestoreSpecAtBuilder.With {}
 }

@@ -6,11 +6,13 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Size;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import org.jspecify.annotations.Nullable;
 
 /// The last restore. It is written before the operator acts on it.
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
+@RecordBuilder
 public record RestoreStatus(
     @JsonPropertyDescription(
             "ID of the restore, used in the names of its pod and of its directories on the first"
@@ -24,7 +26,8 @@ public record RestoreStatus(
             "Running: all members are stopped. Succeeded: the members start from the restored data."
                 + " Failed: they start from their previous data.")
         Phase phase,
-    @JsonPropertyDescription("What was restored, or why the restore failed.") @Size(max = 1024) String message) {
+    @JsonPropertyDescription("What was restored, or why the restore failed.") @Size(max = 1024) String message)
+    implements RestoreStatusBuilder.With {
   /// Where a restore is.
   public enum Phase {
     @JsonProperty("Running")
@@ -37,7 +40,6 @@ public record RestoreStatus(
 
   /// The same, at its end.
   public RestoreStatus ended(Phase last, String words) {
-    return new RestoreStatus(
-        id, taskUid, startedAt, last, words.substring(0, Math.min(words.length(), 1024)));
+    return withPhase(last).withMessage(words.substring(0, Math.min(words.length(), 1024)));
   }
 }

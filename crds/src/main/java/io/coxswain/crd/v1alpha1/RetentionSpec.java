@@ -5,11 +5,13 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Default;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import org.jspecify.annotations.Nullable;
 
 /// What becomes of volumes that nobody uses any more.
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
+@RecordBuilder
 public record RetentionSpec(
     @JsonPropertyDescription(
             "What happens to a member's PVC on scale-down. With Retain, delete the PVC yourself"
@@ -20,7 +22,8 @@ public record RetentionSpec(
             "What happens to the PVCs and Secrets when the StoreCluster is deleted. With Retain,"
                 + " applying the same manifest with storage.adoptExisting brings the cluster back.")
         @Default("Retain")
-        @Nullable Policy whenDeleted) {
+        @Nullable Policy whenDeleted)
+    implements RetentionSpecBuilder.With {
   /// That of a spec that names none, as in the schema's defaults.
   static final RetentionSpec STANDARD = new RetentionSpec(null, null);
 

@@ -8,6 +8,7 @@ import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import io.fabric8.kubernetes.api.model.Quantity;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import org.jspecify.annotations.Nullable;
 
 /// A volume that is created and deleted with a helper pod.
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
             + " : isQuantity(self.size) && quantity(self.size).isGreaterThan(quantity('0'))",
     message = Messages.SCRATCH_SIZE,
     fieldPath = ".size")
+@RecordBuilder
 public record ScratchSpec(
     @JsonPropertyDescription("Size of the volume: three times the data, plus 1Gi.")
         @Required
@@ -27,4 +29,5 @@ public record ScratchSpec(
     @JsonPropertyDescription(
             "StorageClass of the volume, which must provision dynamically. Default:"
                 + " storage.storageClassName.")
-        @Size(max = 253) @Nullable String storageClassName) {}
+        @Size(max = 253) @Nullable String storageClassName)
+    implements ScratchSpecBuilder.With {}

@@ -8,6 +8,7 @@ import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 @ValidationRule(
     value = "self.peerURL.contains('{member}') || self.peerURL.contains('{ordinal}')",
     message = Messages.SITE_PEER_URL)
+@RecordBuilder
 public record SiteSpec(
     @JsonPropertyDescription("Name of this site, such as west. Immutable.")
         @Required
@@ -55,7 +57,8 @@ public record SiteSpec(
     @JsonPropertyDescription(
             "Removes this site's members from the cluster, one at a time, as a scale-in does. Set"
                 + " it and wait before you delete the StoreCluster. Default: false.")
-        @Nullable Boolean leave) {
+        @Nullable Boolean leave)
+    implements SiteSpecBuilder.With {
   static final String NAME = "^[a-z0-9]([-a-z0-9]*[a-z0-9])?$";
 
   /// The role of a site's members.
@@ -71,6 +74,7 @@ public record SiteSpec(
   /// How a site first reaches the others.
   @JsonIgnoreProperties(ignoreUnknown = true)
   @JsonInclude(JsonInclude.Include.NON_NULL)
+  @RecordBuilder
   public record Join(
       @JsonPropertyDescription("Peer URLs of members in other sites.")
           @Required
@@ -79,7 +83,8 @@ public record SiteSpec(
               "A Secret with a peer certificate of another site: ca.crt, tls.crt and tls.key. The"
                   + " operator uses it until the other sites trust this site's own CA. Delete the"
                   + " Secret after the join.")
-          @Size(max = 253) @Pattern(CertificateSourceSpec.OBJECT_NAME) @Nullable String credentialsSecretName) {}
+          @Size(max = 253) @Pattern(CertificateSourceSpec.OBJECT_NAME) @Nullable String credentialsSecretName)
+      implements SiteSpecJoinBuilder.With {}
 
   /// The role, with the default filled in.
   public Role wantedRole() {

@@ -9,6 +9,7 @@ import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 @ValidationRule(
     value = "self.initialRole == oldSelf.initialRole",
     message = Messages.STANDBY_ROLE_FIXED)
+@RecordBuilder
 public record StandbySpec(
     @JsonPropertyDescription(
             "Standby: a new cluster bootstraps from a snapshot of the other one. Primary: it keeps"
@@ -35,7 +37,8 @@ public record StandbySpec(
     @JsonPropertyDescription(
             "The other cluster's spec.backup.storage. A standby catches up from it after a long"
                 + " outage. Without it, such a standby must be created again.")
-        @Nullable BackupStorageSpec remoteBackups) {
+        @Nullable BackupStorageSpec remoteBackups)
+    implements StandbySpecBuilder.With {
   static final String TLS_URL = "^https://[^\\s,$]+$";
 
   /// The role with which a cluster is created.

@@ -4,11 +4,13 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import org.jspecify.annotations.Nullable;
 
 /// The state of one cluster in a primary and standby pair.
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
+@RecordBuilder
 public record StandbyStatus(
     @JsonPropertyDescription(
             "Primary: the cluster accepts writes. Standby: it follows the other cluster. Fenced:"
@@ -17,7 +19,8 @@ public record StandbyStatus(
     @JsonPropertyDescription(
             "In a standby, a forced promotion would lose at most the writes of this many seconds."
                 + " Absent if unknown. It is updated less often than the metric.")
-        @Nullable Long lagSeconds) {
+        @Nullable Long lagSeconds)
+    implements StandbyStatusBuilder.With {
 
   /// The current role of a cluster.
   public enum Role {

@@ -8,6 +8,7 @@ import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import io.fabric8.kubernetes.api.model.Quantity;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
             + " : isQuantity(self.size) && quantity(self.size).isGreaterThan(quantity('0'))",
     message = Messages.STORAGE_SIZE,
     fieldPath = ".size")
+@RecordBuilder
 public record StorageSpec(
     @JsonPropertyDescription(
             "Size of each member's volume, such as 8Gi. If the size shrinks or the volumes cannot"
@@ -37,7 +39,8 @@ public record StorageSpec(
                 + " untouched. Default: false.")
         @Nullable Boolean adoptExisting,
     @JsonPropertyDescription("Whether PVCs are kept or deleted after a scale-down or deletion.")
-        @Nullable RetentionSpec retention) {
+        @Nullable RetentionSpec retention)
+    implements StorageSpecBuilder.With {
   /// Whether volumes of an earlier cluster are to be taken over.
   public boolean adopts() {
     return Boolean.TRUE.equals(adoptExisting);

@@ -5,11 +5,13 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Size;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import org.jspecify.annotations.Nullable;
 
 /// One snapshot in a storage.
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
+@RecordBuilder
 public record StoreBackupStatus(
     @JsonPropertyDescription(
             "Pending: the snapshot is not verified yet. Verified: it was read back, loaded and"
@@ -18,7 +20,8 @@ public record StoreBackupStatus(
         @Nullable Phase phase,
     @JsonPropertyDescription("What the backup is waiting for, or what to do.") @Size(max = 1024) @Nullable String message,
     @JsonPropertyDescription("Details of the snapshot. Present once it is verified.")
-        @Nullable Snapshot snapshot) {
+        @Nullable Snapshot snapshot)
+    implements StoreBackupStatusBuilder.With {
   /// Where a backup is in its life.
   public enum Phase {
     @JsonProperty("Pending")
@@ -34,6 +37,7 @@ public record StoreBackupStatus(
   /// All that a restore needs, also when the cluster is gone.
   @JsonIgnoreProperties(ignoreUnknown = true)
   @JsonInclude(JsonInclude.Include.NON_NULL)
+  @RecordBuilder
   public record Snapshot(
       @JsonPropertyDescription("Name of the snapshot in the storage.") @Size(max = 32) String id,
       @JsonPropertyDescription("ID of the source cluster.") @Size(max = 16) String clusterId,
@@ -44,5 +48,6 @@ public record StoreBackupStatus(
           @Size(max = 32) @Nullable String takenAt,
       @JsonPropertyDescription("The store revision of the snapshot.") long revision,
       @JsonPropertyDescription("Stored size of the snapshot in bytes.") long sizeBytes,
-      @JsonPropertyDescription("SHA-256 checksum of the snapshot file.") @Size(max = 64) @Nullable String sha256) {}
+      @JsonPropertyDescription("SHA-256 checksum of the snapshot file.") @Size(max = 64) @Nullable String sha256)
+      implements StoreBackupStatusSnapshotBuilder.With {}
 }

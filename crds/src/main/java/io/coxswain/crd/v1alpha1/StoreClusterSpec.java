@@ -12,6 +12,7 @@ import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import io.fabric8.kubernetes.model.annotation.SpecReplicas;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -98,6 +99,7 @@ import org.jspecify.annotations.Nullable;
         "!has(self.site) || !(has(self.standby) || (has(self.site.join) && (has(self.restore) ||"
             + " has(self.__import__))))",
     message = Messages.SITE_OR_OTHER_DATA)
+@RecordBuilder
 public record StoreClusterSpec(
     @JsonPropertyDescription(
             "Number of voting members: 1, 3, 5, 7 or 9. The operator scales one member at a time; a"
@@ -168,12 +170,17 @@ public record StoreClusterSpec(
     @JsonPropertyDescription(
             "Makes this StoreCluster one site of a cluster that spans several Kubernetes clusters."
                 + " Requires tls and version 0.3, and cannot be removed. See docs/sites.md.")
-        @Nullable SiteSpec site) {
+        @Nullable SiteSpec site)
+    implements StoreClusterSpecBuilder.With {
 
   /// The replicas of a spec that names none, as in the schema's default.
   public static final int DEFAULT_REPLICAS = 3;
 
   /// A spec without a standby or a site.
+  ///
+  /// @deprecated Use [StoreClusterSpecBuilder].
+  @Deprecated(since = "0.4.0")
+  @SuppressWarnings("InlineMeSuggester")
   public StoreClusterSpec(
       @Nullable Integer replicas,
       @Nullable String version,

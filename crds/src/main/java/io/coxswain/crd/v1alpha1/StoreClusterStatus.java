@@ -8,6 +8,7 @@ import io.fabric8.crdv2.generator.v1.SchemaCustomizer;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.kubernetes.model.annotation.LabelSelector;
 import io.fabric8.kubernetes.model.annotation.StatusReplicas;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 @SchemaCustomizer(value = ListMap.class, input = "conditions by type")
 @SchemaCustomizer(value = ListMap.class, input = "members by name")
 @SchemaCustomizer(value = ListOfNames.class, input = "genesis")
+@RecordBuilder
 public record StoreClusterStatus(
     @JsonPropertyDescription("The metadata.generation that this status is based on.")
         @Nullable Long observedGeneration,
@@ -71,14 +73,16 @@ public record StoreClusterStatus(
     @JsonPropertyDescription("Role and replication lag. Absent without spec.standby.")
         @Nullable StandbyStatus standby,
     @JsonPropertyDescription("All sites of the cluster. Absent without spec.site.")
-        @Nullable SitesStatus sites) {
+        @Nullable SitesStatus sites)
+    implements StoreClusterStatusBuilder.With {
   /// Nothing was written yet.
-  public static final StoreClusterStatus UNWRITTEN =
-      new StoreClusterStatus(
-          null, null, null, null, null, null, null, null, null, null, null, null, null, null, null,
-          null, null, null, null, null, null);
+  public static final StoreClusterStatus UNWRITTEN = StoreClusterStatusBuilder.builder().build();
 
   /// A status without a standby or sites.
+  ///
+  /// @deprecated Use [StoreClusterStatusBuilder].
+  @Deprecated(since = "0.4.0")
+  @SuppressWarnings("InlineMeSuggester")
   public StoreClusterStatus(
       @Nullable Long observedGeneration,
       @Nullable List<Condition> conditions,
@@ -137,33 +141,5 @@ public record StoreClusterStatus(
     return knownRecoveries().reversed().stream()
         .findFirst()
         .filter(last -> clusterId == null || clusterId.equals(last.lostClusterId()));
-  }
-
-  /// The same with other conditions.
-  public StoreClusterStatus withConditions(List<Condition> others) {
-    return new StoreClusterStatus(
-        observedGeneration,
-        others,
-        selector,
-        clusterId,
-        bootstrapped,
-        ready,
-        replicas,
-        readyReplicas,
-        votingMembers,
-        learners,
-        genesis,
-        leader,
-        version,
-        members,
-        operation,
-        timing,
-        lastReplacement,
-        recoveries,
-        backup,
-        restore,
-        imported,
-        standby,
-        sites);
   }
 }

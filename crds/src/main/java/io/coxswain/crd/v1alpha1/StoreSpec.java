@@ -10,6 +10,7 @@ import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import io.fabric8.kubernetes.api.model.Quantity;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
     message = Messages.QUOTA,
     fieldPath = ".quota")
 @SchemaCustomizer(value = ListMap.class, input = "prefixLimits by name")
+@RecordBuilder
 public record StoreSpec(
     @JsonPropertyDescription(
             "Storage quota of each member. Above it, the cluster raises etcd's NOSPACE alarm and"
@@ -62,8 +64,13 @@ public record StoreSpec(
             "Limits and scheduling weights of key prefixes. They apply to all clients, also without"
                 + " auth. Requires feature level 2. Changes apply without a restart. See"
                 + " docs/tenants.md.")
-        @Size(max = 64) @Nullable List<PrefixLimitsSpec> prefixLimits) {
+        @Size(max = 64) @Nullable List<PrefixLimitsSpec> prefixLimits)
+    implements StoreSpecBuilder.With {
   /// Without limits on prefixes.
+  ///
+  /// @deprecated Use [StoreSpecBuilder].
+  @Deprecated(since = "0.4.0")
+  @SuppressWarnings("InlineMeSuggester")
   public StoreSpec(
       @Nullable String quota,
       @Nullable CompactionSpec compaction,
@@ -82,6 +89,10 @@ public record StoreSpec(
   }
 
   /// Only the quota and the compaction.
+  ///
+  /// @deprecated Use [StoreSpecBuilder].
+  @Deprecated(since = "0.4.0")
+  @SuppressWarnings("InlineMeSuggester")
   public StoreSpec(@Nullable String quota, @Nullable CompactionSpec compaction) {
     this(quota, compaction, null, null, null, null);
   }

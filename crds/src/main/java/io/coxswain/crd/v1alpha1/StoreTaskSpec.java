@@ -9,6 +9,7 @@ import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
             + " has(self.takeOwnership), has(self.endTurn)].exists_one(named, named)",
     message = Messages.TASK_ACT)
 @ValidationRule(value = "self == oldSelf", message = Messages.TASK_FIXED)
+@RecordBuilder
 public record StoreTaskSpec(
     @JsonPropertyDescription("Name of the target StoreCluster, in the same namespace.")
         @Required
@@ -71,10 +73,15 @@ public record StoreTaskSpec(
     @JsonPropertyDescription(
             "Ends the turn of a site whose operator is down. Make sure first that no node is"
                 + " drained there, because its PodDisruptionBudget may still allow an eviction.")
-        @Nullable OtherSite endTurn) {
+        @Nullable OtherSite endTurn)
+    implements StoreTaskSpecBuilder.With {
   private static final int DEADLINE_SECONDS = 600;
 
   /// A task that concerns neither a standby nor sites.
+  ///
+  /// @deprecated Use [StoreTaskSpecBuilder].
+  @Deprecated(since = "0.4.0")
+  @SuppressWarnings("InlineMeSuggester")
   public StoreTaskSpec(
       String cluster,
       @Nullable MoveLeader moveLeader,
@@ -99,33 +106,95 @@ public record StoreTaskSpec(
         null);
   }
 
+  /// Transfers leadership to a member, or to the best candidate if `to` is null.
+  public static StoreTaskSpec moveLeader(String cluster, @Nullable String to) {
+    return on(cluster).moveLeader(new MoveLeader(to)).build();
+  }
+
+  /// Restarts these members, or all if `members` is null.
+  public static StoreTaskSpec restart(String cluster, @Nullable List<String> members) {
+    return on(cluster).restart(new Restart(members)).build();
+  }
+
+  /// Replaces a member and its volume.
+  public static StoreTaskSpec replaceMember(String cluster, String member) {
+    return on(cluster).replaceMember(new ReplaceMember(member)).build();
+  }
+
+  /// Recovers a lost quorum from one member, which the operator picks if `survivor` is null.
+  public static StoreTaskSpec recoverQuorum(
+      String cluster, @Nullable String survivor, @Nullable List<String> abandonSites) {
+    return on(cluster).recoverQuorum(new RecoverQuorum(survivor, abandonSites)).build();
+  }
+
+  /// Restores the cluster from a backup.
+  public static StoreTaskSpec restore(String cluster, RestoreSpec restore) {
+    return on(cluster).restore(restore).build();
+  }
+
+  /// Ends an import from etcd.
+  public static StoreTaskSpec finishImport(String cluster, @Nullable Boolean allowFewerMembers) {
+    return on(cluster).finishImport(new FinishImport(allowFewerMembers)).build();
+  }
+
+  /// Promotes a standby.
+  public static StoreTaskSpec promote(String cluster, @Nullable Boolean force) {
+    return on(cluster).promote(new Promote(force)).build();
+  }
+
+  /// Removes the members of a lost site.
+  public static StoreTaskSpec giveUpSite(String cluster, String site) {
+    return on(cluster).giveUpSite(new OtherSite(site)).build();
+  }
+
+  /// Makes this site the owner.
+  public static StoreTaskSpec takeOwnership(String cluster, @Nullable Boolean acceptDifferences) {
+    return on(cluster).takeOwnership(new TakeOwnership(acceptDifferences)).build();
+  }
+
+  /// Ends another site's turn.
+  public static StoreTaskSpec endTurn(String cluster, String site) {
+    return on(cluster).endTurn(new OtherSite(site)).build();
+  }
+
+  private static StoreTaskSpecBuilder on(String cluster) {
+    return StoreTaskSpecBuilder.builder().cluster(cluster);
+  }
+
   /// Hands the lead over.
   @JsonIgnoreProperties(ignoreUnknown = true)
   @JsonInclude(JsonInclude.Include.NON_NULL)
+  @RecordBuilder
   public record MoveLeader(
       @JsonPropertyDescription(
               "The member to transfer leadership to, such as config-1. Default: the voter with the"
                   + " most up-to-date Raft log.")
-          @Size(min = 1, max = 64) @Nullable String to) {}
+          @Size(min = 1, max = 64) @Nullable String to)
+      implements StoreTaskSpecMoveLeaderBuilder.With {}
 
   /// Restarts members.
   @JsonIgnoreProperties(ignoreUnknown = true)
   @JsonInclude(JsonInclude.Include.NON_NULL)
+  @RecordBuilder
   public record Restart(
       @JsonPropertyDescription("The members to restart, such as config-1. Default: all members.")
-          @Size(min = 1, max = 9) @Nullable List<@Size(min = 1, max = 64) String> members) {}
+          @Size(min = 1, max = 9) @Nullable List<@Size(min = 1, max = 64) String> members)
+      implements StoreTaskSpecRestartBuilder.With {}
 
   /// Replaces a member.
   @JsonIgnoreProperties(ignoreUnknown = true)
   @JsonInclude(JsonInclude.Include.NON_NULL)
+  @RecordBuilder
   public record ReplaceMember(
       @JsonPropertyDescription("The member to replace, such as config-1. Its volume is deleted.")
           @Required
-          @Size(min = 1, max = 64) String member) {}
+          @Size(min = 1, max = 64) String member)
+      implements StoreTaskSpecReplaceMemberBuilder.With {}
 
   /// Recovers a lost quorum.
   @JsonIgnoreProperties(ignoreUnknown = true)
   @JsonInclude(JsonInclude.Include.NON_NULL)
+  @RecordBuilder
   public record RecoverQuorum(
       @JsonPropertyDescription(
               "The member to recover from, such as config-1. Default: the member with the most"
@@ -135,8 +204,13 @@ public record StoreTaskSpec(
               "With spec.site: the names of all other sites, to confirm that their members are"
                   + " stopped permanently. If they are only cut off, the recovery creates a second"
                   + " cluster.")
-          @Size(max = 16) @Nullable List<@Size(max = 63) String> abandonSites) {
+          @Size(max = 16) @Nullable List<@Size(max = 63) String> abandonSites)
+      implements StoreTaskSpecRecoverQuorumBuilder.With {
     /// For a cluster in one site.
+    ///
+    /// @deprecated Use [StoreTaskSpecRecoverQuorumBuilder].
+    @Deprecated(since = "0.4.0")
+    @SuppressWarnings("InlineMeSuggester")
     public RecoverQuorum(@Nullable String survivor) {
       this(survivor, null);
     }
@@ -145,37 +219,45 @@ public record StoreTaskSpec(
   /// Names another site of the cluster.
   @JsonIgnoreProperties(ignoreUnknown = true)
   @JsonInclude(JsonInclude.Include.NON_NULL)
+  @RecordBuilder
   public record OtherSite(
       @JsonPropertyDescription("Name of the site.")
           @Required
-          @Size(max = 63) @Pattern(SiteSpec.NAME) String site) {}
+          @Size(max = 63) @Pattern(SiteSpec.NAME) String site)
+      implements StoreTaskSpecOtherSiteBuilder.With {}
 
   /// Makes a site the owner.
   @JsonIgnoreProperties(ignoreUnknown = true)
   @JsonInclude(JsonInclude.Include.NON_NULL)
+  @RecordBuilder
   public record TakeOwnership(
       @JsonPropertyDescription(
               "Whether to go ahead although this site's auth, timing, store or backup settings"
                   + " differ from the last owner's. Users that this site's spec lacks are deleted."
                   + " Default: false.")
-          @Nullable Boolean acceptDifferences) {}
+          @Nullable Boolean acceptDifferences)
+      implements StoreTaskSpecTakeOwnershipBuilder.With {}
 
   /// Ends an import.
   @JsonIgnoreProperties(ignoreUnknown = true)
   @JsonInclude(JsonInclude.Include.NON_NULL)
+  @RecordBuilder
   public record FinishImport(
       @JsonPropertyDescription(
               "Whether to switch over before all members have joined. Default: false.")
-          @Nullable Boolean allowFewerMembers) {}
+          @Nullable Boolean allowFewerMembers)
+      implements StoreTaskSpecFinishImportBuilder.With {}
 
   /// Promotes a standby.
   @JsonIgnoreProperties(ignoreUnknown = true)
   @JsonInclude(JsonInclude.Include.NON_NULL)
+  @RecordBuilder
   public record Promote(
       @JsonPropertyDescription(
               "Whether to promote without the primary. Its writes that were not replicated are"
                   + " lost. Default: false.")
-          @Nullable Boolean force) {
+          @Nullable Boolean force)
+      implements StoreTaskSpecPromoteBuilder.With {
     /// Whether the primary is given up.
     public boolean forces() {
       return Boolean.TRUE.equals(force);

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.crdv2.generator.v1.SchemaCustomizer;
 import io.fabric8.generator.annotation.Size;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @SchemaCustomizer(value = ListMap.class, input = "conditions by type")
+@RecordBuilder
 public record StoreTaskStatus(
     @JsonPropertyDescription("The metadata.generation that this status is based on.")
         @Nullable Long observedGeneration,
@@ -31,14 +33,15 @@ public record StoreTaskStatus(
         @Nullable Begun begun,
     @JsonPropertyDescription("When the task finished.") @Size(max = 32) @Nullable String endedAt,
     @JsonPropertyDescription("The Finished and Succeeded conditions, for kubectl wait.")
-        @Size(max = 4) @Nullable List<Condition> conditions) {
+        @Size(max = 4) @Nullable List<Condition> conditions)
+    implements StoreTaskStatusBuilder.With {
   /// Nothing was written yet.
-  public static final StoreTaskStatus UNWRITTEN =
-      new StoreTaskStatus(null, null, null, null, null, null, null);
+  public static final StoreTaskStatus UNWRITTEN = StoreTaskStatusBuilder.builder().build();
 
   /// What a task needs to know of the time before it.
   @JsonIgnoreProperties(ignoreUnknown = true)
   @JsonInclude(JsonInclude.Include.NON_NULL)
+  @RecordBuilder
   public record Begun(
       @JsonPropertyDescription("When the task started.") @Size(max = 32) String at,
       @JsonPropertyDescription("ID of the affected member, or of the cluster for a restore.")
@@ -48,8 +51,13 @@ public record StoreTaskStatus(
       @JsonPropertyDescription("Names and UIDs of the pods to recreate.")
           @Nullable Map<String, String> pods,
       @JsonPropertyDescription("Raft index of the cluster's previous promotion, or 0.")
-          @Nullable Long promotionIndex) {
+          @Nullable Long promotionIndex)
+      implements StoreTaskStatusBegunBuilder.With {
     /// For a task other than a promotion.
+    ///
+    /// @deprecated Use [StoreTaskStatusBegunBuilder].
+    @Deprecated(since = "0.4.0")
+    @SuppressWarnings("InlineMeSuggester")
     public Begun(
         String at,
         @Nullable String memberId,

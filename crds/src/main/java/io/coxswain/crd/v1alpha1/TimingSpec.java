@@ -8,6 +8,7 @@ import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.ValidationRule;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import org.jspecify.annotations.Nullable;
 
 /// Heartbeat interval and election timeout, and who decides them.
@@ -29,6 +30,7 @@ import org.jspecify.annotations.Nullable;
         "!has(self.minHeartbeatMillis) || !has(self.maxElectionMillis) ||"
             + " self.maxElectionMillis >= 5 * self.minHeartbeatMillis",
     message = Messages.BOUNDS_PROPORTION)
+@RecordBuilder
 public record TimingSpec(
     @JsonPropertyDescription(
             "Auto: the leader tunes the heartbeat interval and election timeout from measurements."
@@ -53,11 +55,11 @@ public record TimingSpec(
                 + " trips, as etcd recommends, unless recurring stalls call for another. Fast: five"
                 + " round trips, heartbeats from 20 ms, and a leader change for a smaller gain."
                 + " Default: Standard.")
-        @Nullable Profile profile) {
+        @Nullable Profile profile)
+    implements TimingSpecBuilder.With {
 
   /// The timing of a spec that names none, as in the schema's default.
-  public static final TimingSpec AUTOMATIC =
-      new TimingSpec(Mode.AUTO, null, null, null, null, null);
+  public static final TimingSpec AUTOMATIC = TimingSpecBuilder.builder().mode(Mode.AUTO).build();
 
   /// Who decides the timing.
   public enum Mode {

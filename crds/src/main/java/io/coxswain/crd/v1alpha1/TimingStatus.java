@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Size;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -11,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// with the next write of the status).
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
+@RecordBuilder
 public record TimingStatus(
     @JsonPropertyDescription("Sequence number of the current timing settings.") long epoch,
     @JsonPropertyDescription("Current heartbeat interval in milliseconds.") int heartbeatMillis,
@@ -45,10 +47,12 @@ public record TimingStatus(
         @Size(max = 512) @Nullable String leftOut,
     @JsonPropertyDescription(
             "Problems that the diagnosis found, most harmful first. See docs/diagnosis.md.")
-        @Size(max = 16) @Nullable List<Finding> findings) {
+        @Size(max = 16) @Nullable List<Finding> findings)
+    implements TimingStatusBuilder.With {
 
   /// One row of `docs/diagnosis.md`.
   @JsonIgnoreProperties(ignoreUnknown = true)
+  @RecordBuilder
   public record Finding(
       @JsonPropertyDescription("The kind of problem, such as SlowDisk.") @Size(max = 64) String reason,
       @JsonPropertyDescription("The affected member, or the link between two members.")
@@ -59,10 +63,12 @@ public record TimingStatus(
       @JsonPropertyDescription("When the problem started.") @Size(max = 32) String since,
       @JsonPropertyDescription(
               "The measurement and its threshold, the action taken, and what to do.")
-          @Size(max = 1024) String message) {}
+          @Size(max = 1024) String message)
+      implements TimingStatusFindingBuilder.With {}
 
   /// Round trips from the leader to the voters.
   @JsonInclude(JsonInclude.Include.NON_NULL)
+  @RecordBuilder
   public record Rtt(
       @JsonPropertyDescription("Median round-trip time of the slowest pair, in microseconds.")
           long p50Micros,
@@ -70,12 +76,15 @@ public record TimingStatus(
               "99th percentile round-trip time of the slowest pair, in microseconds.")
           long p99Micros,
       @JsonPropertyDescription("The pair of members with the longest round-trip time.")
-          @Size(max = 140) @Nullable String worstPair) {}
+          @Size(max = 140) @Nullable String worstPair)
+      implements TimingStatusRttBuilder.With {}
 
   /// What Auto would set.
+  @RecordBuilder
   public record Recommended(
       @JsonPropertyDescription("Recommended heartbeat interval in milliseconds.")
           int heartbeatMillis,
       @JsonPropertyDescription("Recommended election timeout in milliseconds.") int electionMillis,
-      @JsonPropertyDescription("Why these values are recommended.") @Size(max = 512) String reason) {}
+      @JsonPropertyDescription("Why these values are recommended.") @Size(max = 512) String reason)
+      implements TimingStatusRecommendedBuilder.With {}
 }

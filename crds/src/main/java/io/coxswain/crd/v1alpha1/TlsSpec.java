@@ -6,12 +6,14 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Encryption of all connections, and certificates for both ends of each.
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
+@RecordBuilder
 public record TlsSpec(
     @JsonPropertyDescription(
             "Whether members also accept client and peer connections without TLS. Use it while you"
@@ -41,7 +43,8 @@ public record TlsSpec(
             "A Secret in this namespace whose ca.crt holds additional CAs to trust for client"
                 + " certificates. A certificate's common name is its user name, so anyone who can"
                 + " obtain a certificate for root from these CAs has full access.")
-        @Size(max = 253) @Pattern(CertificateSourceSpec.OBJECT_NAME) @Nullable String clientCASecretName) {
+        @Size(max = 253) @Pattern(CertificateSourceSpec.OBJECT_NAME) @Nullable String clientCASecretName)
+    implements TlsSpecBuilder.With {
   private static final String LABEL = "[A-Za-z0-9]([-A-Za-z0-9]*[A-Za-z0-9])?";
   private static final String BYTE = "(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])";
 
@@ -56,7 +59,7 @@ public record TlsSpec(
           + ")$";
 
   /// As `{}` has it.
-  public static final TlsSpec STANDARD = new TlsSpec(null, null, null, null, null, null);
+  public static final TlsSpec STANDARD = TlsSpecBuilder.builder().build();
 
   /// Whether connections without TLS are taken as well.
   public boolean plaintextAllowed() {

@@ -9,6 +9,7 @@ import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// How a changed spec reaches the members.
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
+@RecordBuilder
 public record UpdateSpec(
     @JsonPropertyDescription(
             "QuorumAware: the operator performs a rolling update, with the leader last. OnDelete: a"
@@ -43,16 +45,21 @@ public record UpdateSpec(
         @Size(max = 20) @ValidationRule(
             value = "self.matches('" + TimePatterns.SOAK + "')",
             message = Messages.SOAK)
-        @Nullable String featureLevelSoak) {
+        @Nullable String featureLevelSoak)
+    implements UpdateSpecBuilder.With {
   /// The value of `featureLevelSoak` that keeps the current feature level.
   public static final String NEVER = "Never";
 
   /// The way of a spec that names none, as in the schema's defaults.
-  public static final UpdateSpec STANDARD = new UpdateSpec(null, null, null);
+  public static final UpdateSpec STANDARD = UpdateSpecBuilder.builder().build();
 
   private static final int MIN_STABLE_SECONDS = 10;
 
   /// With the default soak time.
+  ///
+  /// @deprecated Use [UpdateSpecBuilder].
+  @Deprecated(since = "0.4.0")
+  @SuppressWarnings("InlineMeSuggester")
   public UpdateSpec(
       @Nullable Type type, @Nullable Integer minStableSeconds, @Nullable List<String> windows) {
     this(type, minStableSeconds, windows, null);

@@ -9,6 +9,7 @@ import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
             + " has(p.prefix) && (!has(p.access) || p.access != 'Read')))",
     message = Messages.LIMITS_NEED_PREFIX,
     fieldPath = ".limits")
+@RecordBuilder
 public record UserSpec(
     @JsonPropertyDescription("User name.")
         @Required
@@ -41,14 +43,20 @@ public record UserSpec(
             "Resource limits and scheduling weight of the user."
                 + " Requires feature level 2. Changes apply without a restart. See"
                 + " docs/tenants.md.")
-        @Nullable LimitsSpec limits) {
+        @Nullable LimitsSpec limits)
+    implements UserSpecBuilder.With {
   /// etcd's name of the user, and of the role, that may do everything.
   public static final String ROOT = "root";
 
   /// The user for people who look after the cluster.
-  static final UserSpec ADMINISTRATOR = new UserSpec(ROOT, Login.PASSWORD, true, null);
+  static final UserSpec ADMINISTRATOR =
+      UserSpecBuilder.builder().name(ROOT).login(Login.PASSWORD).root(true).build();
 
   /// A user without limits.
+  ///
+  /// @deprecated Use [UserSpecBuilder].
+  @Deprecated(since = "0.4.0")
+  @SuppressWarnings("InlineMeSuggester")
   public UserSpec(
       String name,
       @Nullable Login login,
@@ -79,13 +87,15 @@ public record UserSpec(
   @JsonIgnoreProperties(ignoreUnknown = true)
   @JsonInclude(JsonInclude.Include.NON_NULL)
   @ValidationRule(value = "has(self.prefix) != has(self.key)", message = Messages.PERMISSION_KEYS)
+  @RecordBuilder
   public record PermissionSpec(
       @JsonPropertyDescription(
               "Grants access to all keys with this prefix. An empty prefix ('') matches all keys.")
           @Size(max = 1024) @Nullable String prefix,
       @JsonPropertyDescription("Grants access to this single key.") @Size(min = 1, max = 1024) @Nullable String key,
       @JsonPropertyDescription("The access to grant. Default: ReadWrite.") @Default("ReadWrite")
-          @Nullable Access access) {
+          @Nullable Access access)
+      implements UserSpecPermissionSpecBuilder.With {
     /// What may be done, with the schema's default filled in.
     public Access wantedAccess() {
       return access == null ? Access.READ_WRITE : access;

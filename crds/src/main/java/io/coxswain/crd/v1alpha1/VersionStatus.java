@@ -4,11 +4,13 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Size;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import org.jspecify.annotations.Nullable;
 
 /// The version that the members run, and the one they are meant to run.
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
+@RecordBuilder
 public record VersionStatus(
     @JsonPropertyDescription("The version that all members run.") @Size(max = 64) @Nullable String current,
     @JsonPropertyDescription("The version that all members should run.") @Size(max = 64) String target,
@@ -20,9 +22,14 @@ public record VersionStatus(
     @JsonPropertyDescription(
             "The feature level, which determines the data format and how far the members can be"
                 + " rolled back (docs/upgrade.md).")
-        @Nullable FeatureLevelStatus featureLevel) {
+        @Nullable FeatureLevelStatus featureLevel)
+    implements VersionStatusBuilder.With {
 
   /// Without a feature level.
+  ///
+  /// @deprecated Use [VersionStatusBuilder].
+  @Deprecated(since = "0.4.0")
+  @SuppressWarnings("InlineMeSuggester")
   public VersionStatus(
       @Nullable String current, String target, String image, @Nullable Defaults defaults) {
     this(current, target, image, defaults, null);
@@ -31,6 +38,7 @@ public record VersionStatus(
   /// Stands in where the spec says nothing.
   @JsonIgnoreProperties(ignoreUnknown = true)
   @JsonInclude(JsonInclude.Include.NON_NULL)
+  @RecordBuilder
   public record Defaults(
       @JsonPropertyDescription(
               "The version to use if spec.version is empty: the operator's version when the cluster"
@@ -39,5 +47,6 @@ public record VersionStatus(
       @JsonPropertyDescription(
               "The repository to use if spec.image.repository is not set: the operator's setting"
                   + " when the cluster was created.")
-          @Size(max = 255) String repository) {}
+          @Size(max = 255) String repository)
+      implements VersionStatusDefaultsBuilder.With {}
 }

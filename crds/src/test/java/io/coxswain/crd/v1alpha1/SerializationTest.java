@@ -54,36 +54,47 @@ class SerializationTest {
     StoreClusterSpec spec = cluster.getSpec();
     assertThat(spec)
         .isEqualTo(
-            new StoreClusterSpec(
-                5,
-                "0.1.0",
-                new ImageSpec(
-                    "example.org/store",
-                    "7",
-                    null,
-                    ImageSpec.PullPolicy.ALWAYS,
-                    List.of(new ImageSpec.SecretName("registry"))),
-                new StorageSpec("1Gi", "fast", null, null),
-                new TimingSpec(TimingSpec.Mode.FIXED, 50, 500, null, null, null),
-                new StoreSpec("400Mi", new CompactionSpec("1h")),
-                spec.pod(),
-                new UpdateSpec(UpdateSpec.Type.ON_DELETE, null, null),
-                null,
-                new LeadershipSpec(List.of("b"), null),
-                null,
-                TlsSpec.STANDARD,
-                new AuthSpec(
-                    null,
-                    List.of(
-                        new UserSpec(
-                            "app",
-                            UserSpec.Login.PASSWORD,
-                            null,
-                            List.of(new UserSpec.PermissionSpec("app/", null, null))))),
-                true,
-                null,
-                null,
-                null));
+            StoreClusterSpecBuilder.builder()
+                .replicas(5)
+                .version("0.1.0")
+                .image(
+                    ImageSpecBuilder.builder()
+                        .repository("example.org/store")
+                        .tag("7")
+                        .pullPolicy(ImageSpec.PullPolicy.ALWAYS)
+                        .pullSecrets(List.of(new ImageSpec.SecretName("registry")))
+                        .build())
+                .storage(StorageSpecBuilder.builder().size("1Gi").storageClassName("fast").build())
+                .timing(
+                    TimingSpecBuilder.builder()
+                        .mode(TimingSpec.Mode.FIXED)
+                        .heartbeatMillis(50)
+                        .electionMillis(500)
+                        .build())
+                .store(
+                    StoreSpecBuilder.builder()
+                        .quota("400Mi")
+                        .compaction(new CompactionSpec("1h"))
+                        .build())
+                .pod(spec.pod())
+                .update(UpdateSpecBuilder.builder().type(UpdateSpec.Type.ON_DELETE).build())
+                .leadership(new LeadershipSpec(List.of("b"), null))
+                .tls(TlsSpec.STANDARD)
+                .auth(
+                    new AuthSpec(
+                        null,
+                        List.of(
+                            UserSpecBuilder.builder()
+                                .name("app")
+                                .login(UserSpec.Login.PASSWORD)
+                                .permissions(
+                                    List.of(
+                                        UserSpecPermissionSpecBuilder.builder()
+                                            .prefix("app/")
+                                            .build()))
+                                .build())))
+                .paused(true)
+                .build());
     assertThat(Serialization.asJson(spec.pod()))
         .isEqualTo(
             "{\"resources\":{\"requests\":{\"cpu\":\"1\",\"memory\":\"256Mi\"},"
@@ -101,10 +112,7 @@ class SerializationTest {
             spec: {cluster: config, moveLeader: {}}
             """,
             StoreTask.class);
-    assertThat(task.getSpec())
-        .isEqualTo(
-            new StoreTaskSpec(
-                "config", new StoreTaskSpec.MoveLeader(null), null, null, null, null, null, null));
+    assertThat(task.getSpec()).isEqualTo(StoreTaskSpec.moveLeader("config", null));
     assertThat(task.getSpec().wantedDeadline()).hasMinutes(10);
     assertThat(Serialization.asJson(task.getSpec()))
         .isEqualTo("{\"cluster\":\"config\",\"moveLeader\":{}}");

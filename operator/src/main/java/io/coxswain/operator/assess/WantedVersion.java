@@ -4,6 +4,7 @@ import io.coxswain.crd.v1alpha1.ImageSpec;
 import io.coxswain.crd.v1alpha1.StoreClusterSpec;
 import io.coxswain.crd.v1alpha1.VersionStatus;
 import io.coxswain.crd.v1alpha1.VersionStatus.Defaults;
+import io.coxswain.crd.v1alpha1.VersionStatusBuilder;
 import io.coxswain.operator.view.ClusterView;
 import io.coxswain.operator.view.StatefulSetView;
 import java.util.regex.Matcher;
@@ -49,11 +50,7 @@ public final class WantedVersion {
             && Rollout.of(view).isComplete();
     return present == null || !reached
         ? present
-        : new VersionStatus(
-            present.current(),
-            present.target(),
-            present.image(),
-            new Defaults(present.target(), defaults(present).repository()));
+        : present.withDefaults(new Defaults(present.target(), defaults(present).repository()));
   }
 
   /// Whether the spec asks for another image than the one in status.
@@ -78,10 +75,20 @@ public final class WantedVersion {
     String repository =
         image == null || image.repository() == null ? defaults.repository() : image.repository();
     if (image != null && image.digest() != null) {
-      return new VersionStatus(current, version, repository + "@" + image.digest(), defaults);
+      return VersionStatusBuilder.builder()
+          .current(current)
+          .target(version)
+          .image(repository + "@" + image.digest())
+          .defaults(defaults)
+          .build();
     }
     String tag = image == null || image.tag() == null ? version : image.tag();
-    return new VersionStatus(current, version, repository + ":" + tag, defaults);
+    return VersionStatusBuilder.builder()
+        .current(current)
+        .target(version)
+        .image(repository + ":" + tag)
+        .defaults(defaults)
+        .build();
   }
 
   /// A status of an earlier operator names none.

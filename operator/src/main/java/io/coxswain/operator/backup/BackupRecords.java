@@ -6,6 +6,7 @@ import io.coxswain.api.backup.Manifest;
 import io.coxswain.crd.v1alpha1.BackupSpec;
 import io.coxswain.crd.v1alpha1.StoreBackupStatus;
 import io.coxswain.crd.v1alpha1.StoreBackupStatus.Phase;
+import io.coxswain.crd.v1alpha1.StoreBackupStatusSnapshotBuilder;
 import io.coxswain.operator.view.BackupView;
 import io.coxswain.operator.view.ClusterView;
 import java.util.ArrayList;
@@ -102,15 +103,16 @@ public record BackupRecords(
     return new StoreBackupStatus(
         Phase.VERIFIED,
         null,
-        new StoreBackupStatus.Snapshot(
-            snapshot.getId(),
-            report.getClusterId(),
-            report.getLocation(),
-            spec.storage(),
-            Timestamps.toString(snapshot.getTakenAt()),
-            snapshot.getRevision(),
-            snapshot.getStoredBytes(),
-            snapshot.getSha256()));
+        StoreBackupStatusSnapshotBuilder.builder()
+            .id(snapshot.getId())
+            .clusterId(report.getClusterId())
+            .location(report.getLocation())
+            .storage(spec.storage())
+            .takenAt(Timestamps.toString(snapshot.getTakenAt()))
+            .revision(snapshot.getRevision())
+            .sizeBytes(snapshot.getStoredBytes())
+            .sha256(snapshot.getSha256())
+            .build());
   }
 
   /// Whether Kubernetes is written to.

@@ -34,13 +34,7 @@ public final class BackupSchedule {
         .map(spec ->
             spec.schedule() == null || parseError(spec.schedule()).isEmpty()
                 ? spec
-                : new BackupSpec(
-                    spec.storage(),
-                    deployed(view).orElse(null),
-                    spec.retention(),
-                    spec.pointInTime(),
-                    spec.paused(),
-                    spec.scratch()));
+                : spec.withSchedule(deployed(view).orElse(null)));
   }
 
   /// An earlier release may have deployed an invalid schedule.

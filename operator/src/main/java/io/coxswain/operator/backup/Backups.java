@@ -3,6 +3,7 @@ package io.coxswain.operator.backup;
 import com.google.protobuf.util.Timestamps;
 import io.coxswain.api.backup.AgentReport;
 import io.coxswain.crd.v1alpha1.BackupStatus;
+import io.coxswain.crd.v1alpha1.BackupStatusBuilder;
 import io.coxswain.operator.assess.SiteOwner;
 import io.coxswain.operator.view.AuxiliaryPod;
 import io.coxswain.operator.view.AuxiliaryView.AuxiliaryPodView;
@@ -82,6 +83,6 @@ public final class Backups {
         })
         .orElse(
             Objects.requireNonNullElse(
-                view.status().backup(), new BackupStatus(null, null, null, null)));
+                view.status().backup(), BackupStatusBuilder.builder().build()));
   }
 }

@@ -2,7 +2,9 @@ package io.coxswain.operator.backup;
 
 import io.coxswain.api.migration.ImportReport;
 import io.coxswain.crd.v1alpha1.BackupStorageSpec;
+import io.coxswain.crd.v1alpha1.BackupStorageSpecBuilder;
 import io.coxswain.crd.v1alpha1.RestoreSpec;
+import io.coxswain.crd.v1alpha1.RestoreSpecFromBuilder;
 import io.coxswain.crd.v1alpha1.StandbySpec;
 import io.coxswain.crd.v1alpha1.StoreBackupStatus;
 import io.coxswain.crd.v1alpha1.StoreClusterSpec;
@@ -63,14 +65,16 @@ public sealed interface RestoreSource {
             .filter(report -> report.getPhase() != ImportReport.Phase.STARTING)
             .isPresent()
         ? new Stored(
-            new BackupStorageSpec(null, AuxiliaryPod.IMPORT.objectName(view.names()), null),
+            BackupStorageSpecBuilder.builder()
+                .claimName(AuxiliaryPod.IMPORT.objectName(view.names()))
+                .build(),
             List.of("--file=snapshot.db", "--bump-revision=0"))
         : new Missing(Imports.describe(view));
   }
 
   static RestoreSource of(ClusterView view, RestoreSpec spec) {
     RestoreSpec.From from =
-        Objects.requireNonNullElse(spec.from(), new RestoreSpec.From(null, null, null, null));
+        Objects.requireNonNullElse(spec.from(), RestoreSpecFromBuilder.builder().build());
     Flags flags = new Flags().add("bump-revision", spec.bumpRevision());
     if (from.failedEntry() != null) {
       return ofFirstMember(view, spec, from.failedEntry(), flags);

@@ -12,6 +12,7 @@ import io.coxswain.operator.view.BackupView;
 import io.coxswain.operator.view.ClusterMemory;
 import io.coxswain.operator.view.ClusterNames;
 import io.coxswain.operator.view.ClusterView;
+import io.coxswain.operator.view.ClusterViewBuilder;
 import io.coxswain.operator.view.GenesisView;
 import io.coxswain.operator.view.Platform;
 import io.coxswain.operator.view.PodView;
@@ -226,40 +227,42 @@ public final class Observer {
                 belongings.pods().values(), access, timing == null ? 0 : timing.electionMillis());
     boolean hasSite = cluster.spec().spec().site() != null;
     ClusterView local =
-        new ClusterView(
-            clock.instant(),
-            upMillis.getAsLong(),
-            names,
-            cluster.uid(),
-            cluster.generation(),
-            cluster.resourceVersion(),
-            cluster.spec().spec(),
-            cluster.spec().problems(),
-            cluster.status(),
-            cluster.annotations(),
-            belongings.tasks(),
-            belongings.statefulSet(),
-            belongings.genesis(),
-            belongings.pods(),
-            belongings.hindrances(),
-            belongings.volumes(),
-            nodeWatch.nodes(),
-            platform,
-            belongings.objects(),
-            belongings.secrets(),
-            belongings.sources(),
-            belongings.unreadable(),
-            answers,
-            hasSite
-                ? Optional.empty()
-                : members.leader(
-                    answers,
-                    belongings.pods(),
-                    MemberPoll.Known.of(cluster.annotations(), cluster.status(), memory),
-                    access),
-            memory,
-            AuxiliaryReader.withReports(belongings.helpers()),
-            SitesView.NONE);
+        ClusterViewBuilder.builder()
+            .now(clock.instant())
+            .upMillis(upMillis.getAsLong())
+            .names(names)
+            .uid(cluster.uid())
+            .generation(cluster.generation())
+            .resourceVersion(cluster.resourceVersion())
+            .spec(cluster.spec().spec())
+            .specProblems(cluster.spec().problems())
+            .status(cluster.status())
+            .annotations(cluster.annotations())
+            .tasks(belongings.tasks())
+            .statefulSet(belongings.statefulSet())
+            .genesis(belongings.genesis())
+            .pods(belongings.pods())
+            .hindrances(belongings.hindrances())
+            .volumes(belongings.volumes())
+            .nodes(nodeWatch.nodes())
+            .platform(platform)
+            .objects(belongings.objects())
+            .secrets(belongings.secrets())
+            .sources(belongings.sources())
+            .unreadable(belongings.unreadable())
+            .answers(answers)
+            .leader(
+                hasSite
+                    ? Optional.empty()
+                    : members.leader(
+                        answers,
+                        belongings.pods(),
+                        MemberPoll.Known.of(cluster.annotations(), cluster.status(), memory),
+                        access))
+            .memory(memory)
+            .helpers(AuxiliaryReader.withReports(belongings.helpers()))
+            .sites(SitesView.NONE)
+            .build();
     return hasSite ? SitePoll.complete(members, local, belongings.minAvailable()) : local;
   }
 

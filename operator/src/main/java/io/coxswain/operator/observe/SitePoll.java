@@ -87,15 +87,14 @@ public final class SitePoll {
             leader.filter(Responder::remote).map(Responder::endpoint),
             invited,
             minAvailable);
-    ClusterView leaderless = view.withSites(Optional.empty(), sites);
+    ClusterView leaderless = view.withLeader(Optional.empty()).withSites(sites);
     // Otherwise the members of another StoreCluster would be taken for this one's.
     return SiteConflicts.nameTaken(leaderless).isPresent()
         ? leaderless
-        : view.withSites(
+        : leaderless.withLeader(
             leader.map(one ->
                 members.leaderView(
-                    one.name(), one.report(), confirmed.map(_ -> one.endpoint()), known)),
-            sites);
+                    one.name(), one.report(), confirmed.map(_ -> one.endpoint()), known)));
   }
 
   private List<Responder> local() {

@@ -1,6 +1,7 @@
 package io.coxswain.operator.operation;
 
 import io.coxswain.crd.v1alpha1.FeatureLevelStatus;
+import io.coxswain.crd.v1alpha1.FeatureLevelStatusBuilder;
 import io.coxswain.crd.v1alpha1.UpdateSpec;
 import io.coxswain.crd.v1alpha1.VersionStatus;
 import io.coxswain.operator.assess.Durations;
@@ -56,13 +57,14 @@ public final class FeatureLevelSoak {
     Optional<Instant> start = start(view).or(() -> newStart(view));
     Optional<Instant> end = start.flatMap(since -> end(view, since));
     boolean raising = led ? due(view).isPresent() : isAnnounced(view);
-    return new FeatureLevelStatus(
-        FeatureLevels.inForce(view).orElse(null),
-        FeatureLevels.supported(view).orElse(null),
-        start.map(Operations::timestamp).orElse(null),
-        end.map(Operations::timestamp).orElse(null),
-        raising ? true : null,
-        nextLevel(view).map(level -> message(view, level, end)).orElse(null));
+    return FeatureLevelStatusBuilder.builder()
+        .current(FeatureLevels.inForce(view).orElse(null))
+        .supported(FeatureLevels.supported(view).orElse(null))
+        .supportedSince(start.map(Operations::timestamp).orElse(null))
+        .raiseAt(end.map(Operations::timestamp).orElse(null))
+        .raising(raising ? true : null)
+        .message(nextLevel(view).map(level -> message(view, level, end)).orElse(null))
+        .build();
   }
 
   /// A level above the one in force that all members support.

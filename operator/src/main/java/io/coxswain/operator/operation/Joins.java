@@ -38,17 +38,13 @@ public final class Joins {
     FailedJoins before = join.failedJoins();
     int count = before == null ? 1 : before.count() + 1;
     String why = trouble(view, join.member());
-    return new OperationStatus(
-        join.type(),
-        join.member(),
-        join.step(),
-        join.startedAt(),
-        0,
-        Removals.withVolume(view, join.member(), learner.memberId()),
-        new FailedJoins(
-            count,
-            Operations.timestamp(view.now().plus(BACKOFF.after(count))),
-            why.length() > WHY_CHARACTERS_MAX ? why.substring(0, WHY_CHARACTERS_MAX) : why));
+    return join.withAttempts(0)
+        .withLeaving(Removals.withVolume(view, join.member(), learner.memberId()))
+        .withFailedJoins(
+            new FailedJoins(
+                count,
+                Operations.timestamp(view.now().plus(BACKOFF.after(count))),
+                why.length() > WHY_CHARACTERS_MAX ? why.substring(0, WHY_CHARACTERS_MAX) : why));
   }
 
   /// The pause after a failed attempt; empty: there was none, or the next one has begun.
@@ -60,14 +56,7 @@ public final class Joins {
 
   /// The next attempt.
   public static OperationStatus again(ClusterView view, OperationStatus join) {
-    return new OperationStatus(
-        join.type(),
-        join.member(),
-        join.step(),
-        Operations.timestamp(view.now()),
-        0,
-        null,
-        join.failedJoins());
+    return join.withStartedAt(Operations.timestamp(view.now())).withAttempts(0).withLeaving(null);
   }
 
   /// Why a learner doesn't come up, as far as Kubernetes tells.

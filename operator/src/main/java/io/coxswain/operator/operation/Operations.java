@@ -2,6 +2,7 @@ package io.coxswain.operator.operation;
 
 import io.coxswain.crd.v1alpha1.OperationStatus;
 import io.coxswain.crd.v1alpha1.OperationStatus.Leaving;
+import io.coxswain.crd.v1alpha1.OperationStatusBuilder;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.decision.Step;
@@ -43,7 +44,14 @@ public final class Operations {
   /// A change that begins now.
   public static OperationStatus begin(
       ClusterView view, OperationStatus.Type type, String pod, @Nullable Leaving leaving) {
-    return new OperationStatus(type, pod, firstStep(type), timestamp(view.now()), 0, leaving, null);
+    return OperationStatusBuilder.builder()
+        .type(type)
+        .member(pod)
+        .step(firstStep(type))
+        .startedAt(timestamp(view.now()))
+        .attempts(0)
+        .leaving(leaving)
+        .build();
   }
 
   private static boolean finished(ClusterView view, OperationStatus operation) {
@@ -104,14 +112,10 @@ public final class Operations {
     String step = step(view, operation);
     boolean tried = decision instanceof Decision.Act act && concerns(act.step(), operation);
     int attempts = step.equals(operation.step()) ? operation.attempts() : 0;
-    return new OperationStatus(
-        operation.type(),
-        operation.member(),
-        step,
-        operation.startedAt(),
-        tried ? attempts + 1 : attempts,
-        Removals.gone(view, operation) ? null : operation.leaving(),
-        operation.failedJoins());
+    return operation
+        .withStep(step)
+        .withAttempts(tried ? attempts + 1 : attempts)
+        .withLeaving(Removals.gone(view, operation) ? null : operation.leaving());
   }
 
   private static boolean concerns(Step step, OperationStatus operation) {

@@ -2,6 +2,7 @@ package io.coxswain.operator.plan;
 
 import io.coxswain.crd.v1alpha1.RestoreStatus;
 import io.coxswain.crd.v1alpha1.RestoreStatus.Phase;
+import io.coxswain.crd.v1alpha1.RestoreStatusBuilder;
 import io.coxswain.operator.assess.MadeFrom;
 import io.coxswain.operator.assess.WantedVersion;
 import io.coxswain.operator.backup.RestoreSource;
@@ -60,8 +61,12 @@ final class RestoreFirstMember implements Rule {
                 : Optional.of(
                     act(
                         new Step.SetRestore(
-                            new RestoreStatus(
-                                id, null, Operations.timestamp(view.now()), Phase.RUNNING, "")),
+                            RestoreStatusBuilder.builder()
+                                .id(id)
+                                .startedAt(Operations.timestamp(view.now()))
+                                .phase(Phase.RUNNING)
+                                .message("")
+                                .build()),
                         "restoring the data of the first member before it starts")));
   }
 

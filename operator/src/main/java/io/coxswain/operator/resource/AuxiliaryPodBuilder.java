@@ -1,6 +1,7 @@
 package io.coxswain.operator.resource;
 
 import io.coxswain.crd.v1alpha1.BackupStorageSpec;
+import io.coxswain.crd.v1alpha1.BackupStorageSpecBuilder;
 import io.coxswain.crd.v1alpha1.StandbySpec;
 import io.coxswain.operator.backup.AuxiliaryAccess;
 import io.coxswain.operator.backup.Flags;
@@ -128,7 +129,10 @@ final class AuxiliaryPodBuilder {
 
   /// Reads the storage's PVC through the backup agent at this IP address, instead of mounting it.
   void relayedStorage(BackupStorageSpec storage, String agent) {
-    storage(new BackupStorageSpec(null, null, storage.encryptionSecretName()));
+    storage(
+        BackupStorageSpecBuilder.builder()
+            .encryptionSecretName(storage.encryptionSecretName())
+            .build());
     flags.add("storage", "/claims/" + storage.claimName()).add("agent", AuxiliaryClient.url(agent));
     if (AuxiliaryAccess.usesTls(view)) {
       secret("request-token-from", view.names().operatorSecret(), SecretView.KEY);

@@ -7,7 +7,9 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.coxswain.crd.v1alpha1.StorageSpec;
+import io.coxswain.crd.v1alpha1.StorageSpecBuilder;
 import io.coxswain.crd.v1alpha1.StoreClusterSpec;
+import io.coxswain.crd.v1alpha1.StoreClusterSpecBuilder;
 import io.coxswain.crd.v1alpha1.StoreClusterStatus;
 import io.coxswain.operator.view.ClusterNames;
 import java.util.ArrayList;
@@ -19,26 +21,9 @@ import org.jspecify.annotations.Nullable;
 public final class StoreClusterReader {
   static final JsonMapper JSON =
       JsonMapper.builder().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).build();
-  private static final StorageSpec NO_STORAGE = new StorageSpec("0", null, null, null);
+  private static final StorageSpec NO_STORAGE = StorageSpecBuilder.builder().size("0").build();
   private static final StoreClusterSpec NOTHING_WANTED =
-      new StoreClusterSpec(
-          null,
-          null,
-          null,
-          NO_STORAGE,
-          null,
-          null,
-          null,
-          null,
-          null,
-          null,
-          null,
-          null,
-          null,
-          null,
-          null,
-          null,
-          null);
+      StoreClusterSpecBuilder.builder().storage(NO_STORAGE).build();
 
   private StoreClusterReader() {}
 
@@ -102,27 +87,6 @@ public final class StoreClusterReader {
 
   private static StoreClusterSpec withStorage(StoreClusterSpec spec) {
     boolean sized = spec.storage() != null && spec.storage().size() != null;
-    return sized
-        ? spec
-        : new StoreClusterSpec(
-            spec.replicas(),
-            spec.version(),
-            spec.image(),
-            NO_STORAGE,
-            spec.timing(),
-            spec.store(),
-            spec.pod(),
-            spec.update(),
-            spec.clientService(),
-            spec.leadership(),
-            spec.networkPolicy(),
-            spec.tls(),
-            spec.auth(),
-            spec.paused(),
-            spec.backup(),
-            spec.restore(),
-            spec.importFrom(),
-            spec.standby(),
-            spec.site());
+    return sized ? spec : spec.withStorage(NO_STORAGE);
   }
 }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.coxswain.crd.v1alpha1.Messages;
 import io.coxswain.crd.v1alpha1.StoreTaskSpec;
+import io.coxswain.crd.v1alpha1.StoreTaskSpecBuilder;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus;
 import io.coxswain.operator.view.ClusterNames;
 import io.coxswain.operator.view.TaskView;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class StoreTaskReader {
 
   private static final StoreTaskSpec NOTHING_WANTED =
-      new StoreTaskSpec("", null, null, null, null, null, null, null);
+      StoreTaskSpecBuilder.builder().cluster("").build();
 
   private StoreTaskReader() {}
 

@@ -1,6 +1,7 @@
 package io.coxswain.operator.status;
 
 import io.coxswain.crd.v1alpha1.Condition;
+import io.coxswain.crd.v1alpha1.ConditionBuilder;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.event.Reason;
 import io.coxswain.operator.operation.Operations;
@@ -94,17 +95,19 @@ final class Conditions {
       List<Condition> present, String type, Finding finding, long generation, Instant now) {
     Optional<Condition> before =
         present.stream().filter(condition -> condition.type().equals(type)).findFirst();
-    return new Condition(
-        type,
-        finding.status(),
-        finding.reason().pascalCase(),
-        cut(finding.message()),
-        generation,
-        before
-            .filter(condition -> condition.status().equals(finding.status()))
-            .filter(condition -> isSameState(condition.reason(), finding.reason().pascalCase()))
-            .map(Condition::lastTransitionTime)
-            .orElseGet(() -> Operations.timestamp(now)));
+    return ConditionBuilder.builder()
+        .type(type)
+        .status(finding.status())
+        .reason(finding.reason().pascalCase())
+        .message(cut(finding.message()))
+        .observedGeneration(generation)
+        .lastTransitionTime(
+            before
+                .filter(condition -> condition.status().equals(finding.status()))
+                .filter(condition -> isSameState(condition.reason(), finding.reason().pascalCase()))
+                .map(Condition::lastTransitionTime)
+                .orElseGet(() -> Operations.timestamp(now)))
+        .build();
   }
 
   private static boolean isSameState(String before, String now) {

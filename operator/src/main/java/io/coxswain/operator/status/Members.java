@@ -1,6 +1,7 @@
 package io.coxswain.operator.status;
 
 import io.coxswain.crd.v1alpha1.MemberStatus;
+import io.coxswain.crd.v1alpha1.MemberStatusBuilder;
 import io.coxswain.operator.assess.RecreatedVolumes;
 import io.coxswain.operator.operation.Operations;
 import io.coxswain.operator.storeclient.MemberId;
@@ -59,25 +60,28 @@ final class Members {
     MemberStatus.Phase phase = phase(pod);
     Optional<String> version =
         view.report(name).map(MemberReport::version).or(() -> before.map(MemberStatus::version));
-    return new MemberStatus(
-        name,
-        id.orElse(null),
-        pod.map(PodView::uid).orElse(null),
-        pod.flatMap(PodView::node).orElse(null),
-        pod.flatMap(PodView::node)
-            .map(node -> view.nodes().get(node))
-            .flatMap(NodeView::zone)
-            .orElse(null),
-        role.orElse(null),
-        phase,
-        version.orElse(null),
-        pod.map(PodView::restarts).orElse(null),
-        pod.flatMap(PodView::lastError).map(Members::cut).orElse(null),
-        before
-            .filter(member -> member.phase() == phase)
-            .map(MemberStatus::since)
-            .orElseGet(() -> Operations.timestamp(view.now())),
-        id.flatMap(member -> RecreatedVolumes.dataUid(view, name, member)).orElse(null));
+    return MemberStatusBuilder.builder()
+        .name(name)
+        .memberId(id.orElse(null))
+        .podUid(pod.map(PodView::uid).orElse(null))
+        .node(pod.flatMap(PodView::node).orElse(null))
+        .zone(
+            pod.flatMap(PodView::node)
+                .map(node -> view.nodes().get(node))
+                .flatMap(NodeView::zone)
+                .orElse(null))
+        .role(role.orElse(null))
+        .phase(phase)
+        .version(version.orElse(null))
+        .restarts(pod.map(PodView::restarts).orElse(null))
+        .lastError(pod.flatMap(PodView::lastError).map(Members::cut).orElse(null))
+        .since(
+            before
+                .filter(member -> member.phase() == phase)
+                .map(MemberStatus::since)
+                .orElseGet(() -> Operations.timestamp(view.now())))
+        .volumeUid(id.flatMap(member -> RecreatedVolumes.dataUid(view, name, member)).orElse(null))
+        .build();
   }
 
   private static MemberStatus.Role role(ClusterView view, MemberId id, boolean learner) {

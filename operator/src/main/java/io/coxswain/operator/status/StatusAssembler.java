@@ -2,6 +2,7 @@ package io.coxswain.operator.status;
 
 import io.coxswain.crd.v1alpha1.LeaderStatus;
 import io.coxswain.crd.v1alpha1.StoreClusterStatus;
+import io.coxswain.crd.v1alpha1.StoreClusterStatusBuilder;
 import io.coxswain.crd.v1alpha1.VersionStatus;
 import io.coxswain.operator.assess.WantedVersion;
 import io.coxswain.operator.backup.Backups;
@@ -38,37 +39,41 @@ public final class StatusAssembler {
     Optional<List<MemberReport.Listed>> list =
         view.membership().map(MemberReport.Membership::members);
     int ready = (int) view.pods().values().stream().filter(PodView::ready).count();
-    return new StoreClusterStatus(
-        view.generation(),
-        Conditions.of(input),
-        selector(view),
-        view.confirmedLeader()
-            .filter(_ -> view.strangeClusterId().isEmpty())
-            .map(leader -> leader.report().clusterId().toString())
-            .orElse(before.clusterId()),
-        bootstrapped,
-        ready + "/" + view.spec().wantedReplicas(),
-        view.pods().size(),
-        ready,
-        list.map(members -> count(members, false)).orElse(before.votingMembers()),
-        list.map(members -> count(members, true)).orElse(before.learners()),
-        outcome instanceof Outcome.Latched(List<String> genesis, VersionStatus _)
-            ? genesis
-            : before.genesis(),
-        leader(view),
-        version(view, outcome),
-        Members.of(view),
-        Operations.after(view, decision).orElse(null),
-        Timings.of(input),
-        Replacements.last(view, decision),
-        Recoveries.after(view, decision),
-        Backups.status(view),
-        decision instanceof Decision.Act(Step.SetRestore(var restore), var _, var _)
-            ? restore
-            : before.restore(),
-        Imports.status(view),
-        Standbys.status(view),
-        SitesStatuses.of(view));
+    return StoreClusterStatusBuilder.builder()
+        .observedGeneration(view.generation())
+        .conditions(Conditions.of(input))
+        .selector(selector(view))
+        .clusterId(
+            view.confirmedLeader()
+                .filter(_ -> view.strangeClusterId().isEmpty())
+                .map(leader -> leader.report().clusterId().toString())
+                .orElse(before.clusterId()))
+        .bootstrapped(bootstrapped)
+        .ready(ready + "/" + view.spec().wantedReplicas())
+        .replicas(view.pods().size())
+        .readyReplicas(ready)
+        .votingMembers(list.map(members -> count(members, false)).orElse(before.votingMembers()))
+        .learners(list.map(members -> count(members, true)).orElse(before.learners()))
+        .genesis(
+            outcome instanceof Outcome.Latched(List<String> genesis, VersionStatus _)
+                ? genesis
+                : before.genesis())
+        .leader(leader(view))
+        .version(version(view, outcome))
+        .members(Members.of(view))
+        .operation(Operations.after(view, decision).orElse(null))
+        .timing(Timings.of(input))
+        .lastReplacement(Replacements.last(view, decision))
+        .recoveries(Recoveries.after(view, decision))
+        .backup(Backups.status(view))
+        .restore(
+            decision instanceof Decision.Act(Step.SetRestore(var restore), var _, var _)
+                ? restore
+                : before.restore())
+        .imported(Imports.status(view))
+        .standby(Standbys.status(view))
+        .sites(SitesStatuses.of(view))
+        .build();
   }
 
   /// The status before, with word of a pass that failed.
@@ -120,11 +125,8 @@ public final class StatusAssembler {
             .map(pod -> view.report(pod).map(MemberReport::version).orElse(""))
             .collect(Collectors.toSet());
     boolean alike = running.size() == 1 && !running.contains("");
-    return new VersionStatus(
-        alike ? running.iterator().next() : latched.current(),
-        latched.target(),
-        latched.image(),
-        latched.defaults(),
-        FeatureLevelSoak.status(view));
+    return latched
+        .withCurrent(alike ? running.iterator().next() : latched.current())
+        .withFeatureLevel(FeatureLevelSoak.status(view));
   }
 }

@@ -69,41 +69,24 @@ public enum StatusChange {
   }
 
   private static StoreClusterStatus withoutNumbers(StoreClusterStatus status) {
-    return new StoreClusterStatus(
-        status.observedGeneration(),
-        conditions(status)
-            .filter(condition -> !condition.type().equals(MEASURED_CONDITION))
-            .map(StatusChange::withoutGeneration)
-            .toList(),
-        status.selector(),
-        status.clusterId(),
-        status.bootstrapped(),
-        status.ready(),
-        status.replicas(),
-        status.readyReplicas(),
-        status.votingMembers(),
-        status.learners(),
-        status.genesis(),
-        status.leader(),
-        status.version(),
-        status.members(),
-        status.operation(),
-        Optional.ofNullable(status.timing()).map(StatusChange::withoutNumbers).orElse(null),
-        status.lastReplacement(),
-        status.recoveries(),
-        status.backup(),
-        status.restore(),
-        Optional.ofNullable(status.imported()).map(StatusChange::withoutNumbers).orElse(null),
-        Optional.ofNullable(status.standby()).map(StatusChange::withoutNumbers).orElse(null),
-        Optional.ofNullable(status.sites()).map(StatusChange::withoutNumbers).orElse(null));
+    return status
+        .with()
+        .conditions(
+            conditions(status)
+                .filter(condition -> !condition.type().equals(MEASURED_CONDITION))
+                .map(StatusChange::withoutGeneration)
+                .toList())
+        .timing(Optional.ofNullable(status.timing()).map(StatusChange::withoutNumbers).orElse(null))
+        .imported(
+            Optional.ofNullable(status.imported()).map(StatusChange::withoutNumbers).orElse(null))
+        .standby(
+            Optional.ofNullable(status.standby()).map(StatusChange::withoutNumbers).orElse(null))
+        .sites(Optional.ofNullable(status.sites()).map(StatusChange::withoutNumbers).orElse(null))
+        .build();
   }
 
   private static SitesStatus withoutNumbers(SitesStatus status) {
-    return new SitesStatus(
-        status.owner(),
-        status.turn(),
-        status.members(),
-        status.expectedWriteMillis() == null ? null : Map.of());
+    return status.withExpectedWriteMillis(status.expectedWriteMillis() == null ? null : Map.of());
   }
 
   private static StandbyStatus withoutNumbers(StandbyStatus status) {
@@ -111,40 +94,30 @@ public enum StatusChange {
   }
 
   private static ImportStatus withoutNumbers(ImportStatus status) {
-    return new ImportStatus(
-        status.phase(), status.lagRevisions() == null ? null : 0L, status.message());
+    return status.withLagRevisions(status.lagRevisions() == null ? null : 0L);
   }
 
   private static Condition withoutGeneration(Condition condition) {
-    return new Condition(
-        condition.type(),
-        condition.status(),
-        condition.reason(),
-        condition.reason().equals(SIZE_IN_MESSAGE) ? "" : condition.message(),
-        null,
-        condition.lastTransitionTime());
+    return condition
+        .withMessage(condition.reason().equals(SIZE_IN_MESSAGE) ? "" : condition.message())
+        .withObservedGeneration(null);
   }
 
   private static TimingStatus withoutNumbers(TimingStatus timing) {
-    return new TimingStatus(
-        timing.epoch(),
-        timing.heartbeatMillis(),
-        timing.electionMillis(),
-        timing.binding(),
-        timing.reason(),
-        timing.changedAt(),
-        timing.appliedMembers(),
-        null,
-        null,
-        null,
-        null,
-        null,
-        null,
-        timing.leftOut(),
-        findings(timing)
-            .filter(TimingStatus.Finding::harmful)
-            .map(one -> new TimingStatus.Finding(one.reason(), one.culprit(), true, "", ""))
-            .toList());
+    return timing
+        .with()
+        .rtt(null)
+        .fsyncP99Micros(null)
+        .pauseP99Micros(null)
+        .contactGapP999Micros(null)
+        .recommended(null)
+        .settlesAt(null)
+        .findings(
+            findings(timing)
+                .filter(TimingStatus.Finding::harmful)
+                .map(one -> one.withHarmful(true).withSince("").withMessage(""))
+                .toList())
+        .build();
   }
 
   /// In a fixed order, because similar members take turns as the worst.

@@ -3,6 +3,7 @@ package io.coxswain.operator.status;
 import io.coxswain.crd.v1alpha1.Condition;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus.Phase;
+import io.coxswain.crd.v1alpha1.StoreTaskStatusBuilder;
 import io.coxswain.operator.decision.TaskAnswer;
 import io.coxswain.operator.event.Reason;
 import io.coxswain.operator.operation.Operations;
@@ -21,16 +22,18 @@ public final class TaskStatuses {
     String message = Conditions.cut(answer.message());
     String succeeded = phase == Phase.SUCCEEDED ? "True" : phase.isLast() ? "False" : "Unknown";
     Finding over = new Finding(phase.isLast() ? "True" : "False", reason(phase), message);
-    return new StoreTaskStatus(
-        task.generation(),
-        task.spec().act(),
-        phase,
-        message,
-        answer.begun(),
-        phase.isLast() ? Operations.timestamp(now) : null,
-        List.of(
-            condition(task, "Finished", over, now),
-            condition(task, "Succeeded", new Finding(succeeded, over.reason(), message), now)));
+    return StoreTaskStatusBuilder.builder()
+        .observedGeneration(task.generation())
+        .act(task.spec().act())
+        .phase(phase)
+        .message(message)
+        .begun(answer.begun())
+        .endedAt(phase.isLast() ? Operations.timestamp(now) : null)
+        .conditions(
+            List.of(
+                condition(task, "Finished", over, now),
+                condition(task, "Succeeded", new Finding(succeeded, over.reason(), message), now)))
+        .build();
   }
 
   private static Condition condition(TaskView task, String type, Finding finding, Instant now) {

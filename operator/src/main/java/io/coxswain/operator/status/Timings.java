@@ -1,6 +1,8 @@
 package io.coxswain.operator.status;
 
 import io.coxswain.crd.v1alpha1.TimingStatus;
+import io.coxswain.crd.v1alpha1.TimingStatusBuilder;
+import io.coxswain.crd.v1alpha1.TimingStatusFindingBuilder;
 import io.coxswain.operator.operation.Operations;
 import io.coxswain.operator.storeclient.MemberId;
 import io.coxswain.operator.storeclient.MemberReport;
@@ -57,32 +59,36 @@ final class Timings {
     ClusterView view = input.view();
     Optional<Tuning> tuning = source.tuning();
     Why why = why(input, source);
-    return new TimingStatus(
-        why.epoch(),
-        (int) why.timing().heartbeatMillis(),
-        (int) why.timing().electionMillis(),
-        why.binding(),
-        why.reason(),
-        why.changedAt(),
-        source.raft().leading() ? applied(source, why.epoch()) : null,
-        rtt(view, source),
-        worst(view, MemberReport::syncP99Nanos),
-        worst(view, MemberReport::pauseP99Nanos),
-        TwoDigits.of(source.timing().contactGapP999Nanos() / NANOS_PER_MICRO),
-        tuning
-            .flatMap(Tuning::target)
-            .filter(target -> !target.sameBeat(why.timing()))
-            .map(target ->
-                new TimingStatus.Recommended(
-                    target.heartbeatMillis(), target.electionMillis(), target.reason()))
-            .orElse(null),
-        tuning
-            .flatMap(Tuning::settlesIn)
-            .map(
-                wait -> Operations.timestamp(view.now().plus(wait).truncatedTo(ChronoUnit.MINUTES)))
-            .orElse(null),
-        tuning.map(found -> leftOut(view, found)).filter(pods -> !pods.isEmpty()).orElse(null),
-        tuning.map(Timings::findings).filter(all -> !all.isEmpty()).orElse(null));
+    return TimingStatusBuilder.builder()
+        .epoch(why.epoch())
+        .heartbeatMillis((int) why.timing().heartbeatMillis())
+        .electionMillis((int) why.timing().electionMillis())
+        .binding(why.binding())
+        .reason(why.reason())
+        .changedAt(why.changedAt())
+        .appliedMembers(source.raft().leading() ? applied(source, why.epoch()) : null)
+        .rtt(rtt(view, source))
+        .fsyncP99Micros(worst(view, MemberReport::syncP99Nanos))
+        .pauseP99Micros(worst(view, MemberReport::pauseP99Nanos))
+        .contactGapP999Micros(TwoDigits.of(source.timing().contactGapP999Nanos() / NANOS_PER_MICRO))
+        .recommended(
+            tuning
+                .flatMap(Tuning::target)
+                .filter(target -> !target.sameBeat(why.timing()))
+                .map(target ->
+                    new TimingStatus.Recommended(
+                        target.heartbeatMillis(), target.electionMillis(), target.reason()))
+                .orElse(null))
+        .settlesAt(
+            tuning
+                .flatMap(Tuning::settlesIn)
+                .map(wait ->
+                    Operations.timestamp(view.now().plus(wait).truncatedTo(ChronoUnit.MINUTES)))
+                .orElse(null))
+        .leftOut(
+            tuning.map(found -> leftOut(view, found)).filter(pods -> !pods.isEmpty()).orElse(null))
+        .findings(tuning.map(Timings::findings).filter(all -> !all.isEmpty()).orElse(null))
+        .build();
   }
 
   private static String leftOut(ClusterView view, Tuning tuning) {
@@ -96,12 +102,13 @@ final class Timings {
   private static List<TimingStatus.Finding> findings(Tuning tuning) {
     return tuning.findings().stream()
         .map(one ->
-            new TimingStatus.Finding(
-                one.cause(),
-                one.culprit(),
-                one.harmful(),
-                Operations.timestamp(one.since()),
-                one.message()))
+            TimingStatusFindingBuilder.builder()
+                .reason(one.cause())
+                .culprit(one.culprit())
+                .harmful(one.harmful())
+                .since(Operations.timestamp(one.since()))
+                .message(one.message())
+                .build())
         .toList();
   }
 

@@ -6,6 +6,7 @@ import io.coxswain.crd.v1alpha1.ImportStatus;
 import io.coxswain.crd.v1alpha1.StoreTaskSpec;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus.Begun;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus.Phase;
+import io.coxswain.crd.v1alpha1.StoreTaskStatusBegunBuilder;
 import io.coxswain.operator.backup.Imports;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.decision.Situation;
@@ -31,7 +32,7 @@ record FinishImportTask(String uid, StoreTaskSpec.FinishImport asked) implements
     return situation.health().filter(health -> health.healthyCount() >= needed).isEmpty()
         ? TaskVerdict.hold("the switchover is waiting for %d healthy voters".formatted(needed))
         : new TaskVerdict.Begin(
-            new Begun(Operations.timestamp(view.now()), null, null, null),
+            StoreTaskStatusBegunBuilder.builder().at(Operations.timestamp(view.now())).build(),
             "switching over from etcd");
   }
 

@@ -3,6 +3,7 @@ package io.coxswain.operator.task;
 import io.coxswain.crd.v1alpha1.StoreTaskSpec.MoveLeader;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus.Begun;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus.Phase;
+import io.coxswain.crd.v1alpha1.StoreTaskStatusBegunBuilder;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.decision.Situation;
 import io.coxswain.operator.decision.Step;
@@ -67,11 +68,11 @@ record MoveLeaderTask(MoveLeader asked) implements TaskAct {
 
   private static TaskVerdict begin(Situation situation, LeaderView leader, MemberId heir) {
     return new TaskVerdict.Begin(
-        new Begun(
-            Operations.timestamp(situation.view().now()),
-            heir.toString(),
-            leader.report().raft().term(),
-            null),
+        StoreTaskStatusBegunBuilder.builder()
+            .at(Operations.timestamp(situation.view().now()))
+            .memberId(heir.toString())
+            .term(leader.report().raft().term())
+            .build(),
         "transferring leadership from %s to %s".formatted(leader.pod(), situation.podOf(heir)));
   }
 

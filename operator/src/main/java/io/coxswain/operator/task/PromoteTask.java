@@ -5,6 +5,7 @@ import io.coxswain.api.standby.ReplicatorReport;
 import io.coxswain.crd.v1alpha1.StoreTaskSpec;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus.Begun;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus.Phase;
+import io.coxswain.crd.v1alpha1.StoreTaskStatusBegunBuilder;
 import io.coxswain.operator.backup.Standbys;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.decision.Situation;
@@ -35,8 +36,10 @@ record PromoteTask(String uid, StoreTaskSpec.Promote asked) implements TaskAct {
     return report(view)
         .<TaskVerdict>map(report ->
             new TaskVerdict.Begin(
-                new Begun(
-                    Operations.timestamp(view.now()), null, null, null, promotionIndex(report)),
+                StoreTaskStatusBegunBuilder.builder()
+                    .at(Operations.timestamp(view.now()))
+                    .promotionIndex(promotionIndex(report))
+                    .build(),
                 asked.forces()
                     ? "promoting this cluster by force"
                     : "switching over to this cluster"))

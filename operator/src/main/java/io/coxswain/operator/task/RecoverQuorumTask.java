@@ -4,6 +4,7 @@ import io.coxswain.crd.v1alpha1.RecoveryStatus;
 import io.coxswain.crd.v1alpha1.StoreTaskSpec;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus.Begun;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus.Phase;
+import io.coxswain.crd.v1alpha1.StoreTaskStatusBegunBuilder;
 import io.coxswain.operator.assess.Health;
 import io.coxswain.operator.assess.LastKnownList;
 import io.coxswain.operator.assess.LostData;
@@ -80,11 +81,11 @@ record RecoverQuorumTask(StoreTaskSpec.RecoverQuorum asked) implements TaskAct {
         .map(TaskVerdict::hold)
         .orElseGet(() ->
             new TaskVerdict.Begin(
-                new Begun(
-                    Operations.timestamp(view.now()),
-                    report.memberId().toString(),
-                    null,
-                    Map.of(pod, Objects.requireNonNull(view.pods().get(pod)).uid())),
+                StoreTaskStatusBegunBuilder.builder()
+                    .at(Operations.timestamp(view.now()))
+                    .memberId(report.memberId().toString())
+                    .pods(Map.of(pod, Objects.requireNonNull(view.pods().get(pod)).uid()))
+                    .build(),
                 "recovering the cluster from %s, whose Raft log ends at term %d, index %d"
                     .formatted(pod, report.raft().lastTerm(), report.raft().lastIndex())));
   }

@@ -4,6 +4,7 @@ import io.coxswain.crd.v1alpha1.OperationStatus;
 import io.coxswain.crd.v1alpha1.StoreTaskSpec.ReplaceMember;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus.Begun;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus.Phase;
+import io.coxswain.crd.v1alpha1.StoreTaskStatusBegunBuilder;
 import io.coxswain.operator.assess.CorruptAlarms;
 import io.coxswain.operator.assess.Health;
 import io.coxswain.operator.assess.QuorumMath;
@@ -58,7 +59,10 @@ record ReplaceMemberTask(ReplaceMember asked) implements TaskAct {
         .map(TaskVerdict::hold)
         .orElseGet(() ->
             new TaskVerdict.Begin(
-                new Begun(Operations.timestamp(view.now()), id.toString(), null, null),
+                StoreTaskStatusBegunBuilder.builder()
+                    .at(Operations.timestamp(view.now()))
+                    .memberId(id.toString())
+                    .build(),
                 "discarding the data of %s and replacing it with a new member".formatted(pod)));
   }
 

@@ -3,6 +3,7 @@ package io.coxswain.operator.task;
 import io.coxswain.crd.v1alpha1.StoreTaskSpec.Restart;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus.Begun;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus.Phase;
+import io.coxswain.crd.v1alpha1.StoreTaskStatusBegunBuilder;
 import io.coxswain.operator.assess.Health;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.decision.Situation;
@@ -47,7 +48,10 @@ record RestartTask(Restart asked) implements TaskAct {
     return next(situation, pods) instanceof Decision.Wait wait
         ? new TaskVerdict.Next(wait)
         : new TaskVerdict.Begin(
-            new Begun(Operations.timestamp(view.now()), null, null, uids),
+            StoreTaskStatusBegunBuilder.builder()
+                .at(Operations.timestamp(view.now()))
+                .pods(uids)
+                .build(),
             "restarting " + String.join(", ", uids.keySet()));
   }
 

@@ -2,8 +2,10 @@ package io.coxswain.operator.task;
 
 import io.coxswain.crd.v1alpha1.RestoreSpec;
 import io.coxswain.crd.v1alpha1.RestoreStatus;
+import io.coxswain.crd.v1alpha1.RestoreStatusBuilder;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus.Begun;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus.Phase;
+import io.coxswain.crd.v1alpha1.StoreTaskStatusBegunBuilder;
 import io.coxswain.operator.assess.FailedEntries;
 import io.coxswain.operator.assess.Sites;
 import io.coxswain.operator.assess.TerminatingVolumes;
@@ -137,7 +139,10 @@ record RestoreTask(String uid, RestoreSpec asked) implements TaskAct {
 
   private static TaskVerdict start(ClusterView view, String message) {
     return new TaskVerdict.Begin(
-        new Begun(Operations.timestamp(view.now()), view.status().clusterId(), null, null),
+        StoreTaskStatusBegunBuilder.builder()
+            .at(Operations.timestamp(view.now()))
+            .memberId(view.status().clusterId())
+            .build(),
         message);
   }
 
@@ -146,7 +151,13 @@ record RestoreTask(String uid, RestoreSpec asked) implements TaskAct {
   }
 
   private RestoreStatus running(String since) {
-    return new RestoreStatus(Restores.id(uid), uid, since, RestoreStatus.Phase.RUNNING, "");
+    return RestoreStatusBuilder.builder()
+        .id(Restores.id(uid))
+        .taskUid(uid)
+        .startedAt(since)
+        .phase(RestoreStatus.Phase.RUNNING)
+        .message("")
+        .build();
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.coxswain.operator.task;
 
 import io.coxswain.crd.v1alpha1.StoreTaskStatus.Begun;
+import io.coxswain.crd.v1alpha1.StoreTaskStatusBegunBuilder;
 import io.coxswain.operator.assess.Sites;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.decision.Situation;
@@ -33,7 +34,9 @@ sealed interface SiteTask extends TaskAct permits GiveUpSiteTask, TakeOwnershipT
                 .map(TaskVerdict::reject)
                 .orElseGet(() ->
                     new TaskVerdict.Begin(
-                        new Begun(Operations.timestamp(view.now()), null, null, null),
+                        StoreTaskStatusBegunBuilder.builder()
+                            .at(Operations.timestamp(view.now()))
+                            .build(),
                         "updating the sites")));
   }
 

@@ -7,6 +7,7 @@ import io.coxswain.crd.v1alpha1.StoreClusterStatus;
 import io.coxswain.operator.storeclient.Answer;
 import io.coxswain.operator.storeclient.AuthState;
 import io.coxswain.operator.storeclient.MemberReport;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -49,6 +50,7 @@ import java.util.stream.Stream;
 /// @param memory since when things are so
 /// @param helpers the pods that back up, restore and import
 /// @param sites the other sites
+@RecordBuilder
 public record ClusterView(
     Instant now,
     long upMillis,
@@ -76,7 +78,8 @@ public record ClusterView(
     Optional<LeaderView> leader,
     ClusterMemory memory,
     AuxiliaryView helpers,
-    SitesView sites) {
+    SitesView sites)
+    implements ClusterViewBuilder.With {
   public ClusterView {
     pods = new TreeMap<>(pods);
     hindrances = new TreeMap<>(hindrances);
@@ -92,44 +95,7 @@ public record ClusterView(
 
   /// The same world after some time in which nothing has changed.
   public ClusterView later(Duration passed, ClusterMemory remembered) {
-    return with(passed, remembered, leader, sites);
-  }
-
-  /// The same with the leader and the other sites as a poll of all sites found them.
-  public ClusterView withSites(Optional<LeaderView> leading, SitesView found) {
-    return with(Duration.ZERO, memory, leading, found);
-  }
-
-  private ClusterView with(
-      Duration passed, ClusterMemory remembered, Optional<LeaderView> leading, SitesView found) {
-    return new ClusterView(
-        now,
-        upMillis + passed.toMillis(),
-        names,
-        uid,
-        generation,
-        resourceVersion,
-        spec,
-        specProblems,
-        status,
-        annotations,
-        tasks,
-        statefulSet,
-        genesis,
-        pods,
-        hindrances,
-        volumes,
-        nodes,
-        platform,
-        objects,
-        secrets,
-        sources,
-        unreadable,
-        answers,
-        leading,
-        remembered,
-        helpers,
-        found);
+    return withUpMillis(upMillis + passed.toMillis()).withMemory(remembered);
   }
 
   /// `spec.site`.

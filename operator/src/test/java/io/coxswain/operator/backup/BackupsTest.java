@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.TextFormat;
 import io.coxswain.api.backup.AgentReport;
 import io.coxswain.crd.v1alpha1.BackupSpec;
+import io.coxswain.crd.v1alpha1.BackupSpecBuilder;
 import io.coxswain.crd.v1alpha1.StoreBackupStatus;
 import io.coxswain.crd.v1alpha1.StoreBackupStatus.Phase;
+import io.coxswain.crd.v1alpha1.StoreBackupStatusBuilder;
 import io.coxswain.operator.model.ModelCluster;
 import io.coxswain.operator.model.ModelHelpers;
 import io.coxswain.operator.model.ModelPod;
@@ -36,7 +38,7 @@ class BackupsTest {
   private final ModelHelpers helpers = world.cluster.helpers;
 
   BackupsTest() {
-    helpers.backup = new BackupSpec(RestoresIT.STORAGE, null, null, null, null);
+    helpers.backup = BackupSpecBuilder.builder().storage(RestoresIT.STORAGE).build();
     helpers.agentRevision = Backups.revision(ModelViews.of(world.cluster));
   }
 
@@ -116,7 +118,7 @@ class BackupsTest {
     assertThat(world.settle()).isTrue();
     ObjectView working = world.cluster.objects.get(AGENT);
 
-    helpers.backup = new BackupSpec(RestoresIT.STORAGE, cron, null, null, null);
+    helpers.backup = BackupSpecBuilder.builder().storage(RestoresIT.STORAGE).schedule(cron).build();
     assertThat(backupReady()).contains("a few seconds ago");
     assertThat(world.cluster.objects).containsEntry(AGENT, working);
     assertThat(world.cluster.status.conditions())
@@ -128,12 +130,18 @@ class BackupsTest {
 
   @Test
   void anInvalidScheduleStopsNoRepairAndNoOtherChangeOfTheAgent() {
-    helpers.backup = new BackupSpec(RestoresIT.STORAGE, "30 3 * * *", null, null, null);
+    helpers.backup =
+        BackupSpecBuilder.builder().storage(RestoresIT.STORAGE).schedule("30 3 * * *").build();
     world.pass();
     assertThat(world.settle()).isTrue();
     var lost = world.cluster.members.getLast();
 
-    helpers.backup = new BackupSpec(RestoresIT.STORAGE, "61 3 * * *", null, null, true);
+    helpers.backup =
+        BackupSpecBuilder.builder()
+            .storage(RestoresIT.STORAGE)
+            .schedule("61 3 * * *")
+            .paused(true)
+            .build();
     world.cluster.lost.damage(lost.pod);
     world.settle();
 
@@ -149,7 +157,8 @@ class BackupsTest {
 
   @Test
   void aFirstScheduleThatIsInvalidGivesTheDefault() {
-    helpers.backup = new BackupSpec(RestoresIT.STORAGE, "61 3 * * *", null, null, null);
+    helpers.backup =
+        BackupSpecBuilder.builder().storage(RestoresIT.STORAGE).schedule("61 3 * * *").build();
     world.pass();
     world.pass();
     assertThat(helpers.deployed).contains("run").noneMatch(flag -> flag.startsWith("--schedule"));
@@ -158,12 +167,11 @@ class BackupsTest {
   @Test
   void theAgentGetsAValidScheduleAndWeeksAsDays() {
     helpers.backup =
-        new BackupSpec(
-            RestoresIT.STORAGE,
-            "30 3 * * MON-FRI",
-            new BackupSpec.Retention(null, "2w"),
-            null,
-            null);
+        BackupSpecBuilder.builder()
+            .storage(RestoresIT.STORAGE)
+            .schedule("30 3 * * MON-FRI")
+            .retention(new BackupSpec.Retention(null, "2w"))
+            .build();
     world.pass();
     world.pass();
     assertThat(helpers.deployed).contains("--schedule=30 3 * * MON-FRI", "--keep-for=14d");
@@ -209,7 +217,7 @@ class BackupsTest {
         "listed: true location: 'here' backups {id: '%s'} backups {id: 'x' request: 'asked'}"
             .formatted(ID);
     assertThat(report(both).create()).containsOnlyKeys("config-20261225-040000");
-    StoreBackupStatus none = new StoreBackupStatus(null, null, null);
+    StoreBackupStatus none = StoreBackupStatusBuilder.builder().build();
     helpers.backups.addAll(
         List.of(
             backup("config-20261225-040000", Optional.of(ID), none),

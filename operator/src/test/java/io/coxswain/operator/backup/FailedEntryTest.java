@@ -3,6 +3,8 @@ package io.coxswain.operator.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coxswain.crd.v1alpha1.RestoreSpec;
+import io.coxswain.crd.v1alpha1.RestoreSpecBuilder;
+import io.coxswain.crd.v1alpha1.RestoreSpecFromBuilder;
 import io.coxswain.crd.v1alpha1.StoreTaskSpec;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus.Phase;
@@ -76,11 +78,12 @@ class FailedEntryTest {
 
   private StoreTaskStatus restoreBefore(long index, long term) {
     RestoreSpec.From from =
-        new RestoreSpec.From(null, null, null, null, new RestoreSpec.FailedEntry(index, term));
+        RestoreSpecFromBuilder.builder()
+            .failedEntry(new RestoreSpec.FailedEntry(index, term))
+            .build();
     cluster.tasks.ask(
         "rebuild",
-        new StoreTaskSpec(
-            "config", null, null, null, null, null, new RestoreSpec(from, null, null), null));
+        StoreTaskSpec.restore("config", RestoreSpecBuilder.builder().from(from).build()));
     live();
     return cluster.tasks.all.getFirst().status();
   }

@@ -6,9 +6,13 @@ import io.coxswain.api.migration.ImportReport;
 import io.coxswain.api.migration.Switch;
 import io.coxswain.crd.v1alpha1.AuthSpec;
 import io.coxswain.crd.v1alpha1.BackupStorageSpec;
-import io.coxswain.crd.v1alpha1.ImportSpec;
+import io.coxswain.crd.v1alpha1.BackupStorageSpecBuilder;
+import io.coxswain.crd.v1alpha1.ImportSpecBuilder;
 import io.coxswain.crd.v1alpha1.RestoreSpec;
+import io.coxswain.crd.v1alpha1.RestoreSpecBuilder;
+import io.coxswain.crd.v1alpha1.RestoreSpecFromBuilder;
 import io.coxswain.crd.v1alpha1.StoreBackupStatus;
+import io.coxswain.crd.v1alpha1.StoreBackupStatusSnapshotBuilder;
 import io.coxswain.crd.v1alpha1.StoreClusterStatus;
 import io.coxswain.crd.v1alpha1.StoreTaskSpec;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus.Phase;
@@ -38,16 +42,18 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Restores and imports in the model, also with the operator broken at each of its writes.
 class RestoresIT {
-  static final BackupStorageSpec STORAGE = new BackupStorageSpec(null, "backups", null);
+  static final BackupStorageSpec STORAGE =
+      BackupStorageSpecBuilder.builder().claimName("backups").build();
 
   private static RestoreSpec to(long revision) {
     return new RestoreSpec(
-        new RestoreSpec.From(null, STORAGE, null, null), new RestoreSpec.At(null, revision), null);
+        RestoreSpecFromBuilder.builder().storage(STORAGE).build(),
+        new RestoreSpec.At(null, revision),
+        null);
   }
 
   private static void askForRestore(ModelCluster cluster) {
-    cluster.tasks.ask(
-        "undo", new StoreTaskSpec("config", null, null, null, null, null, to(5), null));
+    cluster.tasks.ask("undo", StoreTaskSpec.restore("config", to(5)));
   }
 
   private static Decision live(ModelWorld world, ModelWire wire, int passes) {
@@ -85,7 +91,9 @@ class RestoresIT {
   void aBirthWaitsUntilItsSpecIsCorrected() {
     ModelWorld world = new ModelWorld(ModelCluster.applied(3));
     world.cluster.helpers.restore =
-        new RestoreSpec(new RestoreSpec.From("typo", null, null, null), null, null);
+        RestoreSpecBuilder.builder()
+            .from(RestoreSpecFromBuilder.builder().backup("typo").build())
+            .build();
     world.cluster.storageClass = ModelCluster.NO_SUCH_CLASS;
     assertThat(live(world).text()).contains("no verified StoreBackup typo");
     world.cluster.storageClass = null;
@@ -201,8 +209,16 @@ class RestoresIT {
 
   private static ModelWorld askedToRestoreFromAStoreBackup(ModelCluster cluster) {
     StoreBackupStatus.Snapshot snapshot =
-        new StoreBackupStatus.Snapshot(
-            "1", "c1", "backups", STORAGE, "2026-01-01T00:00:00Z", 5L, 1L, "00");
+        StoreBackupStatusSnapshotBuilder.builder()
+            .id("1")
+            .clusterId("c1")
+            .location("backups")
+            .storage(STORAGE)
+            .takenAt("2026-01-01T00:00:00Z")
+            .revision(5L)
+            .sizeBytes(1L)
+            .sha256("00")
+            .build();
     cluster.helpers.backups.add(
         new BackupView(
             cluster.names,
@@ -212,9 +228,10 @@ class RestoresIT {
             Optional.empty(),
             new StoreBackupStatus(StoreBackupStatus.Phase.VERIFIED, null, snapshot)));
     RestoreSpec restore =
-        new RestoreSpec(new RestoreSpec.From("nightly", null, null, null), null, null);
-    cluster.tasks.ask(
-        "undo", new StoreTaskSpec("config", null, null, null, null, null, restore, null));
+        RestoreSpecBuilder.builder()
+            .from(RestoreSpecFromBuilder.builder().backup("nightly").build())
+            .build();
+    cluster.tasks.ask("undo", StoreTaskSpec.restore("config", restore));
     return new ModelWorld(cluster);
   }
 
@@ -228,7 +245,7 @@ class RestoresIT {
     int passes = Tier.choose(10, 40);
     ModelWorld world = new ModelWorld(ModelCluster.applied(3));
     ModelHelpers helpers = world.cluster.helpers;
-    helpers.importFrom = new ImportSpec(List.of("http://etcd:2379"), null, null);
+    helpers.importFrom = ImportSpecBuilder.builder().endpoints(List.of("http://etcd:2379")).build();
     helpers.importer = ImportReport.newBuilder().addProblems("etcd: refused").build();
     assertThat(live(world, wire, passes).text()).contains("etcd: refused");
     ImportReport.Builder report = ImportReport.newBuilder().setPhase(ImportReport.Phase.FOLLOWING);
@@ -238,10 +255,7 @@ class RestoresIT {
     assertThat(helpers.switches).isEmpty();
 
     for (Switch.Step end : List.of(Switch.Step.FAILED, Switch.Step.SUCCEEDED)) {
-      world.cluster.tasks.ask(
-          end.name(),
-          new StoreTaskSpec(
-              "config", null, null, null, null, null, null, new StoreTaskSpec.FinishImport(null)));
+      world.cluster.tasks.ask(end.name(), StoreTaskSpec.finishImport("config", null));
       live(world, wire, passes);
       assertThat(helpers.switches).contains("uid-of-" + end);
       assertThat(world.cluster.objects)

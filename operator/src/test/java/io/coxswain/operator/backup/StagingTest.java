@@ -6,10 +6,13 @@ import com.google.protobuf.Timestamp;
 import io.coxswain.api.backup.AgentReport;
 import io.coxswain.api.backup.Manifest;
 import io.coxswain.api.migration.ImportReport;
-import io.coxswain.crd.v1alpha1.BackupSpec;
+import io.coxswain.crd.v1alpha1.BackupSpecBuilder;
 import io.coxswain.crd.v1alpha1.BackupStorageSpec;
-import io.coxswain.crd.v1alpha1.ImportSpec;
+import io.coxswain.crd.v1alpha1.BackupStorageSpecBuilder;
+import io.coxswain.crd.v1alpha1.ImportSpecBuilder;
 import io.coxswain.crd.v1alpha1.RestoreSpec;
+import io.coxswain.crd.v1alpha1.RestoreSpecBuilder;
+import io.coxswain.crd.v1alpha1.RestoreSpecFromBuilder;
 import io.coxswain.crd.v1alpha1.StoreTaskSpec;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus.Phase;
@@ -35,9 +38,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// In-place restores, which are checked and staged before any member stops.
 class StagingTest {
-  private static final BackupStorageSpec STORAGE = new BackupStorageSpec(null, "backups", null);
+  private static final BackupStorageSpec STORAGE =
+      BackupStorageSpecBuilder.builder().claimName("backups").build();
   private static final RestoreSpec TO_REVISION =
-      new RestoreSpec(null, new RestoreSpec.At(null, 5L), null);
+      RestoreSpecBuilder.builder().at(new RestoreSpec.At(null, 5L)).build();
 
   private final ModelCluster cluster = ModelCluster.atRest(3);
   private final ModelHelpers helpers = cluster.helpers;
@@ -45,12 +49,11 @@ class StagingTest {
   private ModelWorld world = new ModelWorld(cluster);
 
   StagingTest() {
-    helpers.backup = new BackupSpec(STORAGE, null, null, null, null);
+    helpers.backup = BackupSpecBuilder.builder().storage(STORAGE).build();
   }
 
   private void ask(RestoreSpec restore) {
-    cluster.tasks.ask(
-        "undo", new StoreTaskSpec("config", null, null, null, null, null, restore, null));
+    cluster.tasks.ask("undo", StoreTaskSpec.restore("config", restore));
   }
 
   private void startAgent() {
@@ -126,7 +129,7 @@ class StagingTest {
   })
   void anImpossibleTimeIsRejectedAtOnce(String time, String why) {
     startAgent();
-    ask(new RestoreSpec(null, new RestoreSpec.At(time, null), null));
+    ask(RestoreSpecBuilder.builder().at(new RestoreSpec.At(time, null)).build());
     live(1);
     assertRejectedWithNothingStopped(why);
   }
@@ -143,7 +146,7 @@ class StagingTest {
         "2025-12-24t23:00-05"
       })
   void theRestorePodGetsEverySpellingOfATimeInOneForm(String time) {
-    ask(new RestoreSpec(null, new RestoreSpec.At(time, null), null));
+    ask(RestoreSpecBuilder.builder().at(new RestoreSpec.At(time, null)).build());
     live(20);
     assertThat(helpers.taken.getFirst()).contains("--time=2025-12-25T04:00:00Z");
   }
@@ -206,7 +209,7 @@ class StagingTest {
   void theReleasedImageChecksFirstAndStagesAfterTheMembersHaveStopped() {
     helpers.releasedImage = true;
     helpers.failsWith = "--revision=4";
-    ask(new RestoreSpec(null, new RestoreSpec.At(null, 4L), null));
+    ask(RestoreSpecBuilder.builder().at(new RestoreSpec.At(null, 4L)).build());
     live(10);
     assertRejectedWithNothingStopped("no such moment");
 
@@ -223,17 +226,7 @@ class StagingTest {
     if (firstIsUnschedulable) {
       cluster.hindrances.put("config-0", "the pod is unschedulable");
     }
-    cluster.tasks.ask(
-        "older",
-        new StoreTaskSpec(
-            "config",
-            null,
-            null,
-            new StoreTaskSpec.ReplaceMember("config-1"),
-            null,
-            null,
-            null,
-            null));
+    cluster.tasks.ask("older", StoreTaskSpec.replaceMember("config", "config-1"));
     live(3);
     ask(TO_REVISION);
     live(25);
@@ -244,7 +237,9 @@ class StagingTest {
   void anEvictionAtBootstrapIsNamedBeforeThePodIsRecreated() {
     world = new ModelWorld(ModelCluster.applied(1));
     world.cluster.helpers.restore =
-        new RestoreSpec(new RestoreSpec.From(null, STORAGE, null, null), null, null);
+        RestoreSpecBuilder.builder()
+            .from(RestoreSpecFromBuilder.builder().storage(STORAGE).build())
+            .build();
     while (world.cluster.helpers.restorePod().isEmpty()) {
       live(1);
     }
@@ -260,7 +255,8 @@ class StagingTest {
   void anImportBootstrapsBesideASidecar() {
     world = new ModelWorld(ModelCluster.applied(1));
     world.cluster.nodes.sidecar = ModelSidecar.RUNNING;
-    world.cluster.helpers.importFrom = new ImportSpec(List.of("http://etcd:2379"), null, null);
+    world.cluster.helpers.importFrom =
+        ImportSpecBuilder.builder().endpoints(List.of("http://etcd:2379")).build();
     world.cluster.helpers.importer =
         ImportReport.newBuilder().setPhase(ImportReport.Phase.FOLLOWING).build();
     assertThat(live(25).why()).isEqualTo(Reason.IMPORTING);

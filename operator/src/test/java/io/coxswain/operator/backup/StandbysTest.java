@@ -7,8 +7,11 @@ import io.coxswain.api.standby.PromotionRequest;
 import io.coxswain.api.standby.ReplicatorReport;
 import io.coxswain.crd.v1alpha1.AuthSpec;
 import io.coxswain.crd.v1alpha1.BackupStorageSpec;
+import io.coxswain.crd.v1alpha1.BackupStorageSpecBuilder;
 import io.coxswain.crd.v1alpha1.Condition;
 import io.coxswain.crd.v1alpha1.RestoreSpec;
+import io.coxswain.crd.v1alpha1.RestoreSpecBuilder;
+import io.coxswain.crd.v1alpha1.RestoreSpecFromBuilder;
 import io.coxswain.crd.v1alpha1.StandbySpec;
 import io.coxswain.crd.v1alpha1.StandbySpec.InitialRole;
 import io.coxswain.crd.v1alpha1.StandbyStatus;
@@ -30,7 +33,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /// One cluster of a primary and standby pair. The tests play the replicator.
 class StandbysTest {
-  private static final BackupStorageSpec STORAGE = new BackupStorageSpec(null, "backups", null);
+  private static final BackupStorageSpec STORAGE =
+      BackupStorageSpecBuilder.builder().claimName("backups").build();
 
   private ModelCluster cluster = ModelCluster.applied(3);
   private ModelHelpers helpers = cluster.helpers;
@@ -80,21 +84,7 @@ class StandbysTest {
   }
 
   private void promote(String name, boolean force) {
-    cluster.tasks.ask(
-        name,
-        new StoreTaskSpec(
-            "config",
-            null,
-            null,
-            null,
-            null,
-            null,
-            null,
-            null,
-            new StoreTaskSpec.Promote(force),
-            null,
-            null,
-            null));
+    cluster.tasks.ask(name, StoreTaskSpec.promote("config", force));
     live(6);
   }
 
@@ -245,9 +235,10 @@ class StandbysTest {
   void aPrimaryIsNotPromotedAndAStandbyIsNotRestored() {
     runningStandby();
     RestoreSpec restore =
-        new RestoreSpec(new RestoreSpec.From(null, STORAGE, null, null), null, null);
-    cluster.tasks.ask(
-        "undo", new StoreTaskSpec("config", null, null, null, null, null, restore, null));
+        RestoreSpecBuilder.builder()
+            .from(RestoreSpecFromBuilder.builder().storage(STORAGE).build())
+            .build();
+    cluster.tasks.ask("undo", StoreTaskSpec.restore("config", restore));
     live(2);
     assertThat(task().phase()).isEqualTo(Phase.REJECTED);
     assertThat(task().message()).contains("not the primary");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coxswain.certificates.KeyedCertificate;
 import io.coxswain.crd.v1alpha1.TlsSpec;
+import io.coxswain.crd.v1alpha1.TlsSpecBuilder;
 import io.coxswain.operator.model.ModelCluster;
 import io.coxswain.operator.model.ModelViews;
 import io.coxswain.operator.view.SecretView;
@@ -72,8 +73,7 @@ class CertificatesTest {
   void anotherHostMakesAnotherCertificateAndNothingElse() {
     renew();
     SortedMap<String, SecretView> before = Certificates.desired(ModelViews.of(cluster));
-    cluster.tls =
-        new TlsSpec(null, List.of("store.example.org", "10.1.2.3"), null, null, null, null);
+    cluster.tls = TlsSpecBuilder.builder().hosts(List.of("store.example.org", "10.1.2.3")).build();
     renew();
     Set<String> changed = new HashSet<>(before.keySet());
     changed.removeIf(name -> secret(name).equals(before.get(name)));

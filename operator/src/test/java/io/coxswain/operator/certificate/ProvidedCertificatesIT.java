@@ -7,8 +7,9 @@ import io.coxswain.certificates.CertificateTemplate.Usage;
 import io.coxswain.certificates.Issuer;
 import io.coxswain.certificates.KeyedCertificate;
 import io.coxswain.crd.v1alpha1.CertificateSourceSpec;
+import io.coxswain.crd.v1alpha1.CertificateSourceSpecIssuerRefBuilder;
 import io.coxswain.crd.v1alpha1.Condition;
-import io.coxswain.crd.v1alpha1.TlsSpec;
+import io.coxswain.crd.v1alpha1.TlsSpecBuilder;
 import io.coxswain.operator.model.ModelCluster;
 import io.coxswain.operator.model.ModelViews;
 import io.coxswain.operator.model.ModelWorld;
@@ -37,7 +38,8 @@ class ProvidedCertificatesIT {
   private static final Duration DAY = Duration.ofDays(1);
   private static final CertificateSourceSpec MINE = new CertificateSourceSpec(null, "mine");
   private static final CertificateSourceSpec ISSUED =
-      new CertificateSourceSpec(new CertificateSourceSpec.IssuerRef("company", null, null), null);
+      new CertificateSourceSpec(
+          CertificateSourceSpecIssuerRefBuilder.builder().name("company").build(), null);
   private static final List<String> HOSTS =
       List.of("config-client.demo.svc", "config-peers.demo.svc", "*.config-peers.demo.svc");
 
@@ -128,7 +130,7 @@ class ProvidedCertificatesIT {
 
   @Test
   void authoritiesOfClientsOutliveTheirSecretButNotTheirField() {
-    cluster.tls = new TlsSpec(null, null, null, null, null, "teams");
+    cluster.tls = TlsSpecBuilder.builder().clientCASecretName("teams").build();
     provide("teams", new SecretView(Map.of("ca.crt", company.certificatePem())));
     passes(2);
     cluster.sources = CertificateSources.NONE;
@@ -181,7 +183,7 @@ class ProvidedCertificatesIT {
   }
 
   private void use(@Nullable CertificateSourceSpec server, @Nullable CertificateSourceSpec peer) {
-    cluster.tls = new TlsSpec(null, null, null, server, peer, null);
+    cluster.tls = TlsSpecBuilder.builder().server(server).peer(peer).build();
   }
 
   private void provide(String name, SecretView secret) {

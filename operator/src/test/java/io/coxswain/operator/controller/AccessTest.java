@@ -2,15 +2,17 @@ package io.coxswain.operator.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coxswain.crd.v1alpha1.BackupStorageSpec;
+import io.coxswain.crd.v1alpha1.BackupStorageSpecBuilder;
 import io.coxswain.crd.v1alpha1.CertificateSourceSpec;
+import io.coxswain.crd.v1alpha1.CertificateSourceSpecIssuerRefBuilder;
 import io.coxswain.crd.v1alpha1.ImportSpec;
 import io.coxswain.crd.v1alpha1.NetworkPolicySpec;
 import io.coxswain.crd.v1alpha1.RestoreStatus;
-import io.coxswain.crd.v1alpha1.StoreBackupStatus;
+import io.coxswain.crd.v1alpha1.RestoreStatusBuilder;
+import io.coxswain.crd.v1alpha1.StoreBackupStatusBuilder;
 import io.coxswain.crd.v1alpha1.StoreTaskSpec;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus;
-import io.coxswain.crd.v1alpha1.TlsSpec;
+import io.coxswain.crd.v1alpha1.TlsSpecBuilder;
 import io.coxswain.crd.v1alpha1.VersionStatus;
 import io.coxswain.operator.backup.RestoreSource;
 import io.coxswain.operator.chart.Chart;
@@ -256,14 +258,11 @@ class AccessTest {
     cluster.objects.clear();
     cluster.networkPolicy = new NetworkPolicySpec(true, null);
     cluster.tls =
-        new TlsSpec(
-            null,
-            null,
-            null,
-            new CertificateSourceSpec(
-                new CertificateSourceSpec.IssuerRef("company", null, null), null),
-            null,
-            null);
+        TlsSpecBuilder.builder()
+            .server(
+                new CertificateSourceSpec(
+                    CertificateSourceSpecIssuerRefBuilder.builder().name("company").build(), null))
+            .build();
     ClusterView view = ModelViews.of(cluster);
     VolumeView volume = view.volumes().values().iterator().next();
     KubernetesWriter writer = new KubernetesWriter(client);
@@ -291,10 +290,7 @@ class AccessTest {
     writer.volumes().delete(view.names(), volume);
     writer.deleteSecret(view, "config-user-a");
     writer.writeStatus(view, view.status());
-    cluster.tasks.ask(
-        "move",
-        new StoreTaskSpec(
-            "config", new StoreTaskSpec.MoveLeader(null), null, null, null, null, null, null));
+    cluster.tasks.ask("move", StoreTaskSpec.moveLeader("config", null));
     writer.writeStatus(cluster.tasks.all.getFirst(), StoreTaskStatus.UNWRITTEN);
     EventWriter events = new EventWriter(client, Clock.systemUTC());
     EventWriter.Subject subject = new EventWriter.Subject("demo", "config", "u");
@@ -318,8 +314,14 @@ class AccessTest {
     writer.createPlain(
         AuxiliaryObjects.restoring(
             view,
-            new RestoreStatus("1", null, "", RestoreStatus.Phase.RUNNING, ""),
-            new RestoreSource.Stored(new BackupStorageSpec(null, "b", null), List.of())));
+            RestoreStatusBuilder.builder()
+                .id("1")
+                .startedAt("")
+                .phase(RestoreStatus.Phase.RUNNING)
+                .message("")
+                .build(),
+            new RestoreSource.Stored(
+                BackupStorageSpecBuilder.builder().claimName("b").build(), List.of())));
     writer.createPlain(BackupMirror.scheduled(view.names(), "one", "1"));
     BackupView backup =
         new BackupView(
@@ -328,7 +330,7 @@ class AccessTest {
             "u",
             "1",
             Optional.empty(),
-            new StoreBackupStatus(null, null, null));
+            StoreBackupStatusBuilder.builder().build());
     writer.writeStatus(backup, backup.status());
     writer.delete(backup);
   }

@@ -3,6 +3,8 @@ package io.coxswain.operator.controller;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coxswain.crd.v1alpha1.TimingStatus;
+import io.coxswain.crd.v1alpha1.TimingStatusBuilder;
+import io.coxswain.crd.v1alpha1.TimingStatusFindingBuilder;
 import io.coxswain.operator.event.EventWriter;
 import io.coxswain.operator.event.TimingEvents;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -50,9 +52,19 @@ class FindingEventsTest {
     List<TimingStatus.Finding> findings =
         Arrays.stream(culprits)
             .map(pod ->
-                new TimingStatus.Finding("SlowDisk", pod, true, "1970-01-01T00:00:00Z", "slow"))
+                TimingStatusFindingBuilder.builder()
+                    .reason("SlowDisk")
+                    .culprit(pod)
+                    .harmful(true)
+                    .since("1970-01-01T00:00:00Z")
+                    .message("slow")
+                    .build())
             .toList();
-    return new TimingStatus(
-        1, 100, 1000, null, null, null, null, null, null, null, null, null, null, null, findings);
+    return TimingStatusBuilder.builder()
+        .epoch(1)
+        .heartbeatMillis(100)
+        .electionMillis(1000)
+        .findings(findings)
+        .build();
   }
 }

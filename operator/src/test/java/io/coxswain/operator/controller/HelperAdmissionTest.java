@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.coxswain.crd.v1alpha1.BackupSpec;
-import io.coxswain.crd.v1alpha1.BackupStorageSpec;
+import io.coxswain.crd.v1alpha1.BackupSpecBuilder;
+import io.coxswain.crd.v1alpha1.BackupStorageSpecBuilder;
 import io.coxswain.operator.DirectClient;
 import io.coxswain.operator.model.ModelCluster;
 import io.coxswain.operator.model.ModelViews;
@@ -75,7 +75,9 @@ class HelperAdmissionTest {
                 .withMasterUrl("http://127.0.0.1:" + server.getAddress().getPort())
                 .build());
     cluster.helpers.backup =
-        new BackupSpec(new BackupStorageSpec(null, "backups", null), null, null, null, null);
+        BackupSpecBuilder.builder()
+            .storage(BackupStorageSpecBuilder.builder().claimName("backups").build())
+            .build();
     new ModelWorld(cluster).pass();
   }
 

@@ -7,10 +7,13 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.coxswain.crd.v1alpha1.NetworkPolicySpec;
 import io.coxswain.crd.v1alpha1.StorageSpec;
+import io.coxswain.crd.v1alpha1.StorageSpecBuilder;
 import io.coxswain.crd.v1alpha1.StoreCluster;
 import io.coxswain.crd.v1alpha1.StoreClusterSpec;
+import io.coxswain.crd.v1alpha1.StoreClusterSpecBuilder;
 import io.coxswain.crd.v1alpha1.StoreClusterStatus;
 import io.coxswain.crd.v1alpha1.VersionStatus;
+import io.coxswain.crd.v1alpha1.VersionStatusBuilder;
 import io.coxswain.operator.assess.MemoryUpdate;
 import io.coxswain.operator.assess.PlanSettings;
 import io.coxswain.operator.decision.Decision;
@@ -72,27 +75,15 @@ import org.junit.jupiter.api.Test;
 class ServerSideApplyTest {
   private static final ClusterNames NAMES = new ClusterNames("coxswain-apply", "applied");
   private static final VersionStatus VERSION =
-      new VersionStatus(null, "1.0.0", "store:1.0.0", null);
-  private static final StorageSpec STORAGE = new StorageSpec("1Gi", null, null, null);
+      VersionStatusBuilder.builder().target("1.0.0").image("store:1.0.0").build();
+  private static final StorageSpec STORAGE = StorageSpecBuilder.builder().size("1Gi").build();
   private static final StoreClusterSpec SPEC =
-      new StoreClusterSpec(
-          3,
-          null,
-          null,
-          STORAGE,
-          null,
-          null,
-          null,
-          null,
-          null,
-          null,
-          new NetworkPolicySpec(true, null),
-          null,
-          null,
-          false,
-          null,
-          null,
-          null);
+      StoreClusterSpecBuilder.builder()
+          .replicas(3)
+          .storage(STORAGE)
+          .networkPolicy(new NetworkPolicySpec(true, null))
+          .paused(false)
+          .build();
 
   private static KubernetesClient client;
   private static GrpcStoreAdmin store;
@@ -128,9 +119,7 @@ class ServerSideApplyTest {
     cluster.getMetadata().setNamespace(NAMES.namespace());
     cluster.getMetadata().setName(NAMES.name());
     cluster.setSpec(
-        new StoreClusterSpec(
-            3, null, null, STORAGE, null, null, null, null, null, null, null, null, null, true,
-            null, null, null));
+        StoreClusterSpecBuilder.builder().replicas(3).storage(STORAGE).paused(true).build());
     client.resource(cluster).create();
   }
 
@@ -402,34 +391,18 @@ class ServerSideApplyTest {
     StoreClusterStatus born =
         StatusAssembler.assemble(
             seen, new Decision.Rest("nothing"), new Outcome.Latched(NAMES.pods(3), VERSION));
-    return new ClusterView(
-        seen.now(),
-        seen.upMillis(),
-        seen.names(),
-        seen.uid(),
-        seen.generation(),
-        seen.resourceVersion(),
-        SPEC,
-        List.of(),
-        born,
-        UserAnnotations.NONE,
-        seen.tasks(),
-        seen.statefulSet(),
-        seen.genesis(),
-        new TreeMap<>(),
-        seen.hindrances(),
-        seen.volumes(),
-        seen.nodes(),
-        seen.platform(),
-        seen.objects(),
-        seen.secrets(),
-        seen.sources(),
-        seen.unreadable(),
-        new TreeMap<>(),
-        Optional.empty(),
-        memory,
-        AuxiliaryView.NONE,
-        SitesView.NONE);
+    return seen.with()
+        .spec(SPEC)
+        .specProblems(List.of())
+        .status(born)
+        .annotations(UserAnnotations.NONE)
+        .pods(new TreeMap<>())
+        .answers(new TreeMap<>())
+        .leader(Optional.empty())
+        .memory(memory)
+        .helpers(AuxiliaryView.NONE)
+        .sites(SitesView.NONE)
+        .build();
   }
 
   private static ClusterMemory apply(ClusterView view) {

@@ -8,7 +8,9 @@ import io.coxswain.crd.v1alpha1.NetworkPolicySpec;
 import io.coxswain.crd.v1alpha1.PodSpec;
 import io.coxswain.crd.v1alpha1.RetentionSpec;
 import io.coxswain.crd.v1alpha1.StorageSpec;
+import io.coxswain.crd.v1alpha1.StorageSpecBuilder;
 import io.coxswain.crd.v1alpha1.StoreClusterSpec;
+import io.coxswain.crd.v1alpha1.StoreClusterSpecBuilder;
 import io.coxswain.crd.v1alpha1.StoreClusterStatus;
 import io.coxswain.crd.v1alpha1.StoreSpec;
 import io.coxswain.crd.v1alpha1.TimingSpec;
@@ -100,7 +102,7 @@ public final class ModelCluster {
   public @Nullable String storageClass;
 
   /// What the StatefulSet makes volumes from.
-  StorageSpec setStorage = new StorageSpec("1Gi", null, null, null);
+  StorageSpec setStorage = StorageSpecBuilder.builder().size("1Gi").build();
 
   /// Somebody has deleted the StatefulSet, and its pods run on.
   boolean orphaned;
@@ -231,26 +233,26 @@ public final class ModelCluster {
   }
 
   public StoreClusterSpec spec() {
-    return new StoreClusterSpec(
-        replicas,
-        version,
-        image,
-        new StorageSpec(storage, storageClass, adoptExisting, retention),
-        timing,
-        store,
-        pod,
-        levels.withSoak(update),
-        clientService,
-        leadership,
-        networkPolicy,
-        tls,
-        auth,
-        paused,
-        helpers.backup,
-        helpers.restore,
-        helpers.importFrom,
-        helpers.standby,
-        null);
+    return StoreClusterSpecBuilder.builder()
+        .replicas(replicas)
+        .version(version)
+        .image(image)
+        .storage(new StorageSpec(storage, storageClass, adoptExisting, retention))
+        .timing(timing)
+        .store(store)
+        .pod(pod)
+        .update(levels.withSoak(update))
+        .clientService(clientService)
+        .leadership(leadership)
+        .networkPolicy(networkPolicy)
+        .tls(tls)
+        .auth(auth)
+        .paused(paused)
+        .backup(helpers.backup)
+        .restore(helpers.restore)
+        .importFrom(helpers.importFrom)
+        .standby(helpers.standby)
+        .build();
   }
 
   /// Whether a pod's container runs.

@@ -1,14 +1,12 @@
 package io.coxswain.operator.model;
 
 import io.coxswain.crd.v1alpha1.AuthSpec;
-import io.coxswain.crd.v1alpha1.ImageSpec;
+import io.coxswain.crd.v1alpha1.ImageSpecBuilder;
 import io.coxswain.crd.v1alpha1.StoreTaskSpec;
-import io.coxswain.crd.v1alpha1.StoreTaskSpec.MoveLeader;
-import io.coxswain.crd.v1alpha1.StoreTaskSpec.RecoverQuorum;
-import io.coxswain.crd.v1alpha1.StoreTaskSpec.ReplaceMember;
-import io.coxswain.crd.v1alpha1.StoreTaskSpec.Restart;
 import io.coxswain.crd.v1alpha1.TlsSpec;
+import io.coxswain.crd.v1alpha1.TlsSpecBuilder;
 import io.coxswain.crd.v1alpha1.UpdateSpec;
+import io.coxswain.crd.v1alpha1.UpdateSpecBuilder;
 import io.coxswain.operator.decision.Step;
 import io.coxswain.operator.view.VolumeView;
 import java.util.Arrays;
@@ -125,7 +123,7 @@ final class ModelFaults {
     cluster.tls =
         both
             ? random.nextBoolean() ? null : TlsSpec.STANDARD
-            : new TlsSpec(true, null, null, null, null, null);
+            : TlsSpecBuilder.builder().allowPlaintext(true).build();
     return "spec.tls=" + cluster.tls;
   }
 
@@ -198,8 +196,8 @@ final class ModelFaults {
     List<UpdateSpec> ways =
         Arrays.asList(
             null,
-            new UpdateSpec(UpdateSpec.Type.ON_DELETE, null, null),
-            new UpdateSpec(null, null, List.of(CLOSED_WINDOW)));
+            UpdateSpecBuilder.builder().type(UpdateSpec.Type.ON_DELETE).build(),
+            UpdateSpecBuilder.builder().windows(List.of(CLOSED_WINDOW)).build());
     cluster.update = ways.get(random.nextInt(ways.size()));
     return "update: " + cluster.update;
   }
@@ -262,7 +260,7 @@ final class ModelFaults {
 
   private String changeImage() {
     cluster.brokenImages.add(BROKEN_IMAGE);
-    cluster.image = random.nextInt(3) == 0 ? new ImageSpec(null, "typo", null, null, null) : null;
+    cluster.image = random.nextInt(3) == 0 ? ImageSpecBuilder.builder().tag("typo").build() : null;
     return "image: " + cluster.image;
   }
 
@@ -305,38 +303,14 @@ final class ModelFaults {
     StoreTaskSpec spec =
         switch (random.nextInt(4)) {
           case 0 ->
-              new StoreTaskSpec(
-                  "config",
-                  new MoveLeader(named ? pod : null),
-                  null,
-                  null,
-                  null,
-                  seconds,
-                  null,
-                  null);
+              StoreTaskSpec.moveLeader("config", named ? pod : null).withDeadlineSeconds(seconds);
           case 1 ->
-              new StoreTaskSpec(
-                  "config",
-                  null,
-                  new Restart(named ? List.of(pod) : null),
-                  null,
-                  null,
-                  3 * seconds,
-                  null,
-                  null);
+              StoreTaskSpec.restart("config", named ? List.of(pod) : null)
+                  .withDeadlineSeconds(3 * seconds);
           case 2 ->
-              new StoreTaskSpec(
-                  "config",
-                  null,
-                  null,
-                  null,
-                  new RecoverQuorum(named ? pod : null),
-                  6 * seconds,
-                  null,
-                  null);
-          default ->
-              new StoreTaskSpec(
-                  "config", null, null, new ReplaceMember(pod), null, 3 * seconds, null, null);
+              StoreTaskSpec.recoverQuorum("config", named ? pod : null, null)
+                  .withDeadlineSeconds(6 * seconds);
+          default -> StoreTaskSpec.replaceMember("config", pod).withDeadlineSeconds(3 * seconds);
         };
     cluster.tasks.ask("task-at-" + cluster.upMillis, spec);
     return "StoreTask: " + spec.act();

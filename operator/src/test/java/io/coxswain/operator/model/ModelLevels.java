@@ -52,9 +52,7 @@ public final class ModelLevels {
 
   @Nullable UpdateSpec withSoak(@Nullable UpdateSpec update) {
     UpdateSpec base = Objects.requireNonNullElse(update, UpdateSpec.STANDARD);
-    return soak == null
-        ? update
-        : new UpdateSpec(base.type(), base.minStableSeconds(), base.windows(), soak);
+    return soak == null ? update : base.withFeatureLevelSoak(soak);
   }
 
   String version(String pod) {

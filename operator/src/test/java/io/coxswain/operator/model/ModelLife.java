@@ -1,10 +1,12 @@
 package io.coxswain.operator.model;
 
 import io.coxswain.crd.v1alpha1.AuthSpec;
-import io.coxswain.crd.v1alpha1.ImageSpec;
+import io.coxswain.crd.v1alpha1.ImageSpecBuilder;
 import io.coxswain.crd.v1alpha1.StoreTaskSpec;
 import io.coxswain.crd.v1alpha1.TimingSpec;
+import io.coxswain.crd.v1alpha1.TimingSpecBuilder;
 import io.coxswain.crd.v1alpha1.TlsSpec;
+import io.coxswain.crd.v1alpha1.TlsSpecBuilder;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.decision.Step;
 import io.coxswain.operator.schema.ReadBack;
@@ -27,18 +29,7 @@ public final class ModelLife {
           _ -> {},
           cluster -> cluster.replicas = 5,
           cluster -> cluster.lost.damage("config-1"),
-          cluster ->
-              cluster.tasks.ask(
-                  "move",
-                  new StoreTaskSpec(
-                      "config",
-                      new StoreTaskSpec.MoveLeader("config-3"),
-                      null,
-                      null,
-                      null,
-                      null,
-                      null,
-                      null)),
+          cluster -> cluster.tasks.ask("move", StoreTaskSpec.moveLeader("config", "config-3")),
           cluster -> cluster.timing = fixed(50, 500),
           cluster -> cluster.storage = "2Gi",
           cluster -> {
@@ -48,7 +39,7 @@ public final class ModelLife {
           cluster -> {
             cluster.restart = Optional.of("now");
             cluster.brokenImages.add("store:typo");
-            cluster.image = new ImageSpec("store", "typo", null, null, null);
+            cluster.image = ImageSpecBuilder.builder().repository("store").tag("typo").build();
           },
           cluster -> cluster.image = null,
           cluster -> {
@@ -63,19 +54,9 @@ public final class ModelLife {
             cluster.lost.damage("config-1");
             cluster.lost.damage("config-2");
             cluster.replicas = 1;
-            cluster.tasks.ask(
-                "recover",
-                new StoreTaskSpec(
-                    "config",
-                    null,
-                    null,
-                    null,
-                    new StoreTaskSpec.RecoverQuorum(null),
-                    null,
-                    null,
-                    null));
+            cluster.tasks.ask("recover", StoreTaskSpec.recoverQuorum("config", null, null));
           },
-          cluster -> cluster.tls = new TlsSpec(true, null, null, null, null, null),
+          cluster -> cluster.tls = TlsSpecBuilder.builder().allowPlaintext(true).build(),
           cluster -> cluster.tls = TlsSpec.STANDARD,
           cluster -> cluster.auth = new AuthSpec(true, ModelUsers.LIMITED),
           cluster -> cluster.auth = new AuthSpec(true, ModelUsers.LIMITED.subList(0, 1)),
@@ -87,7 +68,11 @@ public final class ModelLife {
   private final Set<Class<?>> steps = new HashSet<>();
 
   private static TimingSpec fixed(int heartbeat, int election) {
-    return new TimingSpec(TimingSpec.Mode.FIXED, heartbeat, election, null, null, null);
+    return TimingSpecBuilder.builder()
+        .mode(TimingSpec.Mode.FIXED)
+        .heartbeatMillis(heartbeat)
+        .electionMillis(election)
+        .build();
   }
 
   /// Lives it to the end.

@@ -2,10 +2,12 @@ package io.coxswain.operator.model;
 
 import io.coxswain.api.migration.ImportReport;
 import io.coxswain.api.migration.Switch;
-import io.coxswain.crd.v1alpha1.BackupSpec;
+import io.coxswain.crd.v1alpha1.BackupSpecBuilder;
 import io.coxswain.crd.v1alpha1.BackupStorageSpec;
-import io.coxswain.crd.v1alpha1.ImportSpec;
+import io.coxswain.crd.v1alpha1.BackupStorageSpecBuilder;
+import io.coxswain.crd.v1alpha1.ImportSpecBuilder;
 import io.coxswain.crd.v1alpha1.RestoreSpec;
+import io.coxswain.crd.v1alpha1.RestoreSpecFromBuilder;
 import io.coxswain.crd.v1alpha1.StoreTaskSpec;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus;
 import io.coxswain.operator.view.TaskView;
@@ -15,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Random restores, imports, recreated StoreTasks and failed reads in one history.
 final class ModelRestoreFaults {
-  private static final BackupStorageSpec STORAGE = new BackupStorageSpec(null, "backups", null);
+  private static final BackupStorageSpec STORAGE =
+      BackupStorageSpecBuilder.builder().claimName("backups").build();
   private static final long GOOD_REVISION = 5;
   private static final long BAD_REVISION = 4;
   private static final int SECONDS_BETWEEN = 12;
@@ -33,7 +36,8 @@ final class ModelRestoreFaults {
     cluster.helpers.failsWith = "--revision=" + BAD_REVISION;
     cluster.helpers.releasedImage = random.nextInt(4) == 0;
     if (active && random.nextInt(4) == 0) {
-      cluster.helpers.importFrom = new ImportSpec(List.of("http://etcd:2379"), null, null);
+      cluster.helpers.importFrom =
+          ImportSpecBuilder.builder().endpoints(List.of("http://etcd:2379")).build();
       cluster.helpers.importer =
           ImportReport.newBuilder().setPhase(ImportReport.Phase.FOLLOWING).build();
     }
@@ -94,18 +98,19 @@ final class ModelRestoreFaults {
   private String restore(long revision) {
     RestoreSpec restore =
         new RestoreSpec(
-            new RestoreSpec.From(null, STORAGE, null, null),
+            RestoreSpecFromBuilder.builder().storage(STORAGE).build(),
             new RestoreSpec.At(null, revision),
             null);
     cluster.tasks.ask(
         "restore-at-" + cluster.upMillis,
-        new StoreTaskSpec("config", null, null, null, null, 120, restore, null));
+        StoreTaskSpec.restore("config", restore).withDeadlineSeconds(120));
     return "StoreTask: restore to revision " + revision;
   }
 
   /// A mistyped schedule keeps the cluster from being `Ready`, so it is corrected soon.
   private String schedule(@Nullable String cron) {
-    cluster.helpers.backup = cron == null ? null : new BackupSpec(STORAGE, cron, null, null, null);
+    cluster.helpers.backup =
+        cron == null ? null : BackupSpecBuilder.builder().storage(STORAGE).schedule(cron).build();
     return "spec.backup.schedule=" + cron;
   }
 
@@ -121,8 +126,7 @@ final class ModelRestoreFaults {
   private String finishImport() {
     cluster.tasks.ask(
         "switch-at-" + cluster.upMillis,
-        new StoreTaskSpec(
-            "config", null, null, null, null, 60, null, new StoreTaskSpec.FinishImport(null)));
+        StoreTaskSpec.finishImport("config", null).withDeadlineSeconds(60));
     return "StoreTask: finishImport";
   }
 

@@ -1,7 +1,7 @@
 package io.coxswain.operator.model;
 
 import io.coxswain.crd.v1alpha1.PrefixLimitsSpec;
-import io.coxswain.crd.v1alpha1.StoreSpec;
+import io.coxswain.crd.v1alpha1.StoreSpecBuilder;
 import io.coxswain.operator.status.Outcome;
 import io.coxswain.operator.storeclient.Tenant;
 import io.coxswain.operator.storeclient.TenantChange;
@@ -35,7 +35,7 @@ public final class ModelTenants {
 
   /// Sets `spec.store` to these limits.
   public void limitPrefixes(PrefixLimitsSpec... entries) {
-    cluster.store = new StoreSpec(null, null, null, null, null, null, List.of(entries));
+    cluster.store = StoreSpecBuilder.builder().prefixLimits(List.of(entries)).build();
   }
 
   Optional<List<Tenant>> list() {

@@ -1,6 +1,6 @@
 package io.coxswain.operator.model;
 
-import io.coxswain.crd.v1alpha1.ImageSpec;
+import io.coxswain.crd.v1alpha1.ImageSpecBuilder;
 import io.coxswain.crd.v1alpha1.UpdateSpec;
 import java.util.List;
 import java.util.Random;
@@ -41,7 +41,7 @@ final class ModelUpgrades {
     switch (first ? 0 : random.nextInt(4)) {
       case 0 -> cluster.version = NEW;
       case 1 -> cluster.version = OLD;
-      case 2 -> cluster.image = new ImageSpec(null, OLD, null, null, null);
+      case 2 -> cluster.image = ImageSpecBuilder.builder().tag(OLD).build();
       default -> changeSoak();
     }
     return "version %s, image %s, soak %s"

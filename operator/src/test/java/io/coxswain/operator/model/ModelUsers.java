@@ -1,8 +1,11 @@
 package io.coxswain.operator.model;
 
 import io.coxswain.crd.v1alpha1.LimitsSpec;
+import io.coxswain.crd.v1alpha1.LimitsSpecBuilder;
 import io.coxswain.crd.v1alpha1.StoreClusterSpec;
 import io.coxswain.crd.v1alpha1.UserSpec;
+import io.coxswain.crd.v1alpha1.UserSpecBuilder;
+import io.coxswain.crd.v1alpha1.UserSpecPermissionSpecBuilder;
 import io.coxswain.operator.status.Outcome;
 import io.coxswain.operator.storeclient.AuthChange;
 import io.coxswain.operator.storeclient.AuthState;
@@ -24,21 +27,24 @@ import java.util.stream.Collectors;
 public final class ModelUsers {
   /// Comes with a certificate.
   public static final UserSpec APP =
-      new UserSpec("app", null, null, List.of(new UserSpec.PermissionSpec("app/", null, null)));
+      UserSpecBuilder.builder()
+          .name("app")
+          .permissions(List.of(UserSpecPermissionSpecBuilder.builder().prefix("app/").build()))
+          .build();
 
   /// Comes with a password.
   public static final UserSpec HUMAN =
-      new UserSpec(
-          "ann",
-          UserSpec.Login.PASSWORD,
-          null,
-          List.of(new UserSpec.PermissionSpec(null, "a", UserSpec.Access.READ)));
+      UserSpecBuilder.builder()
+          .name("ann")
+          .login(UserSpec.Login.PASSWORD)
+          .permissions(List.of(new UserSpec.PermissionSpec(null, "a", UserSpec.Access.READ)))
+          .build();
 
   /// The same two users with limits.
   static final List<UserSpec> LIMITED =
       List.of(
-          limited(APP, new LimitsSpec("1Mi", null, null, null, 2, null)),
-          limited(HUMAN, new LimitsSpec(null, null, null, 10L, null, null)));
+          limited(APP, LimitsSpecBuilder.builder().bytes("1Mi").weight(2).build()),
+          limited(HUMAN, LimitsSpecBuilder.builder().watchers(10L).build()));
 
   private final Map<String, User> users = new HashMap<>();
   private final Map<String, List<Permission>> roles = new HashMap<>();
@@ -47,7 +53,7 @@ public final class ModelUsers {
   private long revision = 1;
 
   public static UserSpec limited(UserSpec user, LimitsSpec limits) {
-    return new UserSpec(user.name(), user.login(), user.root(), user.permissions(), limits);
+    return user.withLimits(limits);
   }
 
   /// All of them now.

@@ -9,6 +9,7 @@ import io.coxswain.operator.storeclient.MemberId;
 import io.coxswain.operator.storeclient.MemberReport;
 import io.coxswain.operator.storeclient.SiteRecord;
 import io.coxswain.operator.view.ClusterView;
+import io.coxswain.operator.view.ClusterViewBuilder;
 import io.coxswain.operator.view.LeaderView;
 import io.coxswain.operator.view.PodView;
 import io.coxswain.operator.view.SitesView;
@@ -39,51 +40,55 @@ public final class ModelViews {
         pods.put(pod, cluster.nodes.sidecar.observe(pod(cluster, pod, ready), cluster.upMillis)));
     SortedMap<String, Answer<MemberReport>> answers = new TreeMap<>();
     pods.keySet().forEach(pod -> answers.put(pod, answer(cluster, pod)));
-    return new ClusterView(
-        cluster.now(),
-        cluster.upMillis,
-        cluster.names,
-        ModelCluster.UID,
-        cluster.generation,
-        "rv-" + cluster.setVersion,
-        cluster.spec(),
-        cluster.specProblems,
-        cluster.status,
-        new UserAnnotations(cluster.acceptedClusterId, cluster.restart),
-        cluster.tasks.unreadable || failed.equals(FailedRead.TASKS)
-            ? Optional.empty()
-            : Optional.of(cluster.tasks.open()),
-        cluster.setReplicas.map(replicas ->
-            new StatefulSetView(
-                "uid-of-set",
-                "" + cluster.setVersion,
-                replicas,
-                cluster.setMadeFrom,
-                cluster.setTemplate,
-                cluster.setImage,
-                cluster.setEdited,
-                cluster.setHearsOfRecoveries,
-                cluster.setVolumesFrom,
-                Optional.ofNullable(cluster.setStorage.storageClassName()),
-                ByteSize.parse(cluster.setStorage.size()),
-                false)),
-        cluster.genesis,
-        pods,
-        cluster.hindrances,
-        cluster.volumes,
-        cluster.nodes.all(),
-        cluster.nodes.platform,
-        Stream.concat(cluster.strangers.stream(), cluster.objects.values().stream())
-            .filter(object -> !object.key().equals(failed.key()))
-            .toList(),
-        failed.readable(cluster.secrets),
-        cluster.sources,
-        failed.unreadable(),
-        answers,
-        leader(cluster, answers),
-        cluster.memory,
-        cluster.helpers.view(!failed.equals(FailedRead.BACKUPS)),
-        SitesView.NONE);
+    return ClusterViewBuilder.builder()
+        .now(cluster.now())
+        .upMillis(cluster.upMillis)
+        .names(cluster.names)
+        .uid(ModelCluster.UID)
+        .generation(cluster.generation)
+        .resourceVersion("rv-" + cluster.setVersion)
+        .spec(cluster.spec())
+        .specProblems(cluster.specProblems)
+        .status(cluster.status)
+        .annotations(new UserAnnotations(cluster.acceptedClusterId, cluster.restart))
+        .tasks(
+            cluster.tasks.unreadable || failed.equals(FailedRead.TASKS)
+                ? Optional.empty()
+                : Optional.of(cluster.tasks.open()))
+        .statefulSet(
+            cluster.setReplicas.map(replicas ->
+                new StatefulSetView(
+                    "uid-of-set",
+                    "" + cluster.setVersion,
+                    replicas,
+                    cluster.setMadeFrom,
+                    cluster.setTemplate,
+                    cluster.setImage,
+                    cluster.setEdited,
+                    cluster.setHearsOfRecoveries,
+                    cluster.setVolumesFrom,
+                    Optional.ofNullable(cluster.setStorage.storageClassName()),
+                    ByteSize.parse(cluster.setStorage.size()),
+                    false)))
+        .genesis(cluster.genesis)
+        .pods(pods)
+        .hindrances(cluster.hindrances)
+        .volumes(cluster.volumes)
+        .nodes(cluster.nodes.all())
+        .platform(cluster.nodes.platform)
+        .objects(
+            Stream.concat(cluster.strangers.stream(), cluster.objects.values().stream())
+                .filter(object -> !object.key().equals(failed.key()))
+                .toList())
+        .secrets(failed.readable(cluster.secrets))
+        .sources(cluster.sources)
+        .unreadable(failed.unreadable())
+        .answers(answers)
+        .leader(leader(cluster, answers))
+        .memory(cluster.memory)
+        .helpers(cluster.helpers.view(!failed.equals(FailedRead.BACKUPS)))
+        .sites(SitesView.NONE)
+        .build();
   }
 
   private static PodView pod(ModelCluster cluster, String name, boolean ready) {

@@ -1,7 +1,7 @@
 package io.coxswain.operator.model;
 
 import io.coxswain.crd.v1alpha1.StoreClusterStatus;
-import io.coxswain.crd.v1alpha1.TlsSpec;
+import io.coxswain.crd.v1alpha1.TlsSpecBuilder;
 import io.coxswain.operator.assess.MemoryUpdate;
 import io.coxswain.operator.assess.PlanSettings;
 import io.coxswain.operator.decision.Decision;
@@ -346,7 +346,7 @@ public final class ModelWorld {
       named(decision, "delete pod (\\S+)").forEach(cluster::deletePod);
     }
     if (decision.text().contains("apply it again with spec.tls")) {
-      cluster.tls = new TlsSpec(true, null, null, null, null, null);
+      cluster.tls = TlsSpecBuilder.builder().allowPlaintext(true).build();
     }
     if (decision.text().contains("data of different clusters")) {
       // Those that a recovered quorum has left behind.

@@ -2,7 +2,8 @@ package io.coxswain.operator.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coxswain.crd.v1alpha1.StoreTaskSpec;
+import io.coxswain.crd.v1alpha1.StoreTaskSpecBuilder;
+import io.coxswain.crd.v1alpha1.StoreTaskSpecRecoverQuorumBuilder;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.LongConsumer;
@@ -43,9 +44,10 @@ public class OverlappingFailuresTest {
     reconcile(3);
     var lostCluster = cluster.clusterId;
     List.of("config-2", "config-3", "config-4").forEach(cluster.lost::damage);
-    var recovery = new StoreTaskSpec.RecoverQuorum(null);
+    var recovery = StoreTaskSpecRecoverQuorumBuilder.builder().build();
     cluster.tasks.ask(
-        "recover", new StoreTaskSpec("config", null, null, null, recovery, null, null, null));
+        "recover",
+        StoreTaskSpecBuilder.builder().cluster("config").recoverQuorum(recovery).build());
 
     assertSettlesWith(5);
     assertThat(cluster.clusterId).isNotEqualTo(lostCluster);

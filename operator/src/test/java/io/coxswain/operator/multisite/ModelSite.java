@@ -15,6 +15,7 @@ import io.coxswain.operator.view.CertificateSources;
 import io.coxswain.operator.view.ClusterMemory;
 import io.coxswain.operator.view.ClusterNames;
 import io.coxswain.operator.view.ClusterView;
+import io.coxswain.operator.view.ClusterViewBuilder;
 import io.coxswain.operator.view.NodeView;
 import io.coxswain.operator.view.Platform;
 import io.coxswain.operator.view.PodView;
@@ -156,34 +157,38 @@ final class ModelSite {
     }
     SortedMap<String, VolumeView> volumes = new TreeMap<>();
     kubernetes.volumes.forEach((pod, volume) -> volumes.put(names.volume(pod), volume.view()));
-    return new ClusterView(
-        world.instant(),
-        world.now * 1000,
-        names,
-        uid,
-        generation,
-        "rv-" + generation,
-        spec.spec(),
-        spec.problems(),
-        status,
-        new UserAnnotations(Optional.empty(), restart),
-        Optional.of(tasks.open()),
-        kubernetes.statefulSet,
-        kubernetes.genesis,
-        pods,
-        new TreeMap<>(),
-        volumes,
-        pods().stream().map(StorePod::node).collect(Collectors.toMap(NodeView::name, node -> node)),
-        Platform.UPSTREAM,
-        List.copyOf(kubernetes.objects.values()),
-        kubernetes.secrets,
-        new CertificateSources(userSecrets, Map.of()),
-        Map.of(),
-        answers,
-        Optional.empty(),
-        memory,
-        AuxiliaryView.NONE,
-        SitesView.NONE);
+    return ClusterViewBuilder.builder()
+        .now(world.instant())
+        .upMillis(world.now * 1000)
+        .names(names)
+        .uid(uid)
+        .generation(generation)
+        .resourceVersion("rv-" + generation)
+        .spec(spec.spec())
+        .specProblems(spec.problems())
+        .status(status)
+        .annotations(new UserAnnotations(Optional.empty(), restart))
+        .tasks(Optional.of(tasks.open()))
+        .statefulSet(kubernetes.statefulSet)
+        .genesis(kubernetes.genesis)
+        .pods(pods)
+        .hindrances(new TreeMap<>())
+        .volumes(volumes)
+        .nodes(
+            pods().stream()
+                .map(StorePod::node)
+                .collect(Collectors.toMap(NodeView::name, node -> node)))
+        .platform(Platform.UPSTREAM)
+        .objects(List.copyOf(kubernetes.objects.values()))
+        .secrets(kubernetes.secrets)
+        .sources(new CertificateSources(userSecrets, Map.of()))
+        .unreadable(Map.of())
+        .answers(answers)
+        .leader(Optional.empty())
+        .memory(memory)
+        .helpers(AuxiliaryView.NONE)
+        .sites(SitesView.NONE)
+        .build();
   }
 
   @Override

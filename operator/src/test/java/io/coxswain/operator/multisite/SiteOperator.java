@@ -94,7 +94,7 @@ final class SiteOperator {
                 new MemberPoll(new SiteAdmin(site), Runnable::run),
                 local,
                 site.kubernetes.minAvailable())
-            : local.withSites(localLeader(), SitesView.NONE);
+            : local.withLeader(localLeader()).withSites(SitesView.NONE);
     String owner = world.groups.isEmpty() ? "" : world.store().coordination().getOwner();
     observed = Optional.of(new SiteSteps(site, view, owner));
     dueAt = world.now + world.random.nextInt(delaySecondsMax + 1);

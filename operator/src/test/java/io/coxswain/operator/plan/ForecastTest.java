@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Named.named;
 
 import io.coxswain.crd.v1alpha1.LeadershipSpec;
 import io.coxswain.crd.v1alpha1.PodSpec;
+import io.coxswain.crd.v1alpha1.PodSpecAmountsBuilder;
 import io.coxswain.crd.v1alpha1.TlsSpec;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.decision.Step;
@@ -28,7 +29,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ForecastTest {
   private static final int PASSES = 400;
   private static final PodSpec MORE_MEMORY =
-      PodSpec.of(new PodSpec.Resources(null, new PodSpec.Amounts(null, new Quantity("1Gi"))));
+      PodSpec.of(
+          new PodSpec.Resources(
+              null, PodSpecAmountsBuilder.builder().memory(new Quantity("1Gi")).build()));
 
   private final ModelCluster cluster = ModelCluster.atRest(3);
   private final ModelWorld world = new ModelWorld(cluster);

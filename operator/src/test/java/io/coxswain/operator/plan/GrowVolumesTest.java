@@ -3,8 +3,9 @@ package io.coxswain.operator.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coxswain.crd.v1alpha1.RetentionSpec;
-import io.coxswain.crd.v1alpha1.StoreSpec;
+import io.coxswain.crd.v1alpha1.StoreSpecBuilder;
 import io.coxswain.crd.v1alpha1.UpdateSpec;
+import io.coxswain.crd.v1alpha1.UpdateSpecBuilder;
 import io.coxswain.operator.assess.ByteSize;
 import io.coxswain.operator.model.ModelCluster;
 import io.coxswain.operator.model.ModelPod;
@@ -109,7 +110,7 @@ class GrowVolumesTest {
 
   @Test
   void anOfflineExpansionLeavesTheRestartsToTheUserUnderOnDelete() {
-    cluster.update = new UpdateSpec(UpdateSpec.Type.ON_DELETE, null, null);
+    cluster.update = UpdateSpecBuilder.builder().type(UpdateSpec.Type.ON_DELETE).build();
     grow(ModelResizer.Mode.OFFLINE);
     scenario.run(20);
     cluster.advance(Duration.ofHours(1).toMillis());
@@ -163,7 +164,7 @@ class GrowVolumesTest {
 
   @Test
   void theDefaultQuotaDoesNotFallBelowTheData() {
-    cluster.store = new StoreSpec("500Mi", null);
+    cluster.store = StoreSpecBuilder.builder().quota("500Mi").build();
     scenario.stepsUntilRest();
     cluster.usedBytes = 450 << 20;
 

@@ -4,10 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coxswain.crd.v1alpha1.AuthSpec;
 import io.coxswain.crd.v1alpha1.LimitsSpec;
+import io.coxswain.crd.v1alpha1.LimitsSpecBuilder;
 import io.coxswain.crd.v1alpha1.PrefixLimitsSpec;
-import io.coxswain.crd.v1alpha1.TlsSpec;
+import io.coxswain.crd.v1alpha1.PrefixLimitsSpecBuilder;
+import io.coxswain.crd.v1alpha1.TlsSpecBuilder;
 import io.coxswain.crd.v1alpha1.UserSpec;
 import io.coxswain.crd.v1alpha1.UserSpec.PermissionSpec;
+import io.coxswain.crd.v1alpha1.UserSpecBuilder;
+import io.coxswain.crd.v1alpha1.UserSpecPermissionSpecBuilder;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.decision.Step;
 import io.coxswain.operator.model.ModelCluster;
@@ -22,7 +26,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class ManageLimitsTest {
-  private static final LimitsSpec TEN_LEASES = new LimitsSpec(null, null, 10L, null, null, null);
+  private static final LimitsSpec TEN_LEASES = LimitsSpecBuilder.builder().leases(10L).build();
   private static final Tenant MANUAL =
       new Tenant("manual", Set.of(), Set.of("m/"), new Tenant.Limits(0, 1, 0, 0, 1, false));
 
@@ -31,7 +35,7 @@ class ManageLimitsTest {
   private final ModelTenants tenants = cluster.tenants;
 
   private static PrefixLimitsSpec entry(String name, String prefix, long keys) {
-    return new PrefixLimitsSpec(name, prefix, null, keys, null, null);
+    return PrefixLimitsSpecBuilder.builder().name(name).prefix(prefix).keys(keys).build();
   }
 
   private void limit(PrefixLimitsSpec... entries) {
@@ -41,7 +45,7 @@ class ManageLimitsTest {
   }
 
   private void users(UserSpec... users) {
-    cluster.tls = new TlsSpec(true, null, null, null, null, null);
+    cluster.tls = TlsSpecBuilder.builder().allowPlaintext(true).build();
     cluster.auth = new AuthSpec(true, List.of(users));
     assertThat(scenario.world.settle()).isTrue();
     assertThat(tenants.rejections).isZero();
@@ -59,7 +63,14 @@ class ManageLimitsTest {
     assertThat(scenario.condition("Reconciling").status()).isEqualTo("True");
     assertThat(stored("prefix:a").limits()).isEqualTo(new Tenant.Limits(0, 5, 0, 0, 1, false));
 
-    limit(new PrefixLimitsSpec("a", "a/", "1.5Ki", null, 3, LimitsSpec.Mode.OBSERVE));
+    limit(
+        PrefixLimitsSpecBuilder.builder()
+            .name("a")
+            .prefix("a/")
+            .bytes("1.5Ki")
+            .weight(3)
+            .mode(LimitsSpec.Mode.OBSERVE)
+            .build());
     assertThat(stored("prefix:a").limits()).isEqualTo(new Tenant.Limits(1536, 0, 0, 0, 3, true));
 
     limit();
@@ -71,12 +82,24 @@ class ManageLimitsTest {
   void aUserIsLimitedOnThePrefixesThatItMayWrite() {
     List<PermissionSpec> permissions =
         List.of(
-            new PermissionSpec("a/", null, null),
-            new PermissionSpec("a/nested/", null, null),
+            UserSpecPermissionSpecBuilder.builder().prefix("a/").build(),
+            UserSpecPermissionSpecBuilder.builder().prefix("a/nested/").build(),
             new PermissionSpec("b/", null, UserSpec.Access.WRITE),
             new PermissionSpec("c/", null, UserSpec.Access.READ),
-            new PermissionSpec(null, "d", null));
-    users(new UserSpec("app", null, null, permissions, new LimitsSpec("1", 2L, 3L, 4L, 5, null)));
+            UserSpecPermissionSpecBuilder.builder().key("d").build());
+    users(
+        UserSpecBuilder.builder()
+            .name("app")
+            .permissions(permissions)
+            .limits(
+                LimitsSpecBuilder.builder()
+                    .bytes("1")
+                    .keys(2L)
+                    .leases(3L)
+                    .watchers(4L)
+                    .weight(5)
+                    .build())
+            .build());
 
     assertThat(tenants.stored.values())
         .containsExactly(

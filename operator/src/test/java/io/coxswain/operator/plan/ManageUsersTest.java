@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coxswain.crd.v1alpha1.AuthSpec;
 import io.coxswain.crd.v1alpha1.TlsSpec;
 import io.coxswain.crd.v1alpha1.UserSpec;
+import io.coxswain.crd.v1alpha1.UserSpecBuilder;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.event.Reason;
 import io.coxswain.operator.model.ModelCluster;
@@ -138,7 +139,8 @@ class ManageUsersTest {
 
   @Test
   void whoIsNoLongerRootIsNotSoWithHisOldPasswordEither() {
-    UserSpec root = new UserSpec("ann", UserSpec.Login.PASSWORD, true, null);
+    UserSpec root =
+        UserSpecBuilder.builder().name("ann").login(UserSpec.Login.PASSWORD).root(true).build();
     cluster.auth = new AuthSpec(null, List.of(root));
     end();
     String old = secret("config-user-ann").entry("username");
@@ -196,7 +198,10 @@ class ManageUsersTest {
     cluster.auth = new AuthSpec(null, List.of(ModelUsers.APP));
     end();
     cluster.auth =
-        new AuthSpec(null, List.of(new UserSpec("app", null, null, List.of(read, write))));
+        new AuthSpec(
+            null,
+            List.of(
+                UserSpecBuilder.builder().name("app").permissions(List.of(read, write)).build()));
     end();
     List<Permission> wanted = List.of(Permission.ofPrefix("x/", Access.READ_WRITE));
     assertThat(cluster.users.state().roles()).containsEntry("coxswain:app", wanted);

@@ -78,10 +78,7 @@ class NewerFormatTest {
         .contains("FORMAT_TOO_NEW")
         .doesNotContain("recover");
 
-    cluster.tasks.ask(
-        "recover",
-        new StoreTaskSpec(
-            "config", null, null, null, new StoreTaskSpec.RecoverQuorum(null), null, null, null));
+    cluster.tasks.ask("recover", StoreTaskSpec.recoverQuorum("config", null, null));
     scenario.after(Duration.ofMinutes(2));
 
     assertThat(cluster.tasks.all.getFirst().status().message()).contains("FORMAT_TOO_NEW");
@@ -93,17 +90,7 @@ class NewerFormatTest {
     MemberId before = cluster.require("config-1").id;
     cluster.levels.newerData.add("config-1");
     scenario.run(3);
-    cluster.tasks.ask(
-        "replace",
-        new StoreTaskSpec(
-            "config",
-            null,
-            null,
-            new StoreTaskSpec.ReplaceMember("config-1"),
-            null,
-            null,
-            null,
-            null));
+    cluster.tasks.ask("replace", StoreTaskSpec.replaceMember("config", "config-1"));
     scenario.run(15);
 
     assertThat(cluster.member(before)).isEmpty();

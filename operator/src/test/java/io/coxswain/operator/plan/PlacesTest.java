@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coxswain.crd.v1alpha1.LeadershipSpec;
 import io.coxswain.crd.v1alpha1.PodSpec;
+import io.coxswain.crd.v1alpha1.PodSpecBuilder;
 import io.coxswain.crd.v1alpha1.ReplacementStatus;
 import io.coxswain.crd.v1alpha1.StoreTaskSpec;
 import io.coxswain.operator.decision.Decision;
@@ -162,16 +163,9 @@ class PlacesTest {
   }
 
   private static PodSpec onlyIn(String zone) {
-    return new PodSpec(
-        null,
-        null,
-        null,
-        null,
-        Map.of("topology.kubernetes.io/zone", zone),
-        null,
-        null,
-        null,
-        null);
+    return PodSpecBuilder.builder()
+        .nodeSelector(Map.of("topology.kubernetes.io/zone", zone))
+        .build();
   }
 
   @ParameterizedTest(name = "by a StoreTask: {0}")
@@ -182,10 +176,7 @@ class PlacesTest {
     letLead(preferred);
     cluster.refuses = step -> step.key().equals("EvictPod " + preferred);
     if (byTask) {
-      cluster.tasks.ask(
-          "restart",
-          new StoreTaskSpec(
-              "config", null, new StoreTaskSpec.Restart(null), null, null, null, null, null));
+      cluster.tasks.ask("restart", StoreTaskSpec.restart("config", null));
     } else {
       cluster.restart = Optional.of("now");
     }

@@ -5,8 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coxswain.crd.v1alpha1.CompactionSpec;
 import io.coxswain.crd.v1alpha1.OperationStatus;
 import io.coxswain.crd.v1alpha1.StoreClusterStatus;
-import io.coxswain.crd.v1alpha1.StoreSpec;
+import io.coxswain.crd.v1alpha1.StoreSpecBuilder;
 import io.coxswain.crd.v1alpha1.TimingSpec;
+import io.coxswain.crd.v1alpha1.TimingSpecBuilder;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.decision.Step;
 import io.coxswain.operator.event.Reason;
@@ -25,6 +26,13 @@ import org.junit.jupiter.api.Test;
 
 /// The schedules that operators get wrong, one test each.
 class PlannerTest {
+  private static final TimingSpec FIXED_TIMING =
+      TimingSpecBuilder.builder()
+          .mode(TimingSpec.Mode.FIXED)
+          .heartbeatMillis(50)
+          .electionMillis(500)
+          .build();
+
   @Test
   void latchesTheBirthBeforeTheFirstPod() {
     ModelCluster cluster = ModelCluster.applied(3);
@@ -117,12 +125,13 @@ class PlannerTest {
         .as("by default")
         .allSatisfy(member -> goesBy(member, (1L << 30) / 100 * 40, Duration.ofMinutes(5)));
 
-    cluster.store = new StoreSpec("100Mi", new CompactionSpec("1h30m"));
+    cluster.store =
+        StoreSpecBuilder.builder().quota("100Mi").compaction(new CompactionSpec("1h30m")).build();
     assertThat(acts(cluster)).containsExactly("ConfigureSpace", "ConfigureSpace", "ConfigureSpace");
     assertThat(cluster.members)
         .allSatisfy(member -> goesBy(member, 100 << 20, Duration.ofMinutes(90)));
 
-    cluster.store = new StoreSpec(null, new CompactionSpec("0"));
+    cluster.store = StoreSpecBuilder.builder().compaction(new CompactionSpec("0")).build();
     assertThat(new ModelWorld(cluster).settle()).isTrue();
     assertThat(cluster.members)
         .allSatisfy(member -> goesBy(member, (1L << 30) / 100 * 40, Duration.ZERO));
@@ -283,7 +292,7 @@ class PlannerTest {
     ModelCluster cluster = ModelCluster.atRest(5);
     cluster.replicas = 3;
     cluster.leaderConfirmed = false;
-    cluster.timing = new TimingSpec(TimingSpec.Mode.FIXED, 50, 500, null, null, null);
+    cluster.timing = FIXED_TIMING;
     assertThat(new ModelWorld(cluster).decide()).isInstanceOf(Decision.Wait.class);
   }
 
@@ -384,7 +393,7 @@ class PlannerTest {
     ModelCluster cluster = ModelCluster.atRest(3);
     cluster.epoch = 9;
     cluster.tuning.policy = new Tuning.Policy(false, false, 0, 0);
-    cluster.timing = new TimingSpec(TimingSpec.Mode.FIXED, 50, 500, null, null, null);
+    cluster.timing = FIXED_TIMING;
     assertThat(step(new ModelWorld(cluster)))
         .isInstanceOfSatisfying(
             Step.SetTiming.class,
@@ -399,7 +408,7 @@ class PlannerTest {
     ModelCluster cluster = ModelCluster.atRest(3);
     cluster.tuning.policy = new Tuning.Policy(false, false, 0, 0);
     cluster.membershipChanging = true;
-    cluster.timing = new TimingSpec(TimingSpec.Mode.FIXED, 50, 500, null, null, null);
+    cluster.timing = FIXED_TIMING;
     assertThat(new ModelWorld(cluster).decide()).isNotInstanceOf(Decision.Act.class);
   }
 

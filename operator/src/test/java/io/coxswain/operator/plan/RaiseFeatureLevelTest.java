@@ -3,9 +3,11 @@ package io.coxswain.operator.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coxswain.crd.v1alpha1.FeatureLevelStatus;
-import io.coxswain.crd.v1alpha1.ImageSpec;
+import io.coxswain.crd.v1alpha1.FeatureLevelStatusBuilder;
+import io.coxswain.crd.v1alpha1.ImageSpecBuilder;
 import io.coxswain.crd.v1alpha1.StoreClusterStatus;
 import io.coxswain.crd.v1alpha1.UpdateSpec;
+import io.coxswain.crd.v1alpha1.UpdateSpecBuilder;
 import io.coxswain.operator.decision.Step;
 import io.coxswain.operator.model.ModelCluster;
 import io.coxswain.operator.model.ModelViews;
@@ -47,7 +49,8 @@ class RaiseFeatureLevelTest {
     assertThat(scenario.level()).isEqualTo(soaking);
 
     scenario.after(Duration.ofMinutes(10));
-    assertThat(scenario.level()).isEqualTo(new FeatureLevelStatus(2, 2, null, null, null, null));
+    assertThat(scenario.level())
+        .isEqualTo(FeatureLevelStatusBuilder.builder().current(2).supported(2).build());
   }
 
   @Test
@@ -68,7 +71,8 @@ class RaiseFeatureLevelTest {
     scenario.rollOut("0.3.0");
     scenario.after(Duration.ofHours(23));
     scenario.rollOut("0.2.0");
-    assertThat(scenario.level()).isEqualTo(new FeatureLevelStatus(1, 1, null, null, null, null));
+    assertThat(scenario.level())
+        .isEqualTo(FeatureLevelStatusBuilder.builder().current(1).supported(1).build());
     scenario.rollOut("0.3.0");
 
     scenario.after(Duration.ofHours(23));
@@ -80,7 +84,7 @@ class RaiseFeatureLevelTest {
   @Test
   void aRollbackThatWaitsForTheUserKeepsTheLevel() {
     scenario.rollOut("0.3.0");
-    cluster.update = new UpdateSpec(UpdateSpec.Type.ON_DELETE, null, null);
+    cluster.update = UpdateSpecBuilder.builder().type(UpdateSpec.Type.ON_DELETE).build();
     cluster.version = "0.2.0";
 
     scenario.after(DAY);
@@ -93,7 +97,7 @@ class RaiseFeatureLevelTest {
   @Test
   void aDigestOfTheNewVersionKeepsTheLevelWhileTheSpecNamesTheOldOne() {
     cluster.levels.untagged = "0.3.0";
-    cluster.image = new ImageSpec(null, null, "sha256:" + "0".repeat(64), null, null);
+    cluster.image = ImageSpecBuilder.builder().digest("sha256:" + "0".repeat(64)).build();
     scenario.rollOut("0.2.0");
     scenario.after(DAY);
     assertThat(cluster.levels.level).isEqualTo(1);

@@ -30,10 +30,7 @@ class RecreatedVolumeTest {
     assertThat(scenario.volume("config-1").memberId()).isEmpty();
     assertThat(RecreatedVolumes.isEmpty(ModelViews.of(cluster), "config-1")).isTrue();
     recreate("config-2");
-    cluster.tasks.ask(
-        "recover",
-        new StoreTaskSpec(
-            "config", null, null, null, new StoreTaskSpec.RecoverQuorum(null), null, null, null));
+    cluster.tasks.ask("recover", StoreTaskSpec.recoverQuorum("config", null, null));
 
     assertThat(scenario.run(300)).extracting(Decision::why).doesNotContain(Reason.VOLUME_KEPT);
     assertThat(cluster.status.knownRecoveries()).hasSize(1);
@@ -57,10 +54,7 @@ class RecreatedVolumeTest {
   void podsInACrashLoopAreRecreatedBeforeTheyJoin() {
     recreate("config-0");
     recreate("config-1");
-    cluster.tasks.ask(
-        "recover",
-        new StoreTaskSpec(
-            "config", null, null, null, new StoreTaskSpec.RecoverQuorum(null), null, null, null));
+    cluster.tasks.ask("recover", StoreTaskSpec.recoverQuorum("config", null, null));
 
     assertThat(scenario.run(300))
         .filteredOn(Decision.Act.class::isInstance)

@@ -3,6 +3,7 @@ package io.coxswain.operator.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coxswain.crd.v1alpha1.TimingSpec;
+import io.coxswain.crd.v1alpha1.TimingSpecBuilder;
 import io.coxswain.operator.decision.Step;
 import io.coxswain.operator.event.Reason;
 import io.coxswain.operator.model.ModelCluster;
@@ -148,7 +149,11 @@ class RefusedStepsStarveNobodyIT {
   }
 
   private static TimingSpec fixed() {
-    return new TimingSpec(TimingSpec.Mode.FIXED, 50, 500, null, null, null);
+    return TimingSpecBuilder.builder()
+        .mode(TimingSpec.Mode.FIXED)
+        .heartbeatMillis(50)
+        .electionMillis(500)
+        .build();
   }
 
   private static long grown(ModelCluster cluster) {

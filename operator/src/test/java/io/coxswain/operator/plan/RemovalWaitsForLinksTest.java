@@ -3,7 +3,6 @@ package io.coxswain.operator.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coxswain.crd.v1alpha1.StoreTaskSpec;
-import io.coxswain.crd.v1alpha1.StoreTaskSpec.ReplaceMember;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.decision.Step;
 import io.coxswain.operator.model.ModelCluster;
@@ -52,9 +51,7 @@ class RemovalWaitsForLinksTest {
   }
 
   private void replace(String pod) {
-    cluster.tasks.ask(
-        "replace",
-        new StoreTaskSpec("config", null, null, new ReplaceMember(pod), null, null, null, null));
+    cluster.tasks.ask("replace", StoreTaskSpec.replaceMember("config", pod));
   }
 
   @Test

@@ -3,8 +3,11 @@ package io.coxswain.operator.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coxswain.crd.v1alpha1.ImageSpec;
+import io.coxswain.crd.v1alpha1.ImageSpecBuilder;
 import io.coxswain.crd.v1alpha1.PodSpec;
+import io.coxswain.crd.v1alpha1.PodSpecAmountsBuilder;
 import io.coxswain.crd.v1alpha1.UpdateSpec;
+import io.coxswain.crd.v1alpha1.UpdateSpecBuilder;
 import io.coxswain.crd.v1alpha1.VersionStatus;
 import io.coxswain.operator.assess.PlanSettings;
 import io.coxswain.operator.decision.Decision;
@@ -39,11 +42,13 @@ class RollByOneTest {
   }
 
   private static PodSpec memory(String limit) {
-    return PodSpec.of(new PodSpec.Resources(null, new PodSpec.Amounts(null, new Quantity(limit))));
+    return PodSpec.of(
+        new PodSpec.Resources(
+            null, PodSpecAmountsBuilder.builder().memory(new Quantity(limit)).build()));
   }
 
   private static ImageSpec tag(String tag) {
-    return new ImageSpec(null, tag, null, null, null);
+    return ImageSpecBuilder.builder().tag(tag).build();
   }
 
   /// The acts of so many passes.
@@ -145,7 +150,7 @@ class RollByOneTest {
 
   @Test
   void healthyMembersRestartInTheWindowsOfTheirOwnerAndWhatIsBrokenAtOnce() {
-    cluster.update = new UpdateSpec(null, null, List.of("Wed 02:00-03:00"));
+    cluster.update = UpdateSpecBuilder.builder().windows(List.of("Wed 02:00-03:00")).build();
     cluster.pod = memory("1Gi");
     assertThat(acts(30)).containsExactly("UpdateTemplate");
     assertThat(says())
@@ -164,7 +169,7 @@ class RollByOneTest {
 
   @Test
   void whoWantsToDeletesThePodsThemselves() {
-    cluster.update = new UpdateSpec(UpdateSpec.Type.ON_DELETE, null, null);
+    cluster.update = UpdateSpecBuilder.builder().type(UpdateSpec.Type.ON_DELETE).build();
     cluster.pod = memory("1Gi");
     assertThat(acts(60)).containsExactly("UpdateTemplate");
     assertThat(says()).contains("the leader config-0 last", ": config-0, config-1, config-2");
@@ -180,7 +185,7 @@ class RollByOneTest {
 
   @Test
   void theNextOneWaitsForAsLongAsTheSpecSays() {
-    cluster.update = new UpdateSpec(null, 60, null);
+    cluster.update = UpdateSpecBuilder.builder().minStableSeconds(60).build();
     cluster.pod = memory("1Gi");
     assertThat(acts(40)).containsExactly("UpdateTemplate");
     assertThat(says()).contains("for 60 s");

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coxswain.crd.v1alpha1.LeadershipSpec;
 import io.coxswain.crd.v1alpha1.StoreTaskSpec;
-import io.coxswain.crd.v1alpha1.UpdateSpec;
+import io.coxswain.crd.v1alpha1.UpdateSpecBuilder;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.model.ModelCluster;
 import io.coxswain.operator.model.ModelPod;
@@ -53,7 +53,7 @@ class TerminatingVolumeTest {
   @Test
   void allPvcsAreReplacedWithoutWaitingForAMaintenanceWindow() {
     VolumeScenario scenario = new VolumeScenario(3);
-    scenario.cluster.update = new UpdateSpec(null, null, List.of("12:00-13:00"));
+    scenario.cluster.update = UpdateSpecBuilder.builder().windows(List.of("12:00-13:00")).build();
     scenario.cluster.names.pods(3).forEach(scenario.cluster.disks::deleteByHand);
     scenario.stepsUntilRest();
     assertThat(scenario.cluster.volumes.values()).hasSize(3).noneMatch(VolumeView::deleting);
@@ -107,17 +107,7 @@ class TerminatingVolumeTest {
   void aSoundCopyIsNotDiscardedOnRequest() {
     VolumeScenario scenario = new VolumeScenario(3);
     scenario.cluster.disks.deleteByHand("config-0");
-    scenario.cluster.tasks.ask(
-        "replace",
-        new StoreTaskSpec(
-            "config",
-            null,
-            null,
-            new StoreTaskSpec.ReplaceMember("config-2"),
-            null,
-            null,
-            null,
-            null));
+    scenario.cluster.tasks.ask("replace", StoreTaskSpec.replaceMember("config", "config-2"));
     scenario.run(10);
     assertThat(scenario.cluster.tasks.open().getFirst().status().message())
         .contains("Terminating PVC data-config-0");
@@ -212,17 +202,7 @@ class TerminatingVolumeTest {
   @Test
   void aReplacementThatHasBegunKeepsTheLastSoundCopy() {
     VolumeScenario scenario = new VolumeScenario(3);
-    scenario.cluster.tasks.ask(
-        "replace",
-        new StoreTaskSpec(
-            "config",
-            null,
-            null,
-            new StoreTaskSpec.ReplaceMember("config-2"),
-            null,
-            null,
-            null,
-            null));
+    scenario.cluster.tasks.ask("replace", StoreTaskSpec.replaceMember("config", "config-2"));
     scenario.run(2);
     assertThat(scenario.cluster.status.operation()).isNotNull();
     scenario.cluster.disks.deleteByHand("config-0");
@@ -265,9 +245,6 @@ class TerminatingVolumeTest {
   }
 
   private static void requestRecovery(VolumeScenario scenario) {
-    scenario.cluster.tasks.ask(
-        "recover",
-        new StoreTaskSpec(
-            "config", null, null, null, new StoreTaskSpec.RecoverQuorum(null), null, null, null));
+    scenario.cluster.tasks.ask("recover", StoreTaskSpec.recoverQuorum("config", null, null));
   }
 }

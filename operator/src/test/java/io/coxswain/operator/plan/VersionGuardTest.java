@@ -2,8 +2,9 @@ package io.coxswain.operator.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coxswain.crd.v1alpha1.ImageSpec;
+import io.coxswain.crd.v1alpha1.ImageSpecBuilder;
 import io.coxswain.crd.v1alpha1.UpdateSpec;
+import io.coxswain.crd.v1alpha1.UpdateSpecBuilder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -73,7 +74,7 @@ class VersionGuardTest {
   void aTagThatIsAVersionCountsInsteadOfTheSpecsVersion(
       String version, String tag, String response) {
     UpgradeScenario scenario = new UpgradeScenario("0.3.0");
-    scenario.cluster.image = new ImageSpec(null, tag, null, null, null);
+    scenario.cluster.image = ImageSpecBuilder.builder().tag(tag).build();
     assertThat(responseTo(scenario, version)).contains(response);
   }
 
@@ -162,7 +163,7 @@ class VersionGuardTest {
   @Test
   void noMemberSkipsAReleaseAfterAnUnfinishedRollback() {
     UpgradeScenario scenario = upgradedTo("0.4.0");
-    scenario.cluster.update = new UpdateSpec(UpdateSpec.Type.ON_DELETE, null, null);
+    scenario.cluster.update = UpdateSpecBuilder.builder().type(UpdateSpec.Type.ON_DELETE).build();
     scenario.cluster.version = "0.2.0";
     scenario.run(3);
     scenario.cluster.deletePod("config-2");

@@ -3,6 +3,7 @@ package io.coxswain.operator.resource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coxswain.crd.v1alpha1.PodSpec;
+import io.coxswain.crd.v1alpha1.PodSpecAmountsBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import java.util.Map;
@@ -47,7 +48,7 @@ class ContainerResourcesTest {
   private static PodSpec.@Nullable Amounts amounts(@Nullable String cpu, @Nullable String memory) {
     return cpu == null && memory == null
         ? null
-        : new PodSpec.Amounts(quantity(cpu), quantity(memory));
+        : PodSpecAmountsBuilder.builder().cpu(quantity(cpu)).memory(quantity(memory)).build();
   }
 
   private static @Nullable Quantity quantity(@Nullable String text) {

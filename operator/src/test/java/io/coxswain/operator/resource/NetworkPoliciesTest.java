@@ -3,7 +3,7 @@ package io.coxswain.operator.resource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coxswain.crd.v1alpha1.BackupSpec;
-import io.coxswain.crd.v1alpha1.ClientServiceSpec;
+import io.coxswain.crd.v1alpha1.ClientServiceSpecBuilder;
 import io.coxswain.crd.v1alpha1.ImportSpec;
 import io.coxswain.crd.v1alpha1.NetworkPolicySpec;
 import io.coxswain.operator.chart.Chart;
@@ -120,7 +120,7 @@ class NetworkPoliciesTest {
   @Test
   void aSpecThatIsHalfUnderstoodOpensAndClosesNoDoors() {
     cluster.networkPolicy = new NetworkPolicySpec(true, null);
-    cluster.clientService = new ClientServiceSpec("LoadBalancer", null, null, null);
+    cluster.clientService = ClientServiceSpecBuilder.builder().type("LoadBalancer").build();
     new ModelWorld(cluster).pass();
     cluster.networkPolicy = null;
     cluster.clientService = null;

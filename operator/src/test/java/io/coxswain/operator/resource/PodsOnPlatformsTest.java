@@ -2,9 +2,11 @@ package io.coxswain.operator.resource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coxswain.crd.v1alpha1.BackupSpec;
+import io.coxswain.crd.v1alpha1.BackupSpecBuilder;
 import io.coxswain.crd.v1alpha1.BackupStorageSpec;
+import io.coxswain.crd.v1alpha1.BackupStorageSpecBuilder;
 import io.coxswain.crd.v1alpha1.ImportSpec;
+import io.coxswain.crd.v1alpha1.ImportSpecBuilder;
 import io.coxswain.crd.v1alpha1.PodSpec;
 import io.coxswain.crd.v1alpha1.ScratchSpec;
 import io.coxswain.operator.assess.PodRevision;
@@ -33,15 +35,17 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// Member and helper pods as admission, drains, autoscalers and service meshes see them.
 class PodsOnPlatformsTest {
-  private static final BackupStorageSpec STORAGE = new BackupStorageSpec(null, "backups", null);
+  private static final BackupStorageSpec STORAGE =
+      BackupStorageSpecBuilder.builder().claimName("backups").build();
 
   private final ModelCluster cluster = ModelCluster.atRest(3);
 
   @BeforeEach
   void backUp() {
-    cluster.helpers.backup = new BackupSpec(STORAGE, null, null, null, null);
+    cluster.helpers.backup = BackupSpecBuilder.builder().storage(STORAGE).build();
     new ModelWorld(cluster).pass();
-    cluster.helpers.importFrom = new ImportSpec(List.of("http://etcd"), null, null);
+    cluster.helpers.importFrom =
+        ImportSpecBuilder.builder().endpoints(List.of("http://etcd")).build();
   }
 
   private void pod(String yaml) {
@@ -145,7 +149,10 @@ class PodsOnPlatformsTest {
   @Test
   void withAScratchVolumeNoPodStopsADrain() {
     cluster.helpers.backup =
-        new BackupSpec(STORAGE, null, null, null, null, new ScratchSpec("4Gi", "cheap"));
+        BackupSpecBuilder.builder()
+            .storage(STORAGE)
+            .scratch(new ScratchSpec("4Gi", "cheap"))
+            .build();
     assertThat(all())
         .noneMatch(PodsOnPlatformsTest::hasEmptyDir)
         .allMatch(pod -> own(pod).getSecurityContext().getReadOnlyRootFilesystem());

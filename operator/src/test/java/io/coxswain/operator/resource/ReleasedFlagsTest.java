@@ -3,9 +3,11 @@ package io.coxswain.operator.resource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coxswain.crd.v1alpha1.BackupSpec;
+import io.coxswain.crd.v1alpha1.BackupSpecBuilder;
 import io.coxswain.crd.v1alpha1.BackupStorageSpec;
+import io.coxswain.crd.v1alpha1.BackupStorageSpecS3Builder;
 import io.coxswain.crd.v1alpha1.CompactionSpec;
-import io.coxswain.crd.v1alpha1.StoreSpec;
+import io.coxswain.crd.v1alpha1.StoreSpecBuilder;
 import io.coxswain.crd.v1alpha1.TlsSpec;
 import io.coxswain.operator.model.ModelCluster;
 import io.coxswain.operator.model.ModelViews;
@@ -30,18 +32,35 @@ class ReleasedFlagsTest {
     ModelCluster cluster = ModelCluster.applied(3);
     cluster.version = "0.2.0";
     cluster.tls = TlsSpec.STANDARD;
-    cluster.store = new StoreSpec("100Mi", new CompactionSpec("1h"), "12h", 4_194_304, 1024, "5s");
+    cluster.store =
+        StoreSpecBuilder.builder()
+            .quota("100Mi")
+            .compaction(new CompactionSpec("1h"))
+            .corruptionCheckInterval("12h")
+            .maxRequestBytes(4_194_304)
+            .maxTxnOps(1024)
+            .watchProgressNotifyInterval("5s")
+            .build();
     BackupStorageSpec.S3 s3 =
-        new BackupStorageSpec.S3(
-            "b", "p", "https://s3.example", "r", true, "keys", null, "ca", "aws:kms", "k");
+        BackupStorageSpecS3Builder.builder()
+            .bucket("b")
+            .prefix("p")
+            .endpoint("https://s3.example")
+            .region("r")
+            .pathStyle(true)
+            .credentialsSecretName("keys")
+            .caSecretName("ca")
+            .serverSideEncryption("aws:kms")
+            .kmsKeyId("k")
+            .build();
     cluster.helpers.backup =
-        new BackupSpec(
-            new BackupStorageSpec(s3, null, "key"),
-            "30 3 * * *",
-            new BackupSpec.Retention(3, "2w"),
-            false,
-            true,
-            null);
+        BackupSpecBuilder.builder()
+            .storage(new BackupStorageSpec(s3, null, "key"))
+            .schedule("30 3 * * *")
+            .retention(new BackupSpec.Retention(3, "2w"))
+            .pointInTime(false)
+            .paused(true)
+            .build();
     assertThat(new ModelWorld(cluster).settle()).isTrue();
     ClusterView view = ModelViews.of(cluster);
 

@@ -3,7 +3,7 @@ package io.coxswain.operator.resource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coxswain.crd.v1alpha1.CompactionSpec;
-import io.coxswain.crd.v1alpha1.StoreSpec;
+import io.coxswain.crd.v1alpha1.StoreSpecBuilder;
 import io.coxswain.operator.assess.PodRevision;
 import io.coxswain.operator.model.ModelCluster;
 import io.coxswain.operator.model.ModelViews;
@@ -35,9 +35,16 @@ class StoreFlagsTest {
   @Test
   void everySettingArrivesByARollingUpdate() {
     String before = revision();
-    cluster.store = new StoreSpec("100Mi", new CompactionSpec("1h"));
+    cluster.store =
+        StoreSpecBuilder.builder().quota("100Mi").compaction(new CompactionSpec("1h")).build();
     assertThat(revision()).isEqualTo(before);
-    cluster.store = new StoreSpec(null, null, "12h", 4_194_304, 1024, "5s");
+    cluster.store =
+        StoreSpecBuilder.builder()
+            .corruptionCheckInterval("12h")
+            .maxRequestBytes(4_194_304)
+            .maxTxnOps(1024)
+            .watchProgressNotifyInterval("5s")
+            .build();
     assertThat(revision()).isNotEqualTo(before);
     assertThat(flags())
         .endsWith(
@@ -50,7 +57,7 @@ class StoreFlagsTest {
   @Test
   void aNewClusterChecksForCorruptionUnlessToldNotTo() {
     assertThat(flags()).contains("--corrupt-check-time=1h");
-    cluster.store = new StoreSpec(null, null, "0", null, null, null);
+    cluster.store = StoreSpecBuilder.builder().corruptionCheckInterval("0").build();
     assertThat(flags())
         .filteredOn(flag -> flag.contains("corrupt"))
         .containsExactly("--corrupt-check-time=0");

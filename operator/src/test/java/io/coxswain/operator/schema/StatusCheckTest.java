@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.coxswain.crd.v1alpha1.MemberStatus;
 import io.coxswain.crd.v1alpha1.OperationStatus;
+import io.coxswain.crd.v1alpha1.OperationStatusBuilder;
 import io.coxswain.crd.v1alpha1.StoreClusterStatus;
 import io.coxswain.operator.model.ModelCluster;
 import io.coxswain.operator.model.ModelWorld;
@@ -70,14 +71,13 @@ class StatusCheckTest {
             .operation();
     assertThat(operation)
         .isEqualTo(
-            new OperationStatus(
-                OperationStatus.Type.ADD_MEMBER,
-                "config-3",
-                "Pause",
-                "2026-01-01T00:00:00Z",
-                0,
-                null,
-                null));
+            OperationStatusBuilder.builder()
+                .type(OperationStatus.Type.ADD_MEMBER)
+                .member("config-3")
+                .step("Pause")
+                .startedAt("2026-01-01T00:00:00Z")
+                .attempts(0)
+                .build());
   }
 
   @Test

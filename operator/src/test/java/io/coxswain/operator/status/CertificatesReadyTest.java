@@ -3,7 +3,7 @@ package io.coxswain.operator.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coxswain.crd.v1alpha1.Condition;
-import io.coxswain.crd.v1alpha1.TlsSpec;
+import io.coxswain.crd.v1alpha1.TlsSpecBuilder;
 import io.coxswain.operator.model.ModelCluster;
 import io.coxswain.operator.model.ModelWorld;
 import java.time.Duration;
@@ -30,7 +30,7 @@ class CertificatesReadyTest {
   /// Whoever wants to close the port to them has to know.
   @Test
   void whoStillComesWithoutTlsIsNamed() {
-    cluster.tls = new TlsSpec(true, null, null, null, null, null);
+    cluster.tls = TlsSpecBuilder.builder().allowPlaintext(true).build();
     assertThat(message()).contains("none has connected");
     cluster.members.get(1).plaintextClients = List.of("10.0.0.8", "10.0.0.9");
     assertThat(message()).endsWith("for example from 10.0.0.8, 10.0.0.9");
@@ -38,7 +38,7 @@ class CertificatesReadyTest {
 
   @Test
   void certificatesThatExpireDuringAPauseAreReported() {
-    cluster.tls = new TlsSpec(true, null, null, null, null, null);
+    cluster.tls = TlsSpecBuilder.builder().allowPlaintext(true).build();
     assertThat(message()).contains("valid until");
     cluster.paused = true;
     assertThat(after(Duration.ofDays(100)).status()).isEqualTo("True");

@@ -5,8 +5,9 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.coxswain.crd.v1alpha1.Condition;
 import io.coxswain.crd.v1alpha1.StoreClusterStatus;
-import io.coxswain.crd.v1alpha1.StoreSpec;
+import io.coxswain.crd.v1alpha1.StoreSpecBuilder;
 import io.coxswain.crd.v1alpha1.TimingSpec;
+import io.coxswain.crd.v1alpha1.TimingSpecBuilder;
 import io.coxswain.operator.model.ModelCluster;
 import io.coxswain.operator.model.ModelMember;
 import io.coxswain.operator.model.ModelWorld;
@@ -435,11 +436,16 @@ class ConditionsTest {
   }
 
   private static void quota(ModelCluster cluster) {
-    cluster.store = new StoreSpec("200Mi", null);
+    cluster.store = StoreSpecBuilder.builder().quota("200Mi").build();
   }
 
   private static void fix(ModelCluster cluster) {
     cluster.tuning.policy = new Tuning.Policy(false, false, 0, 0);
-    cluster.timing = new TimingSpec(TimingSpec.Mode.FIXED, 50, 500, null, null, null);
+    cluster.timing =
+        TimingSpecBuilder.builder()
+            .mode(TimingSpec.Mode.FIXED)
+            .heartbeatMillis(50)
+            .electionMillis(500)
+            .build();
   }
 }

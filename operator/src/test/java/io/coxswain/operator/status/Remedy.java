@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.coxswain.crd.v1alpha1.Condition;
-import io.coxswain.crd.v1alpha1.StoreSpec;
+import io.coxswain.crd.v1alpha1.StoreSpecBuilder;
 import io.coxswain.operator.event.Reason;
 import io.coxswain.operator.model.ModelCluster;
 import io.coxswain.operator.model.ModelWorld;
@@ -122,7 +122,7 @@ record Remedy(String title, JsonNode spec, String message) {
   private static void fill(
       ModelCluster cluster, String size, @Nullable String quota, long mebibytes) {
     cluster.storage = size;
-    cluster.store = quota == null ? null : new StoreSpec(quota, null);
+    cluster.store = quota == null ? null : StoreSpecBuilder.builder().quota(quota).build();
     if (!new ModelWorld(cluster).settle()) {
       throw new AssertionError("the cluster did not settle");
     }

@@ -3,7 +3,7 @@ package io.coxswain.operator.status;
 import static io.coxswain.operator.status.ConditionsTest.story;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coxswain.crd.v1alpha1.StoreSpec;
+import io.coxswain.crd.v1alpha1.StoreSpecBuilder;
 import io.coxswain.operator.model.ModelCluster;
 import io.coxswain.operator.model.ModelWorld;
 import java.util.Optional;
@@ -101,7 +101,7 @@ class SpaceConditionsTest {
   }
 
   private static void useOf(ModelCluster cluster, String quota, int mebibytes) {
-    cluster.store = new StoreSpec(quota, null);
+    cluster.store = StoreSpecBuilder.builder().quota(quota).build();
     assertThat(new ModelWorld(cluster).settle()).isTrue();
     use(cluster, mebibytes);
   }

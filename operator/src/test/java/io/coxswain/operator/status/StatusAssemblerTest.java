@@ -8,6 +8,7 @@ import io.coxswain.crd.v1alpha1.MemberStatus;
 import io.coxswain.crd.v1alpha1.OperationStatus;
 import io.coxswain.crd.v1alpha1.StoreClusterStatus;
 import io.coxswain.crd.v1alpha1.TimingSpec;
+import io.coxswain.crd.v1alpha1.TimingSpecBuilder;
 import io.coxswain.crd.v1alpha1.TimingStatus;
 import io.coxswain.operator.model.ModelCluster;
 import io.coxswain.operator.model.ModelWorld;
@@ -100,7 +101,12 @@ class StatusAssemblerTest {
     assertThat(timing().appliedMembers()).isEqualTo(3);
     assertThat(Objects.requireNonNull(timing().rtt()).worstPair()).startsWith("config-0 to ");
 
-    cluster.timing = new TimingSpec(TimingSpec.Mode.FIXED, 50, 500, null, null, null);
+    cluster.timing =
+        TimingSpecBuilder.builder()
+            .mode(TimingSpec.Mode.FIXED)
+            .heartbeatMillis(50)
+            .electionMillis(500)
+            .build();
     world.pass();
     assertThat(cluster.tuning.policy.automatic()).as("or the leader would undo it").isFalse();
     world.pass();
@@ -146,7 +152,12 @@ class StatusAssemblerTest {
 
   @Test
   void membersThatWereAllDownAreToldThePolicyAgain() {
-    cluster.timing = new TimingSpec(null, null, null, 30, 4000, TimingSpec.Profile.FAST);
+    cluster.timing =
+        TimingSpecBuilder.builder()
+            .minHeartbeatMillis(30)
+            .maxElectionMillis(4000)
+            .profile(TimingSpec.Profile.FAST)
+            .build();
     world.pass();
     cluster.tuning.policy = new Tuning.Policy(false, false, 0, 0);
     world.pass();

@@ -217,10 +217,7 @@ class SummaryTest {
     assertThat(condition("Ready").message())
         .contains("kubectl coxswain replace config %s -n demo".formatted(pod));
 
-    cluster.tasks.ask(
-        "replace",
-        new StoreTaskSpec(
-            "config", null, null, new StoreTaskSpec.ReplaceMember(pod), null, null, null, null));
+    cluster.tasks.ask("replace", StoreTaskSpec.replaceMember("config", pod));
     run(30);
     assertThat(cluster.member(corrupt)).isEmpty();
     assertThat(summary()).isEqualTo("Stalled Corrupt");

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coxswain.crd.v1alpha1.Condition;
 import io.coxswain.crd.v1alpha1.StoreTaskSpec;
-import io.coxswain.crd.v1alpha1.StoreTaskSpec.MoveLeader;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus.Phase;
 import io.coxswain.operator.model.ModelCluster;
@@ -25,7 +24,7 @@ class MoveLeaderTaskTest {
   private final ModelWorld world = new ModelWorld(cluster);
 
   private static StoreTaskSpec moveTo(@Nullable String pod) {
-    return new StoreTaskSpec("config", new MoveLeader(pod), null, null, null, 60, null, null);
+    return StoreTaskSpec.moveLeader("config", pod).withDeadlineSeconds(60);
   }
 
   private void passes(int count) {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coxswain.crd.v1alpha1.RecoveryStatus;
 import io.coxswain.crd.v1alpha1.StoreTaskSpec;
-import io.coxswain.crd.v1alpha1.StoreTaskSpec.RecoverQuorum;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus.Phase;
 import io.coxswain.operator.decision.Decision;
@@ -38,10 +37,7 @@ class RecoverQuorumTaskTest {
   }
 
   private void ask(@Nullable String survivor) {
-    cluster.tasks.ask(
-        "recover",
-        new StoreTaskSpec(
-            "config", null, null, null, new RecoverQuorum(survivor), null, null, null));
+    cluster.tasks.ask("recover", StoreTaskSpec.recoverQuorum("config", survivor, null));
   }
 
   private void lose(String... pods) {
@@ -256,10 +252,7 @@ class RecoverQuorumTaskTest {
               ModelWorld around = new ModelWorld(other);
               other.lost.damage("config-0");
               other.lost.damage("config-2");
-              other.tasks.ask(
-                  "recover",
-                  new StoreTaskSpec(
-                      "config", null, null, null, new RecoverQuorum(null), null, null, null));
+              other.tasks.ask("recover", StoreTaskSpec.recoverQuorum("config", null, null));
               acts(around, 2 * LONG, wire);
               assertThat(other.status.clusterId()).as("%s", wire).isEqualTo("c1");
               assertThat(around.acts.crimes()).isEmpty();

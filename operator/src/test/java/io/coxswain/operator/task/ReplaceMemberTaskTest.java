@@ -3,7 +3,6 @@ package io.coxswain.operator.task;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coxswain.crd.v1alpha1.StoreTaskSpec;
-import io.coxswain.crd.v1alpha1.StoreTaskSpec.ReplaceMember;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus.Phase;
 import io.coxswain.operator.decision.Decision;
@@ -37,7 +36,7 @@ class ReplaceMemberTaskTest {
   }
 
   private static StoreTaskSpec replace(String pod) {
-    return new StoreTaskSpec("config", null, null, new ReplaceMember(pod), null, null, null, null);
+    return StoreTaskSpec.replaceMember("config", pod);
   }
 
   private static List<String> acts(ModelWorld world, int passes) {

@@ -3,10 +3,9 @@ package io.coxswain.operator.task;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coxswain.crd.v1alpha1.StoreTaskSpec;
-import io.coxswain.crd.v1alpha1.StoreTaskSpec.Restart;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus.Phase;
-import io.coxswain.crd.v1alpha1.UpdateSpec;
+import io.coxswain.crd.v1alpha1.UpdateSpecBuilder;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.model.ModelCluster;
 import io.coxswain.operator.model.ModelPod;
@@ -34,7 +33,7 @@ class RestartTaskTest {
   }
 
   private static StoreTaskSpec restart(@Nullable List<String> members) {
-    return new StoreTaskSpec("config", null, new Restart(members), null, null, null, null, null);
+    return StoreTaskSpec.restart("config", members);
   }
 
   private List<String> acts(int passes) {
@@ -98,7 +97,7 @@ class RestartTaskTest {
 
   @Test
   void healthyOnesInTheWindowsOfTheirOwner() {
-    cluster.update = new UpdateSpec(null, null, List.of("Wed 02:00-03:00"));
+    cluster.update = UpdateSpecBuilder.builder().windows(List.of("Wed 02:00-03:00")).build();
     cluster.tasks.ask("restart", restart(null));
     assertThat(acts(10)).isEmpty();
     assertThat(status().message()).contains("in the next maintenance window");

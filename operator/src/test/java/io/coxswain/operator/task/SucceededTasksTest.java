@@ -2,8 +2,9 @@ package io.coxswain.operator.task;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.coxswain.crd.v1alpha1.BackupStorageSpec;
-import io.coxswain.crd.v1alpha1.RestoreSpec;
+import io.coxswain.crd.v1alpha1.BackupStorageSpecBuilder;
+import io.coxswain.crd.v1alpha1.RestoreSpecBuilder;
+import io.coxswain.crd.v1alpha1.RestoreSpecFromBuilder;
 import io.coxswain.crd.v1alpha1.StoreTaskSpec;
 import io.coxswain.crd.v1alpha1.StoreTaskStatus.Phase;
 import io.coxswain.operator.model.ModelCluster;
@@ -16,25 +17,20 @@ import org.junit.jupiter.api.Test;
 
 class SucceededTasksTest {
   private static final StoreTaskSpec RESTORE =
-      new StoreTaskSpec(
+      StoreTaskSpec.restore(
           "config",
-          null,
-          null,
-          null,
-          null,
-          null,
-          new RestoreSpec(
-              new RestoreSpec.From(null, new BackupStorageSpec(null, "backups", null), null, null),
-              null,
-              null),
-          null);
+          RestoreSpecBuilder.builder()
+              .from(
+                  RestoreSpecFromBuilder.builder()
+                      .storage(BackupStorageSpecBuilder.builder().claimName("backups").build())
+                      .build())
+              .build());
 
   private final ModelCluster cluster = ModelCluster.atRest(3);
   private final ModelWorld world = new ModelWorld(cluster);
 
   private static StoreTaskSpec replace(String member) {
-    return new StoreTaskSpec(
-        "config", null, null, new StoreTaskSpec.ReplaceMember(member), null, null, null, null);
+    return StoreTaskSpec.replaceMember("config", member);
   }
 
   private TaskView last() {
@@ -94,9 +90,7 @@ class SucceededTasksTest {
     cluster.helpers.failsWith = "--nothing";
     assertThat(recreate(last(), "")).isEqualTo(Phase.SUCCEEDED);
 
-    StoreTaskSpec move =
-        new StoreTaskSpec(
-            "config", new StoreTaskSpec.MoveLeader(null), null, null, null, null, null, null);
+    StoreTaskSpec move = StoreTaskSpec.moveLeader("config", null);
     assertThat(run("move", move)).isEqualTo(Phase.SUCCEEDED);
     assertThat(recreate(last(), "")).isEqualTo(Phase.SUCCEEDED);
   }
