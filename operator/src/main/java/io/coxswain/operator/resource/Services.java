@@ -68,11 +68,14 @@ final class Services {
         .build();
   }
 
+  /// Declared as opaque TCP. A service mesh that detects gRPC retries `UNAVAILABLE`, which would
+  /// apply a write that timed out twice.
   private static ServicePort port(String name, int number) {
     return new ServicePortBuilder()
         .withName(name)
         .withPort(number)
         .withProtocol("TCP")
+        .withAppProtocol("tcp")
         .withTargetPort(new IntOrString(name))
         .build();
   }

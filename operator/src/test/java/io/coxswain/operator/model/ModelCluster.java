@@ -341,7 +341,7 @@ public final class ModelCluster {
   }
 
   /// What server-side apply does; answers the resourceVersion.
-  String apply(HasMetadata object) {
+  public String apply(HasMetadata object) {
     ObjectView.Key key = new ObjectView.Key(object.getKind(), object.getMetadata().getName());
     String version = "rv-" + nextId++;
     objects.put(

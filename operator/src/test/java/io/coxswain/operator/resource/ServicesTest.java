@@ -4,8 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coxswain.crd.v1alpha1.ClientServiceSpec;
 import io.coxswain.operator.model.ModelCluster;
+import io.coxswain.operator.model.ModelPod;
 import io.coxswain.operator.model.ModelViews;
+import io.coxswain.operator.model.ModelWorld;
+import io.coxswain.operator.view.AuxiliaryPod;
+import io.coxswain.operator.view.ClusterView;
 import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.ServicePort;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -33,5 +38,32 @@ class ServicesTest {
     assertThat(client.getSpec().getType()).isNull();
     assertThat(client.getSpec().getIpFamilyPolicy()).isNull();
     assertThat(client.getSpec().getIpFamilies()).isNullOrEmpty();
+  }
+
+  @Test
+  void everyPortIsOpaqueToAServiceMesh() {
+    ClusterView view = ModelViews.of(cluster);
+    assertThat(
+            List.of(
+                Services.client(view),
+                Services.peers(view),
+                Services.helper(view, AuxiliaryPod.BACKUP)))
+        .flatMap(service -> service.getSpec().getPorts())
+        .extracting(ServicePort::getAppProtocol)
+        .containsOnly("tcp");
+  }
+
+  @Test
+  void anExistingServiceIsUpdatedWithoutARestart() {
+    ModelCluster running = ModelCluster.atRest(3);
+    Service wanted = Services.client(ModelViews.of(running));
+    running.apply(
+        wanted.edit().editSpec().editFirstPort().withAppProtocol(null).endPort().endSpec().build());
+    Map<String, ModelPod> pods = Map.copyOf(running.pods);
+
+    assertThat(DesiredObjects.of(ModelViews.of(running), ModelWorld.SETTINGS).apply())
+        .contains(wanted);
+    assertThat(new ModelWorld(running).settle()).isTrue();
+    assertThat(running.pods).isEqualTo(pods);
   }
 }
