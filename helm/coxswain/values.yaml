@@ -25,8 +25,9 @@ imagePullSecrets: []
 watchNamespaces: []
 
 crds:
-  # Install the CRDs if they are missing. Turn it off where someone else manages them.
-  # Helm never upgrades or deletes them: see docs/upgrade.md.
+  # Install the CRDs. Turn it off where someone else manages them. Helm 3 installs them only if they
+  # are missing. Helm 4 overwrites them at every install, also with older ones, so pass --skip-crds
+  # to every install but the first. helm upgrade and helm uninstall leave them: see docs/upgrade.md.
   install: true
 
 rbac:

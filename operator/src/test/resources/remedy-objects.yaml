@@ -19,6 +19,13 @@ kind: ServiceAccount
 metadata: {name: remedied}
 ---
 apiVersion: v1
+kind: Service
+metadata:
+  name: remedied-peers
+  annotations: {coxswain.dev/spec-fields: "{}"}
+spec: {clusterIP: None}
+---
+apiVersion: v1
 kind: Secret
 metadata: {name: remedied-ca}
 ---

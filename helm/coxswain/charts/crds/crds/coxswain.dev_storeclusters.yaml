@@ -1569,27 +1569,10 @@ spec:
                 \ : quantity(self.store.quota).add(quantity(self.store.quota))).compareTo(type(self.storage.size)\
                 \ == int ? quantity('0').add(self.storage.size) : quantity(self.storage.size))\
                 \ <= 0"
-            - fieldPath: ".tls"
-              message: "adding or removing tls in one step would disconnect clients:\
-                \ first set tls: {allowPlaintext: true}, and continue after all clients\
-                \ have switched"
-              rule: "has(self.tls) == has(oldSelf.tls) || (has(self.tls) && has(self.tls.allowPlaintext)\
-                \ && self.tls.allowPlaintext) || (has(oldSelf.tls) && has(oldSelf.tls.allowPlaintext)\
-                \ && oldSelf.tls.allowPlaintext)"
             - fieldPath: ".auth"
               message: "auth requires tls, which encrypts passwords and lets the operator\
                 \ authenticate with a certificate: set tls first"
               rule: "!has(self.auth) || has(self.tls)"
-            - fieldPath: ".auth"
-              message: "enabling auth in one step would lock out clients: first set\
-                \ auth.enabled to false to create the users and their Secrets, then\
-                \ set it to true after all clients use them"
-              rule: "!has(self.auth) || has(oldSelf.auth) || (has(self.auth.enabled)\
-                \ && !self.auth.enabled)"
-            - fieldPath: ".restore"
-              message: "restore can be set only when a StoreCluster is created: create\
-                \ a new StoreCluster, or restore this one with a StoreTask"
-              rule: "!has(self.restore) || has(oldSelf.restore)"
             - message: "restore and import cannot be combined, because a cluster bootstraps\
                 \ from one source: remove one of them"
               rule: "!has(self.restore) || !has(self.__import__)"
@@ -1602,11 +1585,6 @@ spec:
               message: "standby requires tls, because all data travels between the\
                 \ sites: set tls first"
               rule: "!has(self.standby) || has(self.tls)"
-            - fieldPath: ".standby"
-              message: "an existing cluster cannot become a standby: set standby.initialRole\
-                \ to Primary, or create a new StoreCluster"
-              rule: "!has(self.standby) || has(oldSelf.standby) || self.standby.initialRole\
-                \ == 'Primary'"
             - message: "a standby bootstraps from its primary: remove restore and\
                 \ import, or set standby.initialRole to Primary"
               rule: "!has(self.standby) || self.standby.initialRole == 'Primary' ||\
@@ -1619,11 +1597,6 @@ spec:
             - message: "site cannot be removed; to take this site out of the cluster,\
                 \ set site.leave"
               rule: "has(self.site) || !has(oldSelf.site)"
-            - fieldPath: ".site"
-              message: "an existing cluster can only become the first site; remove\
-                \ site.join and site.peerCertificateName, or create a new StoreCluster"
-              rule: "!has(self.site) || has(oldSelf.site) || !(has(self.site.join)\
-                \ || has(self.site.peerCertificateName))"
             - fieldPath: ".replicas"
               message: "a site cannot hibernate, because the other sites count on\
                 \ its votes; to remove its members, set site.leave"
@@ -2239,12 +2212,52 @@ spec:
             \ only after the switchover; to cancel the import, delete the StoreCluster"
           rule: "has(self.spec.__import__) == has(oldSelf.spec.__import__) || (has(oldSelf.status)\
             \ && has(oldSelf.status.__import__) && has(oldSelf.status.__import__.phase)\
-            \ && oldSelf.status.__import__.phase == 'Open')"
+            \ && oldSelf.status.__import__.phase == 'Open') || (has(oldSelf.status)\
+            \ && has(oldSelf.status.conditions) && oldSelf.status.conditions.exists(c,\
+            \ has(c.reason) && c.reason == 'FieldsPruned' && has(c.message) && c.message.contains('spec.import')))"
         - message: "standby cannot be removed while the cluster is the standby: promote\
             \ or delete the cluster first"
           rule: "has(self.spec.standby) || !has(oldSelf.spec.standby) || (has(oldSelf.status)\
             \ && has(oldSelf.status.standby) && has(oldSelf.status.standby.role) ?\
             \ oldSelf.status.standby.role : oldSelf.spec.standby.initialRole) != 'Standby'"
+        - fieldPath: ".spec.tls"
+          message: "adding or removing tls in one step would disconnect clients: first\
+            \ set tls: {allowPlaintext: true}, and continue after all clients have\
+            \ switched"
+          rule: "has(self.spec.tls) == has(oldSelf.spec.tls) || (has(self.spec.tls)\
+            \ && has(self.spec.tls.allowPlaintext) && self.spec.tls.allowPlaintext)\
+            \ || (has(oldSelf.spec.tls) && has(oldSelf.spec.tls.allowPlaintext) &&\
+            \ oldSelf.spec.tls.allowPlaintext) || (has(oldSelf.status) && has(oldSelf.status.conditions)\
+            \ && oldSelf.status.conditions.exists(c, has(c.reason) && c.reason ==\
+            \ 'FieldsPruned' && has(c.message) && c.message.contains('spec.tls')))"
+        - fieldPath: ".spec.auth"
+          message: "enabling auth in one step would lock out clients: first set auth.enabled\
+            \ to false to create the users and their Secrets, then set it to true\
+            \ after all clients use them"
+          rule: "!has(self.spec.auth) || has(oldSelf.spec.auth) || (has(self.spec.auth.enabled)\
+            \ && !self.spec.auth.enabled) || (has(oldSelf.status) && has(oldSelf.status.conditions)\
+            \ && oldSelf.status.conditions.exists(c, has(c.reason) && c.reason ==\
+            \ 'FieldsPruned' && has(c.message) && c.message.contains('spec.auth')))"
+        - fieldPath: ".spec.restore"
+          message: "restore can be set only when a StoreCluster is created: create\
+            \ a new StoreCluster, or restore this one with a StoreTask"
+          rule: "!has(self.spec.restore) || has(oldSelf.spec.restore) || (has(oldSelf.status)\
+            \ && has(oldSelf.status.conditions) && oldSelf.status.conditions.exists(c,\
+            \ has(c.reason) && c.reason == 'FieldsPruned' && has(c.message) && c.message.contains('spec.restore')))"
+        - fieldPath: ".spec.standby"
+          message: "an existing cluster cannot become a standby: set standby.initialRole\
+            \ to Primary, or create a new StoreCluster"
+          rule: "!has(self.spec.standby) || has(oldSelf.spec.standby) || self.spec.standby.initialRole\
+            \ == 'Primary' || (has(oldSelf.status) && has(oldSelf.status.conditions)\
+            \ && oldSelf.status.conditions.exists(c, has(c.reason) && c.reason ==\
+            \ 'FieldsPruned' && has(c.message) && c.message.contains('spec.standby')))"
+        - fieldPath: ".spec.site"
+          message: "an existing cluster can only become the first site; remove site.join\
+            \ and site.peerCertificateName, or create a new StoreCluster"
+          rule: "!has(self.spec.site) || has(oldSelf.spec.site) || !(has(self.spec.site.join)\
+            \ || has(self.spec.site.peerCertificateName)) || (has(oldSelf.status)\
+            \ && has(oldSelf.status.conditions) && oldSelf.status.conditions.exists(c,\
+            \ has(c.reason) && c.reason == 'FieldsPruned' && has(c.message) && c.message.contains('spec.site')))"
     served: true
     storage: true
     subresources:

@@ -78,7 +78,10 @@ import io.fabric8.kubernetes.model.annotation.Version;
     value =
         "has(self.spec.__import__) == has(oldSelf.spec.__import__) || (has(oldSelf.status) &&"
             + " has(oldSelf.status.__import__) && has(oldSelf.status.__import__.phase) &&"
-            + " oldSelf.status.__import__.phase == 'Open')",
+            + " oldSelf.status.__import__.phase == 'Open')"
+            + OldStatus.OR_FIELD
+            + "spec.import"
+            + OldStatus.WAS_PRUNED,
     message = Messages.IMPORT_AT_BIRTH)
 @ValidationRule(
     value =
@@ -86,6 +89,52 @@ import io.fabric8.kubernetes.model.annotation.Version;
             + " has(oldSelf.status.standby) && has(oldSelf.status.standby.role) ?"
             + " oldSelf.status.standby.role : oldSelf.spec.standby.initialRole) != 'Standby'",
     message = Messages.STANDBY_STAYS)
+@ValidationRule(
+    value =
+        "has(self.spec.tls) == has(oldSelf.spec.tls) || (has(self.spec.tls) &&"
+            + " has(self.spec.tls.allowPlaintext) && self.spec.tls.allowPlaintext) ||"
+            + " (has(oldSelf.spec.tls) && has(oldSelf.spec.tls.allowPlaintext) &&"
+            + " oldSelf.spec.tls.allowPlaintext)"
+            + OldStatus.OR_FIELD
+            + "spec.tls"
+            + OldStatus.WAS_PRUNED,
+    message = Messages.TLS_IN_STEPS,
+    fieldPath = ".spec.tls")
+@ValidationRule(
+    value =
+        "!has(self.spec.auth) || has(oldSelf.spec.auth) || (has(self.spec.auth.enabled) &&"
+            + " !self.spec.auth.enabled)"
+            + OldStatus.OR_FIELD
+            + "spec.auth"
+            + OldStatus.WAS_PRUNED,
+    message = Messages.AUTH_IN_STEPS,
+    fieldPath = ".spec.auth")
+@ValidationRule(
+    value =
+        "!has(self.spec.restore) || has(oldSelf.spec.restore)"
+            + OldStatus.OR_FIELD
+            + "spec.restore"
+            + OldStatus.WAS_PRUNED,
+    message = Messages.RESTORE_AT_BIRTH,
+    fieldPath = ".spec.restore")
+@ValidationRule(
+    value =
+        "!has(self.spec.standby) || has(oldSelf.spec.standby) || self.spec.standby.initialRole =="
+            + " 'Primary'"
+            + OldStatus.OR_FIELD
+            + "spec.standby"
+            + OldStatus.WAS_PRUNED,
+    message = Messages.STANDBY_AT_CREATION,
+    fieldPath = ".spec.standby")
+@ValidationRule(
+    value =
+        "!has(self.spec.site) || has(oldSelf.spec.site) || !(has(self.spec.site.join) ||"
+            + " has(self.spec.site.peerCertificateName))"
+            + OldStatus.OR_FIELD
+            + "spec.site"
+            + OldStatus.WAS_PRUNED,
+    message = Messages.SITE_JOINS_AT_CREATION,
+    fieldPath = ".spec.site")
 @SchemaCustomizer(NotObservedYet.class)
 @SchemaCustomizer(DistinctRules.class)
 public final class StoreCluster extends CustomResource<StoreClusterSpec, StoreClusterStatus>

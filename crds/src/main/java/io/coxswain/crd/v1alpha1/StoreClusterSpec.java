@@ -35,27 +35,9 @@ import org.jspecify.annotations.Nullable;
             + " : quantity(self.storage.size)) <= 0",
     message = Messages.QUOTA_TOO_LARGE)
 @ValidationRule(
-    value =
-        "has(self.tls) == has(oldSelf.tls)"
-            + " || (has(self.tls) && has(self.tls.allowPlaintext) && self.tls.allowPlaintext)"
-            + " || (has(oldSelf.tls) && has(oldSelf.tls.allowPlaintext)"
-            + " && oldSelf.tls.allowPlaintext)",
-    message = Messages.TLS_IN_STEPS,
-    fieldPath = ".tls")
-@ValidationRule(
     value = "!has(self.auth) || has(self.tls)",
     message = Messages.AUTH_NEEDS_TLS,
     fieldPath = ".auth")
-@ValidationRule(
-    value =
-        "!has(self.auth) || has(oldSelf.auth)"
-            + " || (has(self.auth.enabled) && !self.auth.enabled)",
-    message = Messages.AUTH_IN_STEPS,
-    fieldPath = ".auth")
-@ValidationRule(
-    value = "!has(self.restore) || has(oldSelf.restore)",
-    message = Messages.RESTORE_AT_BIRTH,
-    fieldPath = ".restore")
 @ValidationRule(
     value = "!has(self.restore) || !has(self.__import__)",
     message = Messages.RESTORE_OR_IMPORT)
@@ -69,10 +51,6 @@ import org.jspecify.annotations.Nullable;
     message = Messages.STANDBY_NEEDS_TLS,
     fieldPath = ".standby")
 @ValidationRule(
-    value = "!has(self.standby) || has(oldSelf.standby) || self.standby.initialRole == 'Primary'",
-    message = Messages.STANDBY_AT_CREATION,
-    fieldPath = ".standby")
-@ValidationRule(
     value =
         "!has(self.standby) || self.standby.initialRole == 'Primary'"
             + " || !(has(self.restore) || has(self.__import__))",
@@ -84,12 +62,6 @@ import org.jspecify.annotations.Nullable;
     message = Messages.SITE_NEEDS_TLS,
     fieldPath = ".site")
 @ValidationRule(value = "has(self.site) || !has(oldSelf.site)", message = Messages.SITE_STAYS)
-@ValidationRule(
-    value =
-        "!has(self.site) || has(oldSelf.site) || !(has(self.site.join) ||"
-            + " has(self.site.peerCertificateName))",
-    message = Messages.SITE_JOINS_AT_CREATION,
-    fieldPath = ".site")
 @ValidationRule(
     value = "!has(self.site) || self.replicas > 0",
     message = Messages.SITE_HIBERNATES,

@@ -49,6 +49,7 @@ public final class Backups {
         .staying(AuxiliaryPod.BACKUP)
         .filter(found ->
             !view.specProblems().isEmpty()
+                || view.specFields().anyPruned()
                 || found.pod().template().revision().equals(revision(view)));
   }
 

@@ -31,7 +31,9 @@ final class BackupMirror {
 
   /// Answers whether the view is outdated by it.
   boolean update(ClusterView view) {
-    if (view.spec().backup() == null || !view.specProblems().isEmpty()) {
+    if (view.spec().backup() == null
+        || !view.specProblems().isEmpty()
+        || view.specFields().anyPruned()) {
       return false;
     }
     BackupRecords changes = BackupRecords.of(view, BackupReadyCheck.trouble(view));

@@ -18,6 +18,7 @@ import io.coxswain.operator.view.Platform;
 import io.coxswain.operator.view.PodView;
 import io.coxswain.operator.view.SecretView;
 import io.coxswain.operator.view.SitesView;
+import io.coxswain.operator.view.SpecFields;
 import io.coxswain.operator.view.StoreAccess;
 import io.coxswain.operator.view.TaskView;
 import io.coxswain.operator.view.VolumeView;
@@ -44,6 +45,7 @@ public final class Observer {
 
   private final KubernetesReader kubernetes;
   private final AuxiliaryReader helpers;
+  private final SpecFieldsReader specFields;
   private final NodeWatch nodeWatch;
   private final MemberPoll members;
   private final Words words;
@@ -73,6 +75,7 @@ public final class Observer {
     this.platform = platform;
     this.kubernetes = new KubernetesReader(client, words.genesis());
     this.helpers = new AuxiliaryReader(client);
+    this.specFields = new SpecFieldsReader(client);
     this.nodeWatch = nodeWatch;
     this.members = members;
     this.words = words;
@@ -105,7 +108,8 @@ public final class Observer {
         belongings(
             names,
             read,
-            helpers.read(names, cluster, read.tasks().orElse(List.of()), clock.instant())));
+            helpers.read(names, cluster, read.tasks().orElse(List.of()), clock.instant()),
+            specFields.read(names, untyped, read)));
   }
 
   /// The world as it is now, if this were its StoreCluster; nothing is remembered.
@@ -158,7 +162,11 @@ public final class Observer {
         .map(cluster ->
             new RecentReads.Found(
                 cluster(names, cluster),
-                belongings(names, KubernetesReader.Belongings.UNSEEN, AuxiliaryView.NONE)))
+                belongings(
+                    names,
+                    KubernetesReader.Belongings.UNSEEN,
+                    AuxiliaryView.NONE,
+                    SpecFields.NONE)))
         .map(found -> view(names, found, ClusterMemory.EMPTY));
   }
 
@@ -186,7 +194,10 @@ public final class Observer {
   }
 
   private OwnedObjects belongings(
-      ClusterNames names, KubernetesReader.Belongings read, AuxiliaryView beside) {
+      ClusterNames names,
+      KubernetesReader.Belongings read,
+      AuxiliaryView beside,
+      SpecFields fields) {
     SortedMap<String, PodView> pods = new TreeMap<>();
     read.pods().stream()
         .map(Views::of)
@@ -212,7 +223,8 @@ public final class Observer {
         read.unreadable(),
         read.tasks(),
         beside,
-        Views.minAvailable(read.others()));
+        Views.minAvailable(read.others()),
+        fields);
   }
 
   private ClusterView view(ClusterNames names, RecentReads.Found found, ClusterMemory memory) {
@@ -236,6 +248,7 @@ public final class Observer {
             .resourceVersion(cluster.resourceVersion())
             .spec(cluster.spec().spec())
             .specProblems(cluster.spec().problems())
+            .specFields(belongings.specFields())
             .status(cluster.status())
             .annotations(cluster.annotations())
             .tasks(belongings.tasks())

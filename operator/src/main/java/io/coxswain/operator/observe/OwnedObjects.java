@@ -6,6 +6,7 @@ import io.coxswain.operator.view.GenesisView;
 import io.coxswain.operator.view.ObjectView;
 import io.coxswain.operator.view.PodView;
 import io.coxswain.operator.view.SecretView;
+import io.coxswain.operator.view.SpecFields;
 import io.coxswain.operator.view.StatefulSetView;
 import io.coxswain.operator.view.TaskView;
 import io.coxswain.operator.view.VolumeView;
@@ -28,4 +29,5 @@ record OwnedObjects(
     Map<ObjectView.Key, String> unreadable,
     Optional<List<TaskView>> tasks,
     AuxiliaryView helpers,
-    Optional<Integer> minAvailable) {}
+    Optional<Integer> minAvailable,
+    SpecFields specFields) {}

@@ -23,6 +23,7 @@ import java.util.Optional;
 public final class Planner {
   static final List<Rule> RULES =
       List.of(
+          new StopAtPrunedFields(),
           new StopWhilePaused(),
           new RefuseInvalidSpec(),
           new RefuseTakenNames(),

@@ -38,8 +38,14 @@ public record DesiredObjects(
   /// while the spec can't be understood.
   public static DesiredObjects of(ClusterView view, PlanSettings settings) {
     List<String> genesis = view.status().genesis();
-    boolean stopped = view.spec().changesStopped() || view.strangeClusterId().isPresent();
-    if (genesis == null || genesis.isEmpty() || stopped) {
+    if (genesis == null || genesis.isEmpty()) {
+      return NONE;
+    }
+    if (view.specFields().anyPruned()) {
+      // The peer Service records the pruned fields, and is otherwise independent of the spec.
+      return new DesiredObjects(changed(view, List.of(Services.peers(view))), List.of(), List.of());
+    }
+    if (view.spec().changesStopped() || view.strangeClusterId().isPresent()) {
       return NONE;
     }
     List<HasMetadata> wanted = new ArrayList<>();
@@ -65,13 +71,14 @@ public record DesiredObjects(
       }
       surplusBudget(view, voters).ifPresent(surplus::add);
     }
-    return new DesiredObjects(
-        wanted.stream()
-            .filter(object -> !view.unreadable().containsKey(key(object)))
-            .filter(object -> differs(view, object))
-            .toList(),
-        surplus,
-        marks(view));
+    return new DesiredObjects(changed(view, wanted), surplus, marks(view));
+  }
+
+  private static List<HasMetadata> changed(ClusterView view, List<HasMetadata> wanted) {
+    return wanted.stream()
+        .filter(object -> !view.unreadable().containsKey(key(object)))
+        .filter(object -> differs(view, object))
+        .toList();
   }
 
   private static void addFromSpec(

@@ -11,6 +11,7 @@ import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.fabric8.kubernetes.api.model.ServicePort;
 import io.fabric8.kubernetes.api.model.ServicePortBuilder;
+import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;
 
 /// Where clients and members connect.
@@ -59,6 +60,10 @@ final class Services {
   static Service peers(ClusterView view) {
     return new ServiceBuilder()
         .withMetadata(Ownership.metadata(view, view.names().peerService()))
+        .editMetadata()
+        .addToAnnotations(
+            ClusterNames.SPEC_FIELDS_ANNOTATION, Serialization.asJson(view.specFields()))
+        .endMetadata()
         .withNewSpec()
         .withClusterIP("None")
         .withPublishNotReadyAddresses(true)

@@ -51,6 +51,9 @@ public final class DefinitionCheck {
 
   private static void compare(
       String path, JSONSchemaProps ours, JsonNode theirs, List<String> unknown) {
+    if (theirs.path("x-kubernetes-preserve-unknown-fields").asBoolean()) {
+      return;
+    }
     if (ours.getItems() != null) {
       compare(path, ours.getItems().getSchema(), theirs.path("items"), unknown);
     }

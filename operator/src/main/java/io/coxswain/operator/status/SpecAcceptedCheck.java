@@ -1,5 +1,6 @@
 package io.coxswain.operator.status;
 
+import io.coxswain.operator.assess.PrunedFields;
 import io.coxswain.operator.backup.BackupSchedule;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.event.Reason;
@@ -15,6 +16,10 @@ final class SpecAcceptedCheck implements ConditionCheck {
 
   @Override
   public Finding check(StatusInput input) {
+    Optional<String> pruned = PrunedFields.describe(input.view());
+    if (pruned.isPresent()) {
+      return Finding.no(Reason.FIELDS_PRUNED, pruned.get());
+    }
     if (!input.view().specProblems().isEmpty()) {
       return Finding.no(Reason.SPEC_INVALID, String.join("; ", input.view().specProblems()));
     }

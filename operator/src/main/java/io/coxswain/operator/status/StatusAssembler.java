@@ -2,7 +2,6 @@ package io.coxswain.operator.status;
 
 import io.coxswain.crd.v1alpha1.LeaderStatus;
 import io.coxswain.crd.v1alpha1.StoreClusterStatus;
-import io.coxswain.crd.v1alpha1.StoreClusterStatusBuilder;
 import io.coxswain.crd.v1alpha1.VersionStatus;
 import io.coxswain.operator.assess.WantedVersion;
 import io.coxswain.operator.backup.Backups;
@@ -39,9 +38,22 @@ public final class StatusAssembler {
     Optional<List<MemberReport.Listed>> list =
         view.membership().map(MemberReport.Membership::members);
     int ready = (int) view.pods().values().stream().filter(PodView::ready).count();
-    return StoreClusterStatusBuilder.builder()
-        .observedGeneration(view.generation())
-        .conditions(Conditions.of(input))
+    StoreClusterStatus observed =
+        before
+            .with()
+            .observedGeneration(view.generation())
+            .conditions(Conditions.of(input))
+            .ready(ready + "/" + view.spec().wantedReplicas())
+            .replicas(view.pods().size())
+            .readyReplicas(ready)
+            .leader(leader(view))
+            .build();
+    if (view.specFields().anyPruned()) {
+      // The other fields are the operator's memory, which an incomplete spec would falsify.
+      return observed;
+    }
+    return observed
+        .with()
         .selector(selector(view))
         .clusterId(
             view.confirmedLeader()
@@ -49,16 +61,12 @@ public final class StatusAssembler {
                 .map(leader -> leader.report().clusterId().toString())
                 .orElse(before.clusterId()))
         .bootstrapped(bootstrapped)
-        .ready(ready + "/" + view.spec().wantedReplicas())
-        .replicas(view.pods().size())
-        .readyReplicas(ready)
         .votingMembers(list.map(members -> count(members, false)).orElse(before.votingMembers()))
         .learners(list.map(members -> count(members, true)).orElse(before.learners()))
         .genesis(
             outcome instanceof Outcome.Latched(List<String> genesis, VersionStatus _)
                 ? genesis
                 : before.genesis())
-        .leader(leader(view))
         .version(version(view, outcome))
         .members(Members.of(view))
         .operation(Operations.after(view, decision).orElse(null))

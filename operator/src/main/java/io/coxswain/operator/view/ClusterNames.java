@@ -25,6 +25,9 @@ public record ClusterNames(String namespace, String name) {
   /// On a PVC: the UIDs of the StoreClusters from which it was adopted, separated by commas.
   public static final String PREVIOUS_OWNERS_ANNOTATION = "coxswain.dev/previous-cluster-uids";
 
+  /// On the peer Service: the [SpecFields], as JSON.
+  public static final String SPEC_FIELDS_ANNOTATION = "coxswain.dev/spec-fields";
+
   /// On a PVC: when the operator last requested its expansion.
   public static final String EXPANDED_AT_ANNOTATION = "coxswain.dev/expansion-requested-at";
 

@@ -30,6 +30,7 @@ import java.util.stream.Stream;
 /// @param resourceVersion its resourceVersion: precondition of the status write
 /// @param spec what is wanted, as far as it can be understood
 /// @param specProblems what is wrong with the spec, field by field; empty: nothing
+/// @param specFields the fields that the spec uses, and those that an older CRD has pruned
 /// @param status what was last written; holds the latched birth and the change in flight
 /// @param annotations what the user asks for beside the spec
 /// @param tasks the unfinished StoreTasks of this cluster, oldest first; empty if they could not be listed
@@ -60,6 +61,7 @@ public record ClusterView(
     String resourceVersion,
     StoreClusterSpec spec,
     List<String> specProblems,
+    SpecFields specFields,
     StoreClusterStatus status,
     UserAnnotations annotations,
     Optional<List<TaskView>> tasks,

@@ -118,13 +118,7 @@ public final class RecordingApiServer implements AutoCloseable {
 
   /// From now on these are the schemas that the API server knows, as it publishes them.
   void publish(String schemas) {
-    server.createContext(
-        "/openapi/",
-        exchange -> {
-          try (exchange) {
-            send(exchange, 200, schemas);
-          }
-        });
+    discovers("/openapi/v3/apis/coxswain.dev/v1alpha1", 200, schemas);
   }
 
   /// From now on this is the response to `/version` or `/apis/security.openshift.io`, instead of 404.

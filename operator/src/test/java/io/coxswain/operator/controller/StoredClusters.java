@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -35,6 +36,13 @@ public final class StoredClusters {
         """
             .formatted(name, name, fields.isEmpty() ? "" : "," + fields);
     changed("ADDED", (ObjectNode) read(cluster));
+  }
+
+  synchronized void replaceSpec(String name, long generation, JsonNode spec) {
+    ObjectNode cluster = Objects.requireNonNull(byName.get(name));
+    cluster.set("spec", spec);
+    cluster.withObject("/metadata").put("generation", generation);
+    changed("MODIFIED", cluster);
   }
 
   /// Answers the cluster after a patch of its status; empty: it does not exist.

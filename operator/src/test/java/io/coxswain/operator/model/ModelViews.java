@@ -13,6 +13,7 @@ import io.coxswain.operator.view.ClusterViewBuilder;
 import io.coxswain.operator.view.LeaderView;
 import io.coxswain.operator.view.PodView;
 import io.coxswain.operator.view.SitesView;
+import io.coxswain.operator.view.SpecFields;
 import io.coxswain.operator.view.StatefulSetView;
 import io.coxswain.operator.view.UserAnnotations;
 import java.util.List;
@@ -49,6 +50,7 @@ public final class ModelViews {
         .resourceVersion("rv-" + cluster.setVersion)
         .spec(cluster.spec())
         .specProblems(cluster.specProblems)
+        .specFields(SpecFields.NONE)
         .status(cluster.status)
         .annotations(new UserAnnotations(cluster.acceptedClusterId, cluster.restart))
         .tasks(

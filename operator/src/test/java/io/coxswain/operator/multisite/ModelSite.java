@@ -21,6 +21,7 @@ import io.coxswain.operator.view.Platform;
 import io.coxswain.operator.view.PodView;
 import io.coxswain.operator.view.SecretView;
 import io.coxswain.operator.view.SitesView;
+import io.coxswain.operator.view.SpecFields;
 import io.coxswain.operator.view.UserAnnotations;
 import io.coxswain.operator.view.VolumeView;
 import java.util.HashMap;
@@ -165,6 +166,7 @@ final class ModelSite {
         .generation(generation)
         .resourceVersion("rv-" + generation)
         .spec(spec.spec())
+        .specFields(SpecFields.NONE)
         .specProblems(spec.problems())
         .status(status)
         .annotations(new UserAnnotations(Optional.empty(), restart))

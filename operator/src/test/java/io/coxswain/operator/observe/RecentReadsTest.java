@@ -7,6 +7,7 @@ import io.coxswain.operator.schema.UntypedStoreCluster;
 import io.coxswain.operator.view.AuxiliaryView;
 import io.coxswain.operator.view.CertificateSources;
 import io.coxswain.operator.view.ClusterNames;
+import io.coxswain.operator.view.SpecFields;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import java.util.Collections;
 import java.util.List;
@@ -42,7 +43,8 @@ class RecentReadsTest {
             Map.of(),
             Optional.empty(),
             AuxiliaryView.NONE,
-            Optional.empty()));
+            Optional.empty(),
+            SpecFields.NONE));
   }
 
   private void read() {

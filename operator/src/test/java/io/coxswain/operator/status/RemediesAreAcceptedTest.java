@@ -2,6 +2,7 @@ package io.coxswain.operator.status;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.coxswain.operator.view.ClusterNames;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Follows each [Remedy], and runs each command and StoreTask that a message names, on a real API server. The clusters are paused, so no member starts.
@@ -82,6 +84,61 @@ class RemediesAreAcceptedTest {
           "",
           resumes ? Stream.concat(step.stream(), Stream.of("--dry-run=server")).toList() : step);
     }
+  }
+
+  /// These fields can otherwise be set only at creation, or in steps.
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          spec.tls     | tls: {}
+          spec.auth    | tls: {allowPlaintext: true}, auth: {}
+          spec.restore | restore: {from: {backup: b}}
+          spec.import  | import: {endpoints: ["http://a:2379"]}
+          spec.standby | tls: {allowPlaintext: true}, standby: {remoteEndpoints: ["https://a:2379"], credentialsSecretName: a}
+          spec.tls, spec.site | tls: {}, site: {name: a, peerURL: "https://{member}.a:2380", peerCertificateName: a.example}
+          """)
+  void aPrunedFieldCanBeSetAgain(String pruned, String fields)
+      throws IOException, InterruptedException {
+    String condition = "conditions: [{type: Reported, reason: FieldsPruned, message: '%s'}]";
+    createPaused("", condition.formatted("spec.update"));
+    assertThatThrownBy(() -> patchSpec(fields)).hasMessageContaining("is invalid");
+    patchStatus(condition.formatted(pruned));
+    patchSpec(fields);
+  }
+
+  /// The operator keeps these parts of the status, because it does not own or compute them.
+  private static void createPaused(String fields, String status)
+      throws IOException, InterruptedException {
+    kubectl(
+        """
+        apiVersion: coxswain.dev/v1alpha1
+        kind: StoreCluster
+        metadata: {name: config}
+        spec: {paused: true, storage: {size: 1Gi}, %s}
+        """
+            .formatted(fields),
+        List.of("create", "-f", "-"));
+    patchStatus(status);
+  }
+
+  private static void patchStatus(String fields) throws IOException, InterruptedException {
+    kubectl(
+        "",
+        List.of(
+            "patch",
+            "stc",
+            "config",
+            "--type=merge",
+            "--subresource=status",
+            "--patch=status: {%s}".formatted(fields)));
+  }
+
+  private static void patchSpec(String fields) throws IOException, InterruptedException {
+    kubectl(
+        "",
+        List.of("patch", "stc", "config", "--type=merge", "--patch=spec: {%s}".formatted(fields)));
   }
 
   @ParameterizedTest

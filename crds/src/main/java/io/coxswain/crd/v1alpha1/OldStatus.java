@@ -1,0 +1,16 @@
+package io.coxswain.crd.v1alpha1;
+
+/// CEL expressions about the status of a StoreCluster before an update. Transition rules append
+/// them as exceptions.
+final class OldStatus {
+  /// Followed by a field's path and [#WAS_PRUNED]: the operator reports that an older CRD has
+  /// pruned that field, so the user must be able to set it again.
+  static final String OR_FIELD =
+      " || (has(oldSelf.status) && has(oldSelf.status.conditions) &&"
+          + " oldSelf.status.conditions.exists(c, has(c.reason) && c.reason == 'FieldsPruned' &&"
+          + " has(c.message) && c.message.contains('";
+
+  static final String WAS_PRUNED = "')))";
+
+  private OldStatus() {}
+}

@@ -1,0 +1,23 @@
+package io.coxswain.operator.plan;
+
+import io.coxswain.operator.assess.PrunedFields;
+import io.coxswain.operator.decision.Decision;
+import io.coxswain.operator.decision.Rule;
+import io.coxswain.operator.decision.Situation;
+import io.coxswain.operator.event.Reason;
+import java.util.Optional;
+
+/// Acting on a pruned spec would undo what its user asked for: a site would forget the other sites,
+/// and a standby would lose its replicator.
+final class StopAtPrunedFields implements Rule {
+  @Override
+  public Optional<Decision> consider(Situation situation) {
+    return PrunedFields.describe(situation.view())
+        .map(why -> new Decision.Blocked(Reason.FIELDS_PRUNED, why));
+  }
+
+  @Override
+  public boolean lastWord() {
+    return true;
+  }
+}
