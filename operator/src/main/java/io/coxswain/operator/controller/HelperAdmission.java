@@ -8,14 +8,10 @@ import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /// Gives a helper pod an `emptyDir` where an admission policy requires a read-only root file system. Server-side dry runs detect such a policy.
 final class HelperAdmission {
-  /// The HTTP statuses with which admission plugins and webhooks reject an object.
-  private static final Set<Integer> REJECTIONS = Set.of(400, 403, 422);
-
   private final KubernetesClient client;
 
   private enum Verdict {
@@ -85,7 +81,9 @@ final class HelperAdmission {
           ? Verdict.ADMITTED
           : Verdict.REJECTED;
     } catch (KubernetesClientException failure) {
-      return REJECTIONS.contains(failure.getCode()) ? Verdict.REJECTED : Verdict.UNKNOWN;
+      return PodAdmission.REJECTIONS.contains(failure.getCode())
+          ? Verdict.REJECTED
+          : Verdict.UNKNOWN;
     }
   }
 }

@@ -243,6 +243,11 @@ final class KubernetesWriter {
     }
   }
 
+  /// See [PodAdmission#rejection].
+  Optional<String> rejectionOfNextPod(ClusterNames names, String pod) {
+    return new PodAdmission(client).rejection(names, pod);
+  }
+
   /// Refused with 429 while the disruption budget has no room for it.
   void evict(ClusterNames names, PodView pod) {
     client.raw(

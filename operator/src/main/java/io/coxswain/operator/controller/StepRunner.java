@@ -21,6 +21,7 @@ import io.coxswain.operator.storeclient.StoreAdmin;
 import io.coxswain.operator.user.UserPlan;
 import io.coxswain.operator.view.ClusterView;
 import io.coxswain.operator.view.LeaderView;
+import io.coxswain.operator.view.PodView;
 import io.coxswain.operator.view.StatefulSetView;
 import io.coxswain.tempo.Timing;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
@@ -74,7 +75,7 @@ final class StepRunner {
                 leader -> store(view).raiseFeatureLevel(leader, level),
                 _ -> new Outcome.Done());
         case Step.UpdateTemplate(var present) -> retemplate(view, present);
-        case Step.EvictPod(var pod) -> done(() -> kubernetes.evict(view.names(), pod));
+        case Step.EvictPod(var pod) -> evict(view, pod);
         case Step.DeletePod(var pod) -> done(() -> kubernetes.delete(view.names(), pod));
         case Step.DeleteVolume(var volume) ->
             done(() -> kubernetes.volumes().delete(view.names(), volume));
@@ -165,6 +166,19 @@ final class StepRunner {
       return new Outcome.NotDone("status.version has no image; the next reconcile sets it");
     }
     return done(() -> kubernetes.create(StatefulSets.desired(view, version, replicas)));
+  }
+
+  /// A member is not stopped for a pod template from which no pod can be created.
+  private Outcome evict(ClusterView view, PodView pod) {
+    return view.statefulSet()
+        .filter(set -> !set.template().equals(pod.template()))
+        .flatMap(_ -> kubernetes.rejectionOfNextPod(view.names(), pod.name()))
+        .<Outcome>map(why ->
+            new Outcome.NotDone(
+                "the member keeps running until you correct the spec or the admission policy,"
+                    + " because a dry run of its new pod was rejected: "
+                    + why))
+        .orElseGet(() -> done(() -> kubernetes.evict(view.names(), pod)));
   }
 
   private Outcome retemplate(ClusterView view, StatefulSetView present) {

@@ -1,0 +1,91 @@
+package io.coxswain.operator.controller;
+
+import io.coxswain.operator.observe.ApiErrors;
+import io.coxswain.operator.view.ClusterNames;
+import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/// Finds out, with a server-side dry run, whether the StatefulSet could recreate a member's pod.
+/// The API server accepts a pod template that admission policies reject as a pod.
+final class PodAdmission {
+  /// The HTTP statuses with which admission plugins and webhooks reject an object.
+  static final Set<Integer> REJECTIONS = Set.of(400, 403, 422);
+
+  /// Failures with those statuses that say nothing about the pod. The running pod still counts
+  /// towards the quota, and the StatefulSet controller has other permissions and makes no dry run.
+  private static final Pattern INCONCLUSIVE =
+      Pattern.compile(
+          "(exceeded|failed|insufficient|unknown for) quota|cannot create resource|does not support"
+              + " dry run");
+
+  private final KubernetesClient client;
+
+  PodAdmission(KubernetesClient client) {
+    this.client = client;
+  }
+
+  /// The API server's message if it definitely rejects the next pod of that name; otherwise empty.
+  Optional<String> rejection(ClusterNames names, String pod) {
+    StatefulSet set =
+        client
+            .apps()
+            .statefulSets()
+            .inNamespace(names.namespace())
+            .withName(names.statefulSet())
+            .get();
+    if (set == null) {
+      return Optional.empty();
+    }
+    try {
+      client.resource(nextPod(names, set, pod)).dryRun().create();
+      return Optional.empty();
+    } catch (KubernetesClientException failure) {
+      // The usual result is 409, because the name is checked after admission.
+      return isDefinite(failure) ? Optional.of(ApiErrors.describe(failure)) : Optional.empty();
+    }
+  }
+
+  /// Whether the same pod would also be rejected later, and from its controller.
+  static boolean isDefinite(KubernetesClientException failure) {
+    return REJECTIONS.contains(failure.getCode())
+        && !INCONCLUSIVE.matcher(ApiErrors.describe(failure)).find();
+  }
+
+  /// The pod as the StatefulSet controller builds it. Some policies reject pods without an owner.
+  private static Pod nextPod(ClusterNames names, StatefulSet set, String name) {
+    PodTemplateSpec template = set.getSpec().getTemplate();
+    return new PodBuilder()
+        .withNewMetadataLike(template.getMetadata())
+        .withNamespace(names.namespace())
+        .withName(name)
+        .addToLabels("statefulset.kubernetes.io/pod-name", name)
+        .withOwnerReferences(
+            new OwnerReferenceBuilder()
+                .withApiVersion(set.getApiVersion())
+                .withKind(set.getKind())
+                .withName(set.getMetadata().getName())
+                .withUid(set.getMetadata().getUid())
+                .withController(true)
+                .build())
+        .endMetadata()
+        .withNewSpecLike(template.getSpec())
+        .withHostname(name)
+        .withSubdomain(set.getSpec().getServiceName())
+        .addNewVolume()
+        .withName(names.volumeClaimTemplate())
+        .withNewPersistentVolumeClaim()
+        .withClaimName(names.volume(name))
+        .endPersistentVolumeClaim()
+        .endVolume()
+        .endSpec()
+        .build();
+  }
+}
