@@ -33,9 +33,9 @@ public record DesiredObjects(
     return apply.isEmpty() && delete.isEmpty() && marks.isEmpty();
   }
 
-  /// What differs in this view. Nothing before the birth is latched, nothing while paused, and nothing
-  /// while the members belong to a cluster that nobody has accepted. What the user settles stays as it is
-  /// while the spec can't be understood.
+  /// What differs in this view. Nothing differs before the initial members are in the status. While
+  /// the cluster is paused, or has a cluster ID that nobody has accepted, only the retention
+  /// changes. Objects that follow the spec stay as they are while it is invalid.
   public static DesiredObjects of(ClusterView view, PlanSettings settings) {
     List<String> genesis = view.status().genesis();
     if (genesis == null || genesis.isEmpty()) {
@@ -46,7 +46,7 @@ public record DesiredObjects(
       return new DesiredObjects(changed(view, List.of(Services.peers(view))), List.of(), List.of());
     }
     if (view.spec().changesStopped() || view.strangeClusterId().isPresent()) {
-      return NONE;
+      return view.specProblems().isEmpty() ? retentionOnly(view) : NONE;
     }
     List<HasMetadata> wanted = new ArrayList<>();
     wanted.add(ServiceAccounts.store(view, settings));
@@ -72,6 +72,18 @@ public record DesiredObjects(
       surplusBudget(view, voters).ifPresent(surplus::add);
     }
     return new DesiredObjects(changed(view, wanted), surplus, marks(view));
+  }
+
+  /// A stopped cluster can be deleted too, and its PVCs and Secrets must then share one fate.
+  private static DesiredObjects retentionOnly(ClusterView view) {
+    return new DesiredObjects(
+        List.copyOf(Secrets.withNewRetention(view)),
+        List.of(),
+        marks(view).stream()
+            .filter(mark ->
+                view.strangeClusterId().isEmpty()
+                    && mark.goesWithTheCluster() != mark.volume().goesWithTheCluster())
+            .toList());
   }
 
   private static List<HasMetadata> changed(ClusterView view, List<HasMetadata> wanted) {

@@ -8,15 +8,40 @@ import io.fabric8.kubernetes.api.model.SecretBuilder;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /// The Secrets with the certificates of a cluster with TLS.
 final class Secrets {
   private Secrets() {}
 
+  /// The Secrets in use, and the unused ones whose retention has to change.
   static List<Secret> of(ClusterView view) {
-    return Certificates.desired(view).entrySet().stream()
-        .map(entry -> secret(view, entry.getKey(), entry.getValue()))
+    Map<String, SecretView> desired = Certificates.desired(view);
+    return Stream.concat(
+            desired.entrySet().stream()
+                .map(entry -> secret(view, entry.getKey(), entry.getValue())),
+            withNewRetention(view).stream()
+                .filter(secret -> !desired.containsKey(secret.getMetadata().getName())))
+        .toList();
+  }
+
+  /// The cluster's Secrets whose owner reference contradicts `whenDeleted`, with their content as
+  /// it is. The resourceVersion keeps the write from undoing a concurrent change.
+  static List<Secret> withNewRetention(ClusterView view) {
+    return view.objects().stream()
+        .filter(object -> object.kind().equals("Secret") && view.owns(object))
+        .filter(object -> object.orphan() == view.spec().storage().goesWithTheCluster())
+        .flatMap(object ->
+            Stream.ofNullable(view.secrets().get(object.name()))
+                .map(content ->
+                    secret(view, object.name(), content)
+                        .edit()
+                        .editMetadata()
+                        .withResourceVersion(object.resourceVersion())
+                        .endMetadata()
+                        .build()))
         .toList();
   }
 

@@ -27,6 +27,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// A StoreCluster with TLS and users is deleted, and applied again.
 class RetainedSecretsTest {
@@ -169,5 +171,33 @@ class RetainedSecretsTest {
     assertThat(world.pass().text()).contains("adoptExisting", "new CA and passwords");
     cluster.adoptExisting = true;
     assertThat(world.pass().text()).contains("adopting PVC", "new CA and passwords");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, true", "false, false", "true, false"})
+  void theRetentionChangesWhilePausedOrWithoutTls(boolean paused, boolean tls) {
+    if (!tls) {
+      cluster.auth = null;
+      settle();
+      cluster.tls = null;
+      settle();
+    }
+    cluster.paused = paused;
+    Map<String, SecretView> content = Map.copyOf(cluster.secrets);
+    for (RetentionSpec.Policy policy :
+        List.of(RetentionSpec.Policy.DELETE, RetentionSpec.Policy.RETAIN)) {
+      boolean deleted = policy == RetentionSpec.Policy.DELETE;
+      cluster.retention = new RetentionSpec(null, policy);
+      world.pass();
+      assertThat(cluster.objects.values())
+          .filteredOn(object -> object.kind().equals("Secret"))
+          .isNotEmpty()
+          .allMatch(secret -> secret.orphan() != deleted);
+      assertThat(cluster.volumes.values())
+          .allMatch(volume -> volume.goesWithTheCluster() == deleted);
+      assertThat(cluster.secrets).isEqualTo(content);
+      assertThat(DesiredObjects.of(ModelViews.of(cluster), ModelWorld.SETTINGS).isNothing())
+          .isTrue();
+    }
   }
 }
