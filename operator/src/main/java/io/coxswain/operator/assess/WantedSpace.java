@@ -56,6 +56,11 @@ public final class WantedSpace {
     return Math.max(quotaBytes(view), quotaBytes(view, volumeBytes(view)));
   }
 
+  /// The quota by this spec alone, which does not change with the members' responses.
+  public static long specQuotaBytes(ClusterView view) {
+    return quotaBytes(specQuota(view), volumeBytes(view));
+  }
+
   private static long plannedVolumeBytes(ClusterView view) {
     return isTooSmall(view) ? Long.MAX_VALUE : volumeBytes(view);
   }
@@ -90,16 +95,21 @@ public final class WantedSpace {
   }
 
   private static long quotaBytes(ClusterView view, long volume) {
-    return explicitQuota(view)
+    return quotaBytes(explicitQuota(view), volume);
+  }
+
+  private static long quotaBytes(Optional<Long> explicit, long volume) {
+    return explicit
         .map(quota -> Math.min(quota, volume / 2))
         .orElseGet(() -> Math.min(QUOTA_BYTES_MAX, volume / 100 * QUOTA_PERCENT));
   }
 
   private static Optional<Long> explicitQuota(ClusterView view) {
-    return SiteOwner.inherited(view)
-        .map(OwnerSettings::getQuotaBytes)
-        .or(() ->
-            Optional.ofNullable(view.spec().store()).map(StoreSpec::quota).map(ByteSize::parse));
+    return SiteOwner.inherited(view).map(OwnerSettings::getQuotaBytes).or(() -> specQuota(view));
+  }
+
+  private static Optional<Long> specQuota(ClusterView view) {
+    return Optional.ofNullable(view.spec().store()).map(StoreSpec::quota).map(ByteSize::parse);
   }
 
   /// How long old revisions are kept; zero: until a client compacts.

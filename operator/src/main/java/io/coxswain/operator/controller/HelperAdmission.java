@@ -1,16 +1,21 @@
 package io.coxswain.operator.controller;
 
+import io.coxswain.operator.resource.EphemeralStorage;
 import io.coxswain.operator.resource.ScratchVolumes;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.apps.DeploymentSpec;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
-/// Gives a helper pod an `emptyDir` where an admission policy requires a read-only root file system. Server-side dry runs detect such a policy.
+/// Adapts a helper pod to the admission policies, which server-side dry runs detect. It gets an
+/// `emptyDir` where a read-only root file system is required, and requests ephemeral storage where
+/// that is accepted.
 final class HelperAdmission {
   private final KubernetesClient client;
 
@@ -27,7 +32,25 @@ final class HelperAdmission {
   Deployment fit(Deployment wanted) {
     PodTemplateSpec template =
         fit(wanted.getMetadata(), wanted.getSpec().getTemplate(), () -> hasEmptyDir(wanted));
-    return wanted.edit().editSpec().withTemplate(template).endSpec().build();
+    PodTemplateSpec sized =
+        EphemeralStorage.candidates(wanted, template).stream()
+            .filter(candidate -> isAdmitted(wanted, candidate))
+            .findFirst()
+            .orElse(template);
+    return wanted.edit().editSpec().withTemplate(sized).endSpec().build();
+  }
+
+  /// In doubt the agent keeps its request. Its own pod may be what exhausts a ResourceQuota.
+  private boolean isAdmitted(Deployment wanted, PodTemplateSpec candidate) {
+    try {
+      client.resource(pod(wanted.getMetadata(), candidate)).dryRun().create();
+      return true;
+    } catch (KubernetesClientException failure) {
+      return !PodAdmission.isDefinite(failure)
+          && present(wanted)
+              .map(EphemeralStorage::amounts)
+              .equals(Optional.of(EphemeralStorage.amounts(candidate)));
+    }
   }
 
   Pod fit(Pod wanted) {
@@ -56,23 +79,31 @@ final class HelperAdmission {
   }
 
   private boolean hasEmptyDir(Deployment wanted) {
-    Deployment present = client.resource(wanted).get();
-    return present != null
-        && present.getSpec() != null
-        && !ScratchVolumes.usesWritableLayer(present.getSpec().getTemplate().getSpec());
+    return present(wanted)
+        .filter(pod -> !ScratchVolumes.usesWritableLayer(pod.getSpec()))
+        .isPresent();
+  }
+
+  private Optional<PodTemplateSpec> present(Deployment wanted) {
+    return Optional.ofNullable(client.resource(wanted).get())
+        .map(Deployment::getSpec)
+        .map(DeploymentSpec::getTemplate);
+  }
+
+  private static Pod pod(ObjectMeta object, PodTemplateSpec template) {
+    return new PodBuilder()
+        .withNewMetadata()
+        .withNamespace(object.getNamespace())
+        .withGenerateName(object.getName() + "-")
+        .withLabels(template.getMetadata().getLabels())
+        .withAnnotations(template.getMetadata().getAnnotations())
+        .endMetadata()
+        .withSpec(template.getSpec())
+        .build();
   }
 
   private Verdict dryRun(ObjectMeta object, PodTemplateSpec template) {
-    Pod pod =
-        new PodBuilder()
-            .withNewMetadata()
-            .withNamespace(object.getNamespace())
-            .withGenerateName(object.getName() + "-")
-            .withLabels(template.getMetadata().getLabels())
-            .withAnnotations(template.getMetadata().getAnnotations())
-            .endMetadata()
-            .withSpec(template.getSpec())
-            .build();
+    Pod pod = pod(object, template);
     try {
       Pod admitted = client.resource(pod).dryRun().create();
       // A mutating policy makes the root read-only instead of rejecting the pod.

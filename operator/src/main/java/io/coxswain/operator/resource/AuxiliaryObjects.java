@@ -96,7 +96,8 @@ public final class AuxiliaryObjects {
     Optional.ofNullable(spec.retention())
         .ifPresent(kept ->
             agent.flags.add("keep-count", kept.count()).add("keep-for", agentAge(kept.age())));
-    return agent.deployment(Backups.rest(view).isEmpty(), Backups.revision(view));
+    return EphemeralStorage.withNeed(
+        view, agent.deployment(Backups.rest(view).isEmpty(), Backups.revision(view)));
   }
 
   /// The agent takes hours and days.

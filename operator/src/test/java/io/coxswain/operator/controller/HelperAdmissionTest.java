@@ -7,6 +7,11 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.coxswain.crd.v1alpha1.BackupSpecBuilder;
 import io.coxswain.crd.v1alpha1.BackupStorageSpecBuilder;
+import io.coxswain.crd.v1alpha1.PodSpec.Amounts;
+import io.coxswain.crd.v1alpha1.PodSpec.Resources;
+import io.coxswain.crd.v1alpha1.PodSpecAmountsBuilder;
+import io.coxswain.crd.v1alpha1.PodSpecBuilder;
+import io.coxswain.crd.v1alpha1.ScratchSpec;
 import io.coxswain.operator.DirectClient;
 import io.coxswain.operator.model.ModelCluster;
 import io.coxswain.operator.model.ModelViews;
@@ -18,6 +23,8 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -26,11 +33,13 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The helper pods that the operator writes under different admission policies.
@@ -190,5 +199,64 @@ class HelperAdmissionTest {
     policy = Policy.requiringReadOnlyRoot(403);
     new KubernetesWriter(client).createPlain(pod);
     requireEmptyDir(Serialization.unmarshal(stored, Pod.class).getSpec());
+  }
+
+  private String ephemeralStorage() {
+    ResourceRequirements got = appliedAgent().getSpec().getContainers().getFirst().getResources();
+    return got.getRequests().get("ephemeral-storage")
+        + " to "
+        + got.getLimits().get("ephemeral-storage");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1Gi, 2254Mi to null", "100Gi, 10240Mi to null"})
+  void theAgentRequestsThreeTimesTheQuotaAndItsBuffer(String size, String expected) {
+    cluster.storage = size;
+    assertThat(ephemeralStorage()).isEqualTo(expected);
+  }
+
+  @Test
+  void theSmallDefaultLimitOfALimitRangeIsOverridden() {
+    policy =
+        pod ->
+            pod.split("ephemeral-storage", -1).length == 2
+                ? Response.failure(422)
+                : new Response(201, pod);
+    assertThat(ephemeralStorage()).isEqualTo("2254Mi to 2254Mi");
+  }
+
+  @Test
+  void theAgentRunsWithoutTheRequestWhereThatIsRejected() {
+    assertThat(ephemeralStorage()).isEqualTo("2254Mi to null");
+    policy =
+        pod -> pod.contains("ephemeral-storage") ? Response.failure(403) : new Response(201, pod);
+    assertThat(ephemeralStorage()).isEqualTo("null to null");
+  }
+
+  @Test
+  void anExhaustedQuotaNeitherAddsNorRemovesTheRequest() {
+    Policy exhausted =
+        _ ->
+            new Response(
+                403,
+                "{\"kind\":\"Status\",\"apiVersion\":\"v1\",\"code\":403,\"message\":\"exceeded"
+                    + " quota: team\"}");
+    policy = exhausted;
+    assertThat(ephemeralStorage()).isEqualTo("null to null");
+    policy = pod -> new Response(201, pod);
+    assertThat(ephemeralStorage()).isEqualTo("2254Mi to null");
+    policy = exhausted;
+    assertThat(ephemeralStorage()).isEqualTo("2254Mi to null");
+  }
+
+  @Test
+  void theSpecsOwnAmountOrVolumeReplacesTheRequest() {
+    Amounts limits = PodSpecAmountsBuilder.builder().ephemeralStorage(new Quantity("1Gi")).build();
+    cluster.pod = PodSpecBuilder.builder().resources(new Resources(null, limits)).build();
+    assertThat(ephemeralStorage()).isEqualTo("null to 1Gi");
+    cluster.pod = null;
+    cluster.helpers.backup =
+        Objects.requireNonNull(cluster.helpers.backup).withScratch(new ScratchSpec("5Gi", null));
+    assertThat(ephemeralStorage()).isEqualTo("null to null");
   }
 }

@@ -1,0 +1,86 @@
+package io.coxswain.operator.resource;
+
+import io.coxswain.operator.assess.WantedSpace;
+import io.coxswain.operator.view.ClusterView;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.ResourceRequirements;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import java.util.List;
+import java.util.Optional;
+
+/// The ephemeral storage for the backup agent's working files. The agent's Deployment only notes
+/// its need, because the request that a namespace accepts is found with dry runs.
+public final class EphemeralStorage {
+  private static final String RESOURCE = "ephemeral-storage";
+  private static final String NEED_ANNOTATION = "coxswain.dev/working-files-mebibytes";
+
+  /// For the changes that the agent buffers while the backup storage is unreachable.
+  private static final long BUFFER_MEBIBYTES = 1024;
+
+  /// The most that GKE Autopilot accepts. More would not fit on a node with a 20 GiB disk either.
+  private static final long REQUEST_MEBIBYTES_MAX = 10 * 1024;
+
+  private EphemeralStorage() {}
+
+  /// Notes three times the quota, unless the spec provides the space itself.
+  static Deployment withNeed(ClusterView view, Deployment agent) {
+    PodTemplateSpec pod = agent.getSpec().getTemplate();
+    if (!ScratchVolumes.usesWritableLayer(pod.getSpec()) || !amounts(pod).equals(Amounts.NONE)) {
+      return agent;
+    }
+    long need = 3 * Math.ceilDiv(WantedSpace.specQuotaBytes(view), 1 << 20) + BUFFER_MEBIBYTES;
+    return agent
+        .edit()
+        .editMetadata()
+        .addToAnnotations(NEED_ANNOTATION, "" + need)
+        .endMetadata()
+        .build();
+  }
+
+  /// The forms of a pod that meet the need of its Deployment, the best first; empty without a need.
+  /// A limit can evict the agent, so it only serves to override a smaller default of a LimitRange.
+  public static List<PodTemplateSpec> candidates(Deployment helper, PodTemplateSpec pod) {
+    String need = helper.getMetadata().getAnnotations().get(NEED_ANNOTATION);
+    if (need == null) {
+      return List.of();
+    }
+    Quantity request = new Quantity(Math.min(Long.parseLong(need), REQUEST_MEBIBYTES_MAX) + "Mi");
+    PodTemplateSpec requesting =
+        pod.edit()
+            .editSpec()
+            .editFirstContainer()
+            .editResources()
+            .addToRequests(RESOURCE, request)
+            .endResources()
+            .endContainer()
+            .endSpec()
+            .build();
+    return List.of(
+        requesting,
+        requesting
+            .edit()
+            .editSpec()
+            .editFirstContainer()
+            .editResources()
+            .addToLimits(RESOURCE, new Quantity(need + "Mi"))
+            .endResources()
+            .endContainer()
+            .endSpec()
+            .build());
+  }
+
+  /// The ephemeral storage of a pod's first container.
+  public record Amounts(Optional<Quantity> request, Optional<Quantity> limit) {
+    private static final Amounts NONE = new Amounts(Optional.empty(), Optional.empty());
+  }
+
+  public static Amounts amounts(PodTemplateSpec pod) {
+    Optional<ResourceRequirements> resources =
+        pod.getSpec().getContainers().stream().findFirst().map(Container::getResources);
+    return new Amounts(
+        resources.map(found -> found.getRequests().get(RESOURCE)),
+        resources.map(found -> found.getLimits().get(RESOURCE)));
+  }
+}
