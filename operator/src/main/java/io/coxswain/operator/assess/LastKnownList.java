@@ -1,11 +1,13 @@
 package io.coxswain.operator.assess;
 
 import io.coxswain.crd.v1alpha1.MemberStatus;
+import io.coxswain.operator.storeclient.MemberId;
 import io.coxswain.operator.view.ClusterView;
 import io.coxswain.operator.view.SiteUrls;
 import io.coxswain.operator.view.VolumeView;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// What is remembered of the member list, for the time when nobody can be asked: by status, or, where that was lost or belongs to a new
 /// StoreCluster, by the volumes.
@@ -28,6 +30,17 @@ public final class LastKnownList {
     return view.membership().isPresent()
         ? view.membersByPod().containsKey(pod)
         : names(view).contains(pod);
+  }
+
+  /// The ID of a pod's member when the operator last saw the member list; 0 if it is unknown.
+  public static MemberId memberId(ClusterView view, String pod) {
+    return Optional.ofNullable(view.status().members()).orElse(List.of()).stream()
+        .filter(member -> member.name().equals(pod))
+        .flatMap(member -> Stream.ofNullable(member.memberId()))
+        .filter(id -> id.matches("[0-9a-f]{1,16}"))
+        .map(MemberId::parse)
+        .findFirst()
+        .orElse(new MemberId(0));
   }
 
   /// Whether a pod's member was a learner when the operator last saw the member list.

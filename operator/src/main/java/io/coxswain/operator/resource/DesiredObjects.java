@@ -1,9 +1,11 @@
 package io.coxswain.operator.resource;
 
+import io.coxswain.operator.assess.LastKnownList;
 import io.coxswain.operator.assess.LostData;
 import io.coxswain.operator.assess.PlanSettings;
 import io.coxswain.operator.assess.RecreatedVolumes;
 import io.coxswain.operator.assess.Sites;
+import io.coxswain.operator.backup.Restores;
 import io.coxswain.operator.storeclient.MemberId;
 import io.coxswain.operator.storeclient.MemberReport;
 import io.coxswain.operator.view.CertificateSources;
@@ -167,6 +169,10 @@ public record DesiredObjects(
       return List.of();
     }
     boolean givingUp = view.confirmedLeader().isEmpty();
+    String clusterId = view.status().clusterId();
+    if (givingUp && clusterId != null && Restores.toStartFrom(view).isPresent()) {
+      return marksAfterRestore(view, MemberId.parse(clusterId));
+    }
     return witness(view).stream()
         .flatMap(report ->
             report.membership().members().stream()
@@ -174,6 +180,22 @@ public record DesiredObjects(
                 .flatMap(member -> mark(view, report.clusterId(), member).stream()))
         // Else a person would have to delete what never was a copy.
         .filter(mark -> !givingUp || !LostData.isVolumeEmpty(view, mark.volume().pod()))
+        .toList();
+  }
+
+  /// A member may have written to its PVC just before a restore stopped it. Without a mark, that PVC
+  /// would look unused, and the next member would fail to join from it.
+  private static List<VolumeMark> marksAfterRestore(ClusterView view, MemberId oldCluster) {
+    return view.volumes().values().stream()
+        .filter(volume -> view.owns(volume) && volume.bound() && !volume.deleting())
+        .filter(volume -> volume.memberId().isEmpty() && !volume.pod().equals(view.names().pod(0)))
+        .map(volume ->
+            new VolumeMark(
+                volume,
+                LastKnownList.memberId(view, volume.pod()),
+                oldCluster,
+                volume.transport(),
+                view.spec().storage().goesWithTheCluster()))
         .toList();
   }
 

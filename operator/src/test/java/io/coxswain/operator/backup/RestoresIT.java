@@ -207,6 +207,24 @@ class RestoresIT {
     }
   }
 
+  @ParameterizedTest
+  @EnumSource(ModelWire.Break.class)
+  void aPvcThatWasUsedButNotYetMarkedIsNotGivenToANewMember(ModelWire.Break how) {
+    var _ =
+        ModelWire.breakingAtEach(
+            how,
+            wire -> {
+              ModelWorld world = new ModelWorld(ModelCluster.atRest(3));
+              askForRestore(world.cluster);
+              for (int i = 0; i < 60 && !world.cluster.pods.isEmpty(); i++) {
+                live(world, ModelWire.sound(), 1);
+              }
+              world.cluster.disks.unmark("config-1");
+              assertThat(live(world, wire, 40).text())
+                  .contains("data-config-1 still holds the data");
+            });
+  }
+
   private static ModelWorld askedToRestoreFromAStoreBackup(ModelCluster cluster) {
     StoreBackupStatus.Snapshot snapshot =
         StoreBackupStatusSnapshotBuilder.builder()

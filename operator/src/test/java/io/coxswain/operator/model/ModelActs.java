@@ -372,12 +372,7 @@ public final class ModelActs {
     if (fresh) {
       volumes.demandCurrentSize(pod);
     }
-    // A restore can come before a PVC names its member. That PVC looks new, and the join fails
-    // (docs/limits.md).
-    boolean looksNew =
-        !cluster.helpers.taken.isEmpty()
-            && cluster.disks.of(pod).flatMap(VolumeView::memberId).isEmpty();
-    boolean used = cluster.disks.isWritten(pod) && !looksNew;
+    boolean used = cluster.disks.isWritten(pod);
     demand(!used || !fresh, "added %s onto a volume that was used before", pod);
     boolean room =
         cluster.members.stream().noneMatch(member -> member.learner)

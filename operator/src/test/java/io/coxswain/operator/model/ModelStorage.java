@@ -128,6 +128,16 @@ public final class ModelStorage {
             of(pod).orElseThrow(), new MemberId(0xb0), clusterId, Optional.empty(), false));
   }
 
+  /// As if the operator had not yet recorded the member on its PVC.
+  public void unmark(String pod) {
+    change(
+        of(pod).orElseThrow(),
+        volume -> {
+          volume.memberId = Optional.empty();
+          volume.clusterId = Optional.empty();
+        });
+  }
+
   /// Records on a PVC whose data it holds.
   boolean mark(VolumeMark mark) {
     return change(
