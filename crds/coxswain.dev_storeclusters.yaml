@@ -2227,7 +2227,10 @@ spec:
           rule: "has(self.spec.tls) == has(oldSelf.spec.tls) || (has(self.spec.tls)\
             \ && has(self.spec.tls.allowPlaintext) && self.spec.tls.allowPlaintext)\
             \ || (has(oldSelf.spec.tls) && has(oldSelf.spec.tls.allowPlaintext) &&\
-            \ oldSelf.spec.tls.allowPlaintext) || (has(oldSelf.status) && has(oldSelf.status.conditions)\
+            \ oldSelf.spec.tls.allowPlaintext) || (has(self.spec.tls) && has(oldSelf.status)\
+            \ && has(oldSelf.status.restore) && has(oldSelf.status.restore.phase)\
+            \ && oldSelf.status.restore.phase == 'Running' && !(has(oldSelf.status.bootstrapped)\
+            \ && oldSelf.status.bootstrapped)) || (has(oldSelf.status) && has(oldSelf.status.conditions)\
             \ && oldSelf.status.conditions.exists(c, has(c.reason) && c.reason ==\
             \ 'FieldsPruned' && has(c.message) && c.message.contains('spec.tls')))"
         - fieldPath: ".spec.auth"
@@ -2235,7 +2238,10 @@ spec:
             \ to false to create the users and their Secrets, then set it to true\
             \ after all clients use them"
           rule: "!has(self.spec.auth) || has(oldSelf.spec.auth) || (has(self.spec.auth.enabled)\
-            \ && !self.spec.auth.enabled) || (has(oldSelf.status) && has(oldSelf.status.conditions)\
+            \ && !self.spec.auth.enabled) || (has(self.spec.auth) && has(oldSelf.status)\
+            \ && has(oldSelf.status.restore) && has(oldSelf.status.restore.phase)\
+            \ && oldSelf.status.restore.phase == 'Running' && !(has(oldSelf.status.bootstrapped)\
+            \ && oldSelf.status.bootstrapped)) || (has(oldSelf.status) && has(oldSelf.status.conditions)\
             \ && oldSelf.status.conditions.exists(c, has(c.reason) && c.reason ==\
             \ 'FieldsPruned' && has(c.message) && c.message.contains('spec.auth')))"
         - fieldPath: ".spec.restore"

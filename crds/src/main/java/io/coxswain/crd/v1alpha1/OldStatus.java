@@ -12,5 +12,11 @@ final class OldStatus {
 
   static final String WAS_PRUNED = "')))";
 
+  /// The cluster is still waiting for its first data, so it has no clients.
+  static final String RESTORES_AT_BOOTSTRAP =
+      "has(oldSelf.status) && has(oldSelf.status.restore) && has(oldSelf.status.restore.phase) &&"
+          + " oldSelf.status.restore.phase == 'Running' && !(has(oldSelf.status.bootstrapped) &&"
+          + " oldSelf.status.bootstrapped)";
+
   private OldStatus() {}
 }

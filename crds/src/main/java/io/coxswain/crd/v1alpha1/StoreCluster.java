@@ -95,6 +95,9 @@ import io.fabric8.kubernetes.model.annotation.Version;
             + " has(self.spec.tls.allowPlaintext) && self.spec.tls.allowPlaintext) ||"
             + " (has(oldSelf.spec.tls) && has(oldSelf.spec.tls.allowPlaintext) &&"
             + " oldSelf.spec.tls.allowPlaintext)"
+            + " || (has(self.spec.tls) && "
+            + OldStatus.RESTORES_AT_BOOTSTRAP
+            + ")"
             + OldStatus.OR_FIELD
             + "spec.tls"
             + OldStatus.WAS_PRUNED,
@@ -104,6 +107,9 @@ import io.fabric8.kubernetes.model.annotation.Version;
     value =
         "!has(self.spec.auth) || has(oldSelf.spec.auth) || (has(self.spec.auth.enabled) &&"
             + " !self.spec.auth.enabled)"
+            + " || (has(self.spec.auth) && "
+            + OldStatus.RESTORES_AT_BOOTSTRAP
+            + ")"
             + OldStatus.OR_FIELD
             + "spec.auth"
             + OldStatus.WAS_PRUNED,

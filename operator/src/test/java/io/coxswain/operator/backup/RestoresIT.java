@@ -29,6 +29,7 @@ import io.coxswain.operator.model.Tier;
 import io.coxswain.operator.storeclient.MemberId;
 import io.coxswain.operator.view.BackupView;
 import io.coxswain.operator.view.ObjectView;
+import io.coxswain.operator.view.Transport;
 import io.coxswain.operator.view.VolumeView;
 import java.util.HashSet;
 import java.util.List;
@@ -105,6 +106,26 @@ class RestoresIT {
     world.cluster.helpers.restore = to(5);
     assertThat(world.settle()).isTrue();
     assertThat(world.cluster.helpers.taken.getFirst()).contains("--revision=5");
+  }
+
+  @Test
+  void aBackupWithAuthenticationIsRestoredOnceTlsAndAuthAreAdded() {
+    ModelWorld world = new ModelWorld(ModelCluster.applied(3));
+    ModelCluster cluster = world.cluster;
+    cluster.helpers.restore = to(5);
+    cluster.helpers.failsWith = "--users=keep-if-off";
+    assertThat(live(world).why()).isEqualTo(Reason.RESTORE_FAILING);
+
+    cluster.tls = TlsSpec.STANDARD;
+    cluster.auth = new AuthSpec(null, null);
+    assertThat(world.settle()).as(() -> world.decide().text()).isTrue();
+    assertThat(world.acts.crimes()).isEmpty();
+    assertThat(cluster.helpers.taken)
+        .singleElement()
+        .satisfies(flags -> assertThat(flags).contains("--users=lock"));
+    assertThat(cluster.pods.values())
+        .hasSize(3)
+        .allMatch(pod -> pod.template().transport() == Transport.TLS);
   }
 
   @Test

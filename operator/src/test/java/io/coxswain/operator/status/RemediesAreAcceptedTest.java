@@ -17,6 +17,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -106,6 +107,18 @@ class RemediesAreAcceptedTest {
     assertThatThrownBy(() -> patchSpec(fields)).hasMessageContaining("is invalid");
     patchStatus(condition.formatted(pruned));
     patchSpec(fields);
+  }
+
+  /// The member's message for a backup with authentication: set `spec.tls` and `spec.auth`.
+  @Test
+  void tlsAndAuthCanBeAddedOnlyUntilTheRestoreAtBootstrapHasSucceeded()
+      throws IOException, InterruptedException {
+    String restore =
+        "restore: {id: abcdef0123, startedAt: '2026-01-01T00:00:00Z', message: '', phase: %s}";
+    createPaused("restore: {from: {backup: b}}", restore.formatted("Succeeded"));
+    assertThatThrownBy(() -> patchSpec("tls: {}, auth: {}")).hasMessageContaining("in one step");
+    patchStatus(restore.formatted("Running"));
+    patchSpec("tls: {}, auth: {}");
   }
 
   /// The operator keeps these parts of the status, because it does not own or compute them.
