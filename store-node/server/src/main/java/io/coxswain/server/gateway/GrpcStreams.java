@@ -149,7 +149,7 @@ final class GrpcStreams extends Http2FrameListenerDecorator {
     }
     long incomplete = known.messages().incompleteAfter(data);
     if (incomplete == 0 || endOfStream) {
-      known.arrival().isComplete();
+      known.arrival().isComplete(outlet.path == null ? "" : outlet.path);
     } else {
       known.arrival().holds(incomplete, known.messages().announced());
     }

@@ -110,7 +110,8 @@ final class Http1Handler extends SimpleChannelInboundHandler<HttpObject> {
     arriving =
         new Arriving(
             head,
-            new ArrivingBody(surface.inbound(), holder, announced, new Sender(context, head)));
+            new ArrivingBody(
+                surface.inbound(), holder, head.uri(), announced, new Sender(context, head)));
     boolean asksFirst = HttpUtil.is100ContinueExpected(head);
     if (!admitted) {
       refuse(context, head, HttpReply.tooManyRequests().with("connection", "close"));

@@ -133,6 +133,7 @@ final class Http2Exchange extends Exchange {
           new ArrivingBody(
               surface.inbound(),
               origin.holder(),
+              target,
               length(headers.get("content-length")),
               flow.sender(context, streamId, () -> refuse(HttpReply.tooManyRequests())));
     }

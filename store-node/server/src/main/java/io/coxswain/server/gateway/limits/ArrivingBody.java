@@ -11,12 +11,18 @@ public final class ArrivingBody {
 
   private final int bytesMax;
   private final InboundBudget.Arrival arrival;
+  private final String target;
   private final long announced;
   private final ByteBuf bytes = Unpooled.buffer(0);
 
   /// @param announced its length if the client has told it, else -1
   public ArrivingBody(
-      InboundBudget inbound, Holder holder, long announced, InboundBudget.Sender sender) {
+      InboundBudget inbound,
+      Holder holder,
+      String target,
+      long announced,
+      InboundBudget.Sender sender) {
+    this.target = target;
     this.bytesMax = inbound.bodyBytesMax();
     this.arrival = inbound.begin(holder, BYTES_HELD_PER_BYTE, sender);
     this.announced = announced < 0 ? bytesMax : announced;
@@ -31,7 +37,7 @@ public final class ArrivingBody {
     }
     bytes.writeBytes(data);
     if (last) {
-      arrival.isComplete();
+      arrival.isComplete(target);
     } else if (bytes.isReadable()) {
       arrival.holds(bytes.readableBytes(), announced);
     }

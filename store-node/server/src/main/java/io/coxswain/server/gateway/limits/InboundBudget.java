@@ -227,10 +227,13 @@ public final class InboundBudget {
       }
     }
 
-    /// All of it is here. What was admitted stays booked until it is answered.
-    public void isComplete() {
+    /// All of it is here. An admitted request keeps its turn until it is answered, unless it is
+    /// one that waits: that counts only against [#openRequests()] from here on.
+    ///
+    /// @param target the gRPC method or HTTP path
+    public void isComplete(CharSequence target) {
       synchronized (InboundBudget.this) {
-        if (state == State.ADMITTED) {
+        if (state == State.ADMITTED && !WaitingRoutes.contains(target)) {
           state = State.SERVED;
           sinceNanos = clock.nanoTime();
         } else if (state != State.SERVED) {

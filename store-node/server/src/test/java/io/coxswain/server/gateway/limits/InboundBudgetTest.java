@@ -2,6 +2,9 @@ package io.coxswain.server.gateway.limits;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coxswain.api.election.ElectionGrpc;
+import io.coxswain.api.etcd.WatchGrpc;
+import io.coxswain.api.lock.LockGrpc;
 import io.coxswain.server.memory.Holder;
 import io.coxswain.server.memory.Ledger;
 import io.coxswain.server.memory.MemoryPlan;
@@ -18,6 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /// Large requests take turns, and whoever never finishes one keeps nobody out.
 class InboundBudgetTest {
+  private static final String PUT = "/etcdserverpb.KV/Put";
   private static final int MIB = 1 << 20;
   private static final int FIRST = InboundBudget.WINDOW_BYTES;
 
@@ -41,7 +45,7 @@ class InboundBudgetTest {
     assertThat(six)
         .extracting(client -> client.heard)
         .containsExactly("resumed", "resumed", "resumed", "resumed", "paused", "paused");
-    six.getFirst().request.isComplete();
+    six.getFirst().request.isComplete(PUT);
     assertThat(six.get(4).heard).as("while the first is served").isEqualTo("paused");
     six.getFirst().request.isOver();
     assertThat(six.get(4).heard).isEqualTo("paused resumed");
@@ -93,9 +97,24 @@ class InboundBudgetTest {
   }
 
   @Test
+  void aRequestThatWaitsHoldsNoTurn() {
+    List<Client> eight = begin(8, "c");
+    List<String> targets =
+        List.of(
+            "/" + ElectionGrpc.getCampaignMethod().getFullMethodName(),
+            "/" + LockGrpc.getLockMethod().getFullMethodName(),
+            "/" + WatchGrpc.getWatchMethod().getFullMethodName(),
+            "/v3/election/campaign?x=1");
+    for (int i = 0; i < targets.size(); i++) {
+      eight.get(i).request.isComplete(targets.get(i));
+      assertThat(eight.get(4 + i).heard).as(targets.get(i)).isEqualTo("paused resumed");
+    }
+  }
+
+  @Test
   void aLongCallKeepsNobodyOut() {
     List<Client> five = begin(5, "c");
-    five.subList(0, 4).forEach(client -> client.request.isComplete());
+    five.subList(0, 4).forEach(client -> client.request.isComplete(PUT));
     clock.advanceSeconds(9);
     inbound.tick();
     assertThat(five.get(4).heard).isEqualTo("paused");
@@ -143,7 +162,7 @@ class InboundBudgetTest {
   @Test
   void messagesOfOneStreamComeOneAfterTheOther() {
     Client stream = beginOne("c", MIB);
-    stream.request.isComplete();
+    stream.request.isComplete(PUT);
     stream.request.holds(FIRST, MIB);
     assertThat(stream.heard).isEqualTo("resumed resumed");
     assertThat(memory.taken(Share.REQUESTS)).isEqualTo(2L * MIB);
