@@ -130,7 +130,7 @@ final class KvService extends KVGrpc.KVImplBase {
             RequestKind.PUT,
             request,
             () -> RequestChecks.put(request),
-            Quota.costOf(request),
+            Quota.costOf(request, kv),
             _ -> txns.responseBytes(request));
     replies.reply(
         client,
@@ -167,7 +167,7 @@ final class KvService extends KVGrpc.KVImplBase {
             RequestKind.TXN,
             request,
             () -> RequestChecks.txn(request, limits.maxTxnOps()),
-            Quota.costOf(request),
+            Quota.costOf(request, kv),
             spentNanos -> txns.responseBytes(request, spentNanos));
     replies.reply(
         client,

@@ -1,5 +1,6 @@
 package io.coxswain.server.api;
 
+import com.google.protobuf.ByteString;
 import io.coxswain.api.error.WireError;
 import io.coxswain.api.etcd.AlarmRequest;
 import io.coxswain.api.etcd.AlarmRequest.AlarmAction;
@@ -14,6 +15,9 @@ import io.coxswain.server.contract.RequestFailed;
 import io.coxswain.server.contract.RequestKind;
 import io.coxswain.server.memory.Ledger;
 import io.coxswain.server.memory.Share;
+import io.coxswain.server.mvcc.KvReads;
+import io.coxswain.server.mvcc.RangeQuery;
+import io.coxswain.server.mvcc.ReadCost;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -23,7 +27,8 @@ import java.util.concurrent.CompletableFuture;
 /// While the alarm stands, etcd lets every write through the log to be refused by all members: on a full disk that would use up
 /// what is left. Here it is refused at the door, after a linearizable read has shown that nobody has disarmed it meanwhile.
 ///
-/// Costs are etcd's estimates (`server/storage/quota.go`), in bytes.
+/// Costs are etcd's estimates (`server/storage/quota.go`), in bytes, plus the values that
+/// `ignore_value` writes again.
 final class Quota {
   /// The cost of a write that is accepted even when the store is full.
   static final long NO_COST = 0;
@@ -86,25 +91,31 @@ final class Quota {
         });
   }
 
-  static long costOf(PutRequest put) {
-    return KEY_VALUE_OVERHEAD + (long) put.getKey().size() + put.getValue().size();
+  static long costOf(PutRequest put, KvReads kv) {
+    long bytes = KEY_VALUE_OVERHEAD + (long) put.getKey().size() + put.getValue().size();
+    return put.getIgnoreValue() ? bytes + storedBytes(put.getKey(), kv) : bytes;
   }
 
-  static long costOf(TxnRequest txn) {
-    return Math.max(costOf(txn.getSuccessList()), costOf(txn.getFailureList()));
+  /// Reads only the key index.
+  private static long storedBytes(ByteString key, KvReads kv) {
+    return kv.cost(RangeQuery.ofKey(key), ReadCost.ANY).bytes();
+  }
+
+  static long costOf(TxnRequest txn, KvReads kv) {
+    return Math.max(costOf(txn.getSuccessList(), kv), costOf(txn.getFailureList(), kv));
   }
 
   static long costOfLease() {
     return LEASE_COST;
   }
 
-  private static long costOf(List<RequestOp> branch) {
+  private static long costOf(List<RequestOp> branch, KvReads kv) {
     long cost = 0;
     for (RequestOp operation : branch) {
       cost +=
           switch (operation.getRequestCase()) {
-            case REQUEST_PUT -> costOf(operation.getRequestPut());
-            case REQUEST_TXN -> costOf(operation.getRequestTxn());
+            case REQUEST_PUT -> costOf(operation.getRequestPut(), kv);
+            case REQUEST_TXN -> costOf(operation.getRequestTxn(), kv);
             case REQUEST_RANGE, REQUEST_DELETE_RANGE, REQUEST_NOT_SET -> 0;
           };
     }

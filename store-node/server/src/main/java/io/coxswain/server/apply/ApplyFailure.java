@@ -9,7 +9,7 @@ import java.io.UncheckedIOException;
 import java.util.Locale;
 
 /// Names the entry whose application threw. Every member is likely to fail at the same entry, so the message must lead to the way out.
-final class ApplyFailure {
+public final class ApplyFailure {
   private ApplyFailure() {}
 
   /// A fault with a code of its own, and a failed read of this member's disk, say nothing about the entry and stay as they are.
@@ -21,11 +21,26 @@ final class ApplyFailure {
     // left out, because it may contain a key.
     return new StoreFault(
         FaultCode.APPLY_FAILED,
-        "Raft log entry %d of term %d (%s) cannot be applied"
-            .formatted(entry.index(), entry.term(), kind(entry)),
+        cannotBeApplied(entry),
         "applying it raised " + failure.getClass().getSimpleName(),
         "Keep the data directory, and follow docs/runbooks/apply-failed.md.",
         failure);
+  }
+
+  /// For an entry during which the process has ended twice. The operator shows 400 characters.
+  public static StoreFault outOfMemory(Entry entry) {
+    return new StoreFault(
+        FaultCode.APPLY_FAILED,
+        cannotBeApplied(entry),
+        "the member stopped twice while applying it, the second time with no other work, most"
+            + " likely for lack of memory",
+        "Raise the memory limit first: every start tries the entry again. Keep the data"
+            + " directory, and follow docs/runbooks/apply-failed.md.");
+  }
+
+  private static String cannotBeApplied(Entry entry) {
+    return "Raft log entry %d of term %d (%s) cannot be applied"
+        .formatted(entry.index(), entry.term(), kind(entry));
   }
 
   private static String kind(Entry entry) {

@@ -33,7 +33,8 @@ final class ForeignRequests {
     }
   }
 
-  /// Such a request must be alone in its entry, because it may be written in pieces.
+  /// Such a request must be alone in its entry: members of release 0.3 put all earlier writes of
+  /// the entry into its first piece, and would apply them twice after a crash.
   static boolean mayDeleteMany(Command command) {
     return switch (command) {
       case Command.RevokeLease _ -> true;

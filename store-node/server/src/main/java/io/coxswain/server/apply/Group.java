@@ -1,9 +1,12 @@
 package io.coxswain.server.apply;
 
+import io.coxswain.raft.Entry;
 import io.coxswain.server.contract.Caller;
 import io.coxswain.server.fault.FaultCode;
 import io.coxswain.server.fault.StoreFault;
 import io.coxswain.server.mvcc.Change;
+import io.coxswain.server.mvcc.KvWrites;
+import io.coxswain.server.mvcc.PieceWriter;
 import io.coxswain.server.txn.AnswerSpace;
 import io.coxswain.server.watch.AppliedRevision;
 import io.coxswain.server.watch.WatchFeed;
@@ -11,20 +14,39 @@ import io.coxswain.server.world.StateStore;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// The entries that are applied together: their one batch, and the revisions they made. A request that changes more than fits memory
-/// has a group of its own, and its batch is written in pieces.
+/// The entries that are applied together: their writes, their revisions, and the memory that both
+/// take. It alone bounds that memory, by counting what the entries change and read (decision 084).
+///
+/// Usually a group is one batch. When the effect of an entry outgrows the entry, [#records()] are
+/// written ahead in pieces. [#batch()] is always written last, with the applied index.
 final class Group implements AutoCloseable {
+  /// A group that has changed or read this much takes no further entry.
+  static final long BYTES_MAX = 4L << 20;
+
   private final StateStore store;
+  private final DeferredWrites deferred = new DeferredWrites();
   private List<AppliedRevision> revisions = new ArrayList<>();
-  private StateStore.@Nullable Batch batch;
+  private StateStore.@Nullable Batch records;
   private AnswerSpace answer = AnswerSpace.NONE;
   private Caller caller = Caller.MEMBER;
+  private Runnable onFirstPiece = () -> {};
   private long index;
-  private boolean large;
   private boolean inPieces;
   private long lastRevision;
+
+  /// The revision of the group's first change; `Long.MAX_VALUE` before it.
+  private long firstRevision = Long.MAX_VALUE;
+
+  /// All changes and responses of the group.
+  private long bytes;
+
+  /// The changes of the current entry since the last piece.
+  private long pieceBytes;
+
+  private long pieceBytesMax;
 
   /// @param index where the state stands
   Group(StateStore store, long index) {
@@ -32,28 +54,46 @@ final class Group implements AutoCloseable {
     this.index = index;
   }
 
+  /// The writes that become durable together with the applied index.
   StateStore.Batch batch() {
-    StateStore.Batch open = batch;
+    return deferred;
+  }
+
+  /// The writes that a start can undo, and that may therefore be written ahead. They take effect
+  /// before those of [#batch()]. Each piece replaces this batch, so do not keep it.
+  StateStore.Batch records() {
+    StateStore.Batch open = records;
     if (open == null) {
       open = store.newBatch();
-      batch = open;
+      records = open;
     }
     return open;
   }
 
-  /// Begins with the next entry.
-  void begin(long entryIndex) {
-    index = entryIndex;
+  /// Starts the next entry. Its own bytes are in memory anyway, so they cause no piece.
+  void begin(Entry entry) {
+    index = entry.index();
+    pieceBytes = 0;
+    pieceBytesMax = KvWrites.PIECE_BYTES + entry.sizeBytes();
   }
 
-  /// Begins with the request in it.
+  /// Starts a request of the current entry.
   ///
   /// @param asking whose permissions count
-  /// @param isLarge whether it changes too much to be held whole; all before it must have been written and fed
-  void begin(Caller asking, AnswerSpace space, boolean isLarge) {
+  void begin(Caller asking, AnswerSpace space) {
     caller = asking;
     answer = space;
-    large = isLarge;
+  }
+
+  /// Sets what happens when the current entry turns out to need pieces.
+  void onFirstPiece(Runnable action) {
+    onFirstPiece = action;
+  }
+
+  /// Counts the response to the current entry.
+  void end() {
+    bytes += answer.takenBytes();
+    answer = AnswerSpace.NONE;
   }
 
   /// Whose request it is at present.
@@ -76,14 +116,14 @@ final class Group implements AutoCloseable {
     return !answer.equals(AnswerSpace.NONE);
   }
 
-  /// Whether the present request is to be written in pieces.
-  boolean isLarge() {
-    return large;
+  /// Whether the group must end with the current entry.
+  boolean isFull() {
+    return inPieces || bytes >= BYTES_MAX;
   }
 
-  /// Whether the present request has been written in part: nothing may join it in this group.
-  boolean isInPieces() {
-    return inPieces;
+  /// Whether a revision was in the store before the group began.
+  boolean follows(long revision) {
+    return revision < firstRevision;
   }
 
   /// Keeps the changes of one transaction for the watchers; none is fine.
@@ -107,18 +147,52 @@ final class Group implements AutoCloseable {
     return revisions.stream().mapToInt(revision -> revision.changes().size()).sum();
   }
 
-  /// Writes what the present request has changed so far.
+  /// The writer for one transaction.
   ///
-  /// @return the batch to go on with
-  StateStore.Batch writePiece() {
-    inPieces = true;
-    write();
-    return batch();
+  /// @param beforePiece receives the transaction's changes that the next piece holds
+  PieceWriter pieces(Consumer<List<Change>> beforePiece) {
+    return new PieceWriter() {
+      @Override
+      public void count(Change change) {
+        firstRevision = Math.min(firstRevision, change.revision().main());
+        bytes += change.unwrittenBytes();
+        pieceBytes += change.unwrittenBytes();
+      }
+
+      @Override
+      public boolean isFull() {
+        return pieceBytes >= pieceBytesMax;
+      }
+
+      @Override
+      public StateStore.Batch write(List<Change> changes) {
+        beforePiece.accept(changes);
+        writePiece();
+        return records();
+      }
+    };
   }
 
+  private void writePiece() {
+    if (!inPieces) {
+      inPieces = true;
+      revisions.clear();
+      onFirstPiece.run();
+    }
+    pieceBytes = 0;
+    writeRecords();
+  }
+
+  /// Writes all that remains in one batch.
   void write() {
-    try (StateStore.Batch full = batch()) {
-      batch = null;
+    deferred.moveTo(records());
+    writeRecords();
+    firstRevision = Long.MAX_VALUE;
+  }
+
+  private void writeRecords() {
+    try (StateStore.Batch full = records()) {
+      records = null;
       store.write(full);
     } catch (IOException failed) {
       throw new StoreFault(
@@ -144,8 +218,8 @@ final class Group implements AutoCloseable {
 
   @Override
   public void close() {
-    if (batch != null) {
-      batch.close();
+    if (records != null) {
+      records.close();
     }
   }
 }

@@ -57,7 +57,7 @@ public final class ImportGate implements Executor {
             .toByteArray());
   }
 
-  /// The beginning of a request that may be one entry. A deletion of many keys travels alone, since it may be written in pieces.
+  /// The beginning of a request that may be one entry. See [ForeignRequests#mayDeleteMany].
   ///
   /// @throws IllegalArgumentException if it holds what can't be applied
   public static ImportRequest admit(ImportRequest request) {
@@ -142,7 +142,7 @@ public final class ImportGate implements Executor {
       Set<AlarmMember> alarms = ForeignRequests.alarmsAfter(state.getAlarmsList(), request);
       state = state.toBuilder().clearAlarms().addAllAlarms(alarms).build();
     } else {
-      group.begin(change.caller(), AnswerSpace.NONE, group.isLarge());
+      group.begin(change.caller(), AnswerSpace.NONE);
       var _ = asInEtcd.execute(change.command(), group); // refused here, it was refused there
     }
   }

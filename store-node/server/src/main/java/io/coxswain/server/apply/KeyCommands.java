@@ -15,6 +15,7 @@ import io.coxswain.server.mvcc.KvWrites;
 import io.coxswain.server.mvcc.WriteTxn;
 import io.coxswain.server.txn.KeyOperations;
 import io.coxswain.server.txn.TxnPlan;
+import io.coxswain.server.world.StateStore;
 import java.util.List;
 import java.util.Optional;
 
@@ -77,16 +78,12 @@ final class KeyCommands {
     group.skippedTo(revision(group));
   }
 
-  /// Deletes the keys of a lease, all at one revision. That it held them is forgotten with the lease, which is the caller's to remove:
-  /// the other way round, a crash between two pieces would leave a lease that has lost keys that live.
+  /// Deletes the keys of a lease at one revision. The caller detaches them by removing the lease.
   ///
   /// @param keys in the order in which every member deletes them
   /// @return the revision after
   long delete(List<ByteString> keys, Group group) {
-    WriteTxn txn =
-        group.isLarge()
-            ? kv.beginInPieces(group.batch(), _ -> group.writePiece())
-            : kv.begin(group.batch());
+    WriteTxn txn = kv.beginInPieces(group.records(), group.pieces(_ -> {}));
     keys.forEach(key -> txn.deleteRange(key, ByteString.EMPTY, false));
     long revision = txn.revision();
     group.changed(revision, txn.end());
@@ -95,18 +92,11 @@ final class KeyCommands {
 
   /// The revision the store stands at, inside the group.
   long revision(Group group) {
-    return end(kv.begin(group.batch()), group);
+    return end(kv.begin(group.records()), group);
   }
 
   private WriteTxn begin(Group group) {
-    return group.isLarge()
-        ? kv.beginInPieces(
-            group.batch(),
-            changes -> {
-              moveLeases(changes, group);
-              return group.writePiece();
-            })
-        : kv.begin(group.batch());
+    return kv.beginInPieces(group.records(), group.pieces(changes -> moveLeases(changes, group)));
   }
 
   private Result done(WriteTxn txn, Group group, MessageLite.Builder response) {
@@ -130,7 +120,11 @@ final class KeyCommands {
   private void moveLeases(List<Change> changes, Group group) {
     for (Change change : changes) {
       long lease = change.isDelete() ? 0 : change.keyValue().getLease();
-      leases.move(group.batch(), change.keyValue().getKey(), change.leaseBefore(), lease);
+      // A deletion can detach any number of keys. A start can undo that if the attachment was
+      // stored, and all other moves concern keys that the group's requests name.
+      boolean undoable = change.isDelete() && group.follows(change.revisionBefore());
+      StateStore.Batch batch = undoable ? group.records() : group.batch();
+      leases.move(batch, change.keyValue().getKey(), change.leaseBefore(), lease);
     }
   }
 }

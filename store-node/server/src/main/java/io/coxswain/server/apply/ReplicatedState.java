@@ -41,8 +41,9 @@ import java.util.List;
 /// at. When the batch is written, readers are shown the new state, then the watchers are fed, then the
 /// lessor is told; only then does [#apply] answer, so a client that has its answer finds all of it.
 ///
-/// A request that changes more than fits memory is written in several batches, the index with the last of them. Until then nobody
-/// sees the others: readers look at the revision before, and a start removes them.
+/// An entry with a large effect is written in several batches, the index with the last of them
+/// ([Group]). Nobody sees the others until then: readers stay at the earlier revision, and a start
+/// undoes them.
 ///
 /// If anything throws, nothing of the group was published and the process must end: what lies in memory
 /// may be ahead of the store. A restart goes on from the last batch that was flushed, with the entries
@@ -70,7 +71,7 @@ public final class ReplicatedState implements StateMachine {
   private final KeyCommands keys;
   private final TenantCommands tenants;
   private final LeaseCommands leaseCommands;
-  private final LargeRequests largeRequests;
+  private final LargeEntries largeEntries;
   private volatile AppliedMetadata standing;
   private volatile String clusterVersion;
 
@@ -93,7 +94,7 @@ public final class ReplicatedState implements StateMachine {
     this.tenants = new TenantCommands(kv.tenantAccounts(), leases, neighbours.tenantMeters());
     this.keys = new KeyCommands(kv, leases, tenants);
     this.leaseCommands = new LeaseCommands(leases, keys, tenants);
-    this.largeRequests = new LargeRequests(kv, leases);
+    this.largeEntries = neighbours.largeEntries();
     // The order in which a command is judged.
     this.standby =
         new StandbyGate(
@@ -121,9 +122,10 @@ public final class ReplicatedState implements StateMachine {
       WatchFeed watchers,
       WorkObserver work,
       Callers callers,
-      TenantMeters tenantMeters) {
+      TenantMeters tenantMeters,
+      LargeEntries largeEntries) {
     public Neighbours(LeaseStore leases, WatchFeed watchers, WorkObserver work, Callers callers) {
-      this(leases, watchers, work, callers, new TenantMeters());
+      this(leases, watchers, work, callers, new TenantMeters(), LargeEntries.NONE);
     }
   }
 
@@ -201,9 +203,13 @@ public final class ReplicatedState implements StateMachine {
     try (Group group = new Group(store, standing.index())) {
       for (Entry entry : entries) {
         outcomes.add(apply(entry, group));
+        if (group.isFull()) {
+          break;
+        }
       }
       publish(group);
     }
+    largeEntries.finished();
     return outcomes;
   }
 
@@ -213,7 +219,7 @@ public final class ReplicatedState implements StateMachine {
       return;
     }
     if (kv.compactionPending()) {
-      kv.compactStep(group.batch(), SWEEP_RECORDS_LEAST + 2 * group.changes());
+      kv.compactStep(group.records(), SWEEP_RECORDS_LEAST + 2 * group.changes());
     }
     write(group);
     group.feed(watchers);
@@ -227,7 +233,7 @@ public final class ReplicatedState implements StateMachine {
     }
     try (Group idle = new Group(store, standing.index())) {
       WorkObserver.Timer timer = work.sweep();
-      kv.compactStep(idle.batch(), SWEEP_RECORDS_IDLE);
+      kv.compactStep(idle.records(), SWEEP_RECORDS_IDLE);
       write(idle);
       timer.ended(true);
     }
@@ -250,12 +256,13 @@ public final class ReplicatedState implements StateMachine {
           "entry %d can't follow %d: each is applied once, in order"
               .formatted(entry.index(), working.index()));
     }
-    group.begin(entry.index());
-    Outcome outcome = execute(entry, group);
-    working = working.at(entry.index(), entry.term());
-    if (group.isInPieces()) {
-      publish(group);
+    if (entry.sizeBytes() > Group.BYTES_MAX) {
+      largeEntries.started(entry);
     }
+    group.begin(entry);
+    Outcome outcome = execute(entry, group);
+    group.end();
+    working = working.at(entry.index(), entry.term());
     return outcome;
   }
 
@@ -275,14 +282,12 @@ public final class ReplicatedState implements StateMachine {
 
   private Outcome carryOut(Bytes bytes, Entry entry, Group group) {
     Request request = Request.decode(bytes, entry.index());
-    boolean large = largeRequests.contain(request.command());
-    if (large) {
-      // So that nothing but this request is carried out again after a crash between its pieces.
-      publish(group);
+    group.onFirstPiece(() -> {
+      largeEntries.started(entry);
       callers.waiting().takesLong(request.proposer(), request.requestId());
-    }
+    });
     tenants.countWrite(request.caller().user());
-    group.begin(request.caller(), callers.answerTo(request), large);
+    group.begin(request.caller(), callers.answerTo(request));
     WorkObserver.Timer timer = work.request(request.command().kind());
     Result result = executor.execute(request.command(), group);
     timer.ended(isSuccess(result));

@@ -190,7 +190,7 @@ public final class StandbyGate implements Executor {
         case PrimaryEntry.Empty _ -> {}
         case PrimaryEntry.Retiming(TimingChange change) -> retime(change);
         case PrimaryEntry.Change(Request request) -> {
-          group.begin(request.caller(), AnswerSpace.NONE, group.isLarge());
+          group.begin(request.caller(), AnswerSpace.NONE);
           // A request that is rejected here was rejected on the primary too.
           var _ = primarysRequests.execute(request.command(), group);
         }

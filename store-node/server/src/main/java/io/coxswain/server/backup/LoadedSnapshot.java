@@ -13,6 +13,7 @@ import io.coxswain.server.apply.Callers;
 import io.coxswain.server.apply.ReplayStarts;
 import io.coxswain.server.apply.ReplicatedState;
 import io.coxswain.server.apply.WorkObserver;
+import io.coxswain.server.lease.LeaseRecords;
 import io.coxswain.server.lease.LeaseStore;
 import io.coxswain.server.memory.MemoryPlan;
 import io.coxswain.server.mvcc.ChangeCursor;
@@ -66,7 +67,7 @@ public final class LoadedSnapshot implements Replica {
   LoadedSnapshot(StateStore store, MemoryPlan memory, Closeable resources) throws IOException {
     this.store = store;
     this.resources = resources;
-    this.kv = MvccStore.open(store, new StoreStats(), memory);
+    this.kv = MvccStore.open(store, new StoreStats(), memory, LeaseRecords::reattach);
     this.state =
         ReplicatedState.open(
             store,
@@ -130,7 +131,9 @@ public final class LoadedSnapshot implements Replica {
   }
 
   void applyEntries(List<Entry> entries) {
-    var _ = state.apply(entries);
+    for (int done = 0; done < entries.size(); ) {
+      done += state.apply(entries.subList(done, entries.size())).size();
+    }
   }
 
   private void finishCompaction() {

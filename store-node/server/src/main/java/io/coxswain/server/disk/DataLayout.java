@@ -18,6 +18,7 @@ package io.coxswain.server.disk;
 ///   state/CURRENT           names the directory beside it that holds the state
 ///   incoming/, outgoing/    snapshots on their way; emptied at each start
 ///   reserve                 room that is held back for the log
+///   applying                names a large entry while it is applied
 ///   boot-counter            how often this member has started
 ///   birth-mark, births      the id of this directory until there is a log, and those of other members
 ///   converted, snap         say that the data came from etcd, and keep etcd out

@@ -4,7 +4,7 @@ package io.coxswain.server.fault;
 public enum FaultCode {
   /// An address to listen on is not to be had.
   ADDRESS_UNUSABLE,
-  /// Applying a committed entry threw an exception.
+  /// Applying a committed entry threw an exception, or ended the process twice.
   APPLY_FAILED,
   /// The data are of a cluster that lost its quorum, and another member goes on alone from it.
   CLUSTER_GIVEN_UP,

@@ -3,6 +3,7 @@ package io.coxswain.server.lease;
 import com.google.protobuf.ByteString;
 import io.coxswain.server.world.StateStore;
 import io.coxswain.server.world.StateStore.Family;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -19,6 +20,8 @@ public final class LeaseRecords {
 
   /// Deleting a range costs all later reads a little, and many single keys a lot of memory.
   private static final int DELETED_SINGLY_MAX = 1000;
+
+  private static final int DELETED_SINGLY_BYTES_MAX = 1 << 20;
 
   private LeaseRecords() {}
 
@@ -37,9 +40,11 @@ public final class LeaseRecords {
   static void deleteLease(StateStore.Batch batch, Lease lease) {
     batch.delete(Family.LEASE, keyOf(lease.id()));
     int single = 0;
+    long bytes = 0;
     for (ByteString held : lease.keys()) {
       byte[] key = keyOf(lease.id(), held);
-      if (++single > DELETED_SINGLY_MAX) {
+      bytes += key.length;
+      if (++single > DELETED_SINGLY_MAX || bytes > DELETED_SINGLY_BYTES_MAX) {
         byte[] last = keyOf(lease.id(), lease.keys().last());
         batch.deleteRange(Family.LEASE, key, Arrays.copyOf(last, last.length + 1));
         return;
@@ -50,6 +55,16 @@ public final class LeaseRecords {
 
   static void putHeld(StateStore.Batch batch, long leaseId, ByteString held) {
     batch.put(Family.LEASE, keyOf(leaseId, held), NOTHING);
+  }
+
+  /// Attaches a key again, unless the store lacks its lease, as after a restore of an inconsistent
+  /// snapshot.
+  public static void reattach(
+      StateStore.View view, StateStore.Batch batch, long leaseId, ByteString held)
+      throws IOException {
+    if (view.get(Family.LEASE, keyOf(leaseId)) != null) {
+      putHeld(batch, leaseId, held);
+    }
   }
 
   static void deleteHeld(StateStore.Batch batch, long leaseId, ByteString held) {

@@ -1,6 +1,5 @@
 package io.coxswain.server.mvcc;
 
-import com.google.protobuf.ByteString;
 import io.coxswain.server.mvcc.index.Revision;
 import io.coxswain.server.world.StateStore;
 import io.coxswain.server.world.StateStore.Cursor;
@@ -9,6 +8,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
+import org.jspecify.annotations.Nullable;
 
 /// Removes from disk what compaction has given up, walking the history once from one compacted revision to
 /// the next: a record says which older one it replaced, so nothing needs to be searched and keys that did
@@ -17,6 +17,10 @@ import java.util.concurrent.atomic.LongAdder;
 /// A deletion goes with what it deleted, except at the compacted revision itself: a watcher may start
 /// there and must still hear of it (etcd #19179). The next sweep therefore begins at that revision again.
 final class Compaction {
+  /// A step ends early when the keys that it deletes have this size. It is above what a group can
+  /// write, so that the sweep outruns the writes.
+  private static final long KEY_BYTES_MAX = 8 << 20;
+
   private Compaction() {}
 
   /// @param removed counts the revisions of keys that are removed
@@ -35,13 +39,20 @@ final class Compaction {
     Optional<byte[]> behind = Optional.of(HistoryKey.firstOf(target + 1));
     try (StateStore.View view = store.view();
         Cursor cursor = view.scanUncached(Family.HISTORY, from, behind)) {
-      for (int i = 0; i < recordsMax; i++) {
+      long keyBytes = 0;
+      for (int i = 0; i < recordsMax && keyBytes < KEY_BYTES_MAX; i++) {
         if (!cursor.next()) {
           return counters.sweptTo(new Revision(target + 1, 0));
         }
         HistoryKey at = HistoryKey.decode(cursor.key());
         HistoryRecord record = HistoryRecord.decode(cursor.value());
-        removed.add(remove(batch, at, record, target));
+        boolean gone = at.tombstone() && at.revision().main() < target;
+        if (gone || !record.previous().equals(Revision.NONE)) {
+          byte[] key = record.keyValue().getKey().toByteArray();
+          int count = remove(batch, key, record.previous(), gone ? at : null);
+          removed.add(count);
+          keyBytes += (long) count * key.length;
+        }
         Revision done = at.revision();
         counters = counters.sweptTo(new Revision(done.main(), done.sub() + 1));
       }
@@ -51,23 +62,19 @@ final class Compaction {
     return counters;
   }
 
-  /// Answers how many records it removes.
+  /// @param tombstone null if there is none to remove
+  /// @return how many records it removes
   private static int remove(
-      StateStore.Batch batch, HistoryKey at, HistoryRecord record, long target) {
-    boolean gone = at.tombstone() && at.revision().main() < target;
-    boolean replaces = !record.previous().equals(Revision.NONE);
-    if (!gone && !replaces) {
-      return 0;
-    }
-    ByteString key = record.keyValue().getKey();
+      StateStore.Batch batch, byte[] key, Revision replaced, @Nullable HistoryKey tombstone) {
+    boolean replaces = !replaced.equals(Revision.NONE);
     if (replaces) {
-      batch.delete(Family.HISTORY, new HistoryKey(record.previous(), false).encode());
-      batch.delete(Family.KEY_INDEX, IndexKey.encode(key.toByteArray(), record.previous()));
+      batch.delete(Family.HISTORY, new HistoryKey(replaced, false).encode());
+      batch.delete(Family.KEY_INDEX, IndexKey.encode(key, replaced));
     }
-    if (gone) {
-      batch.delete(Family.HISTORY, at.encode());
-      batch.delete(Family.KEY_INDEX, IndexKey.encode(key.toByteArray(), at.revision()));
+    if (tombstone != null) {
+      batch.delete(Family.HISTORY, tombstone.encode());
+      batch.delete(Family.KEY_INDEX, IndexKey.encode(key, tombstone.revision()));
     }
-    return (replaces ? 1 : 0) + (gone ? 1 : 0);
+    return (replaces ? 1 : 0) + (tombstone != null ? 1 : 0);
   }
 }

@@ -2,6 +2,7 @@ package io.coxswain.server.mvcc;
 
 import com.google.protobuf.ByteString;
 import io.coxswain.api.mvcc.KeyValue;
+import io.coxswain.server.mvcc.index.Revision;
 import io.coxswain.server.world.StateStore;
 import io.coxswain.server.world.StateStore.Cursor;
 import io.coxswain.server.world.StateStore.Family;
@@ -32,15 +33,32 @@ final class HistoryCursor implements ChangeCursor {
   @Override
   public boolean next() {
     try {
-      change = null;
-      while (change == null && cursor.next()) {
-        HistoryRecord record = HistoryRecord.decode(cursor.value());
-        change = record.isRevisionMarker() ? null : read(record);
-      }
-      return change != null;
+      return settle(cursor.next());
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read the history", e);
     }
+  }
+
+  @Override
+  public boolean skipTo(long main, long sub) {
+    try {
+      return settle(cursor.seek(new HistoryKey(new Revision(main, sub), false).encode()));
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot read the history", e);
+    }
+  }
+
+  /// Moves on to the first record that is a change.
+  private boolean settle(boolean positioned) throws IOException {
+    change = null;
+    for (boolean more = positioned; more; more = cursor.next()) {
+      HistoryRecord record = HistoryRecord.decode(cursor.value());
+      if (!record.isRevisionMarker()) {
+        change = read(record);
+        return true;
+      }
+    }
+    return false;
   }
 
   @Override
@@ -65,7 +83,9 @@ final class HistoryCursor implements ChangeCursor {
       ByteString key = seen.getKey();
       seen = KeyValue.newBuilder().setKey(key).setModRevision(main).build();
     }
-    return new Change(
-        at.revision(), at.tombstone(), seen, 0, () -> history.previous(main, record.previous()));
+    // The change must not retain the record, which is a second copy of its value, nor the cursor.
+    Revision previous = record.previous();
+    History source = history;
+    return new Change(at.revision(), at.tombstone(), seen, () -> source.previous(main, previous));
   }
 }

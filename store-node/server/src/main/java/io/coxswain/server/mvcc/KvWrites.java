@@ -1,6 +1,5 @@
 package io.coxswain.server.mvcc;
 
-import com.google.protobuf.ByteString;
 import io.coxswain.server.world.StateStore;
 
 /// The write side of the store: one thread, the applier's.
@@ -21,19 +20,14 @@ import io.coxswain.server.world.StateStore;
 /// ```
 public interface KvWrites {
 
-  /// A transaction with more changes in memory than this should be written in pieces of about this size.
+  /// The size of the pieces in which a large effect is written.
   long PIECE_BYTES = 1 << 20;
 
   /// Begins applying one request into a batch.
   WriteTxn begin(StateStore.Batch batch);
 
-  /// Begins applying a request of any size, which is alone in its group.
+  /// Begins applying a request whose effect may have any size.
   WriteTxn beginInPieces(StateStore.Batch batch, PieceWriter pieces);
-
-  /// What it takes in memory to delete a range at once, roughly; some number beyond [#PIECE_BYTES] if it is more than that.
-  ///
-  /// @param rangeEnd as in [RangeQuery#rangeEnd()]
-  long deletionBytes(ByteString key, ByteString rangeEnd);
 
   /// Forgets everything below a revision, between transactions. Written by the next [#seal], in force for
   /// readers from the next [#publish()] on; the records themselves go in bounded steps, see [#compactStep].

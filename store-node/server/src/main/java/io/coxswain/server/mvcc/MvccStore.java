@@ -76,16 +76,17 @@ public final class MvccStore implements KvReads, KvWrites {
 
   /// Opens what the state store holds; an empty one is a store at revision 1. Reads every key once.
   public static MvccStore open(StateStore store) throws IOException {
-    return open(store, new StoreStats(), MemoryPlan.DEFAULT);
+    return open(store, new StoreStats(), MemoryPlan.DEFAULT, LeaseRepair.NONE);
   }
 
   /// As [#open(StateStore)]; what is done is counted on in `tally`.
   ///
   /// @param memory that keys and the cache of values take a part of; RocksDB caches blocks beside it
-  public static MvccStore open(StateStore store, StoreStats tally, MemoryPlan memory)
+  public static MvccStore open(
+      StateStore store, StoreStats tally, MemoryPlan memory, LeaseRepair leases)
       throws IOException {
     Counters counters = Counters.decode(store.get(Family.META, Counters.key()));
-    UnfinishedTxn.remove(store, counters.revision());
+    UnfinishedTxn.remove(store, counters.revision(), leases);
     IndexBytes index = new IndexBytes(memory);
     long cacheBytes = memory.cacheBytes() / 2;
     return new MvccStore(store, load(store, index), index, counters, cacheBytes, tally);
@@ -332,11 +333,6 @@ public final class MvccStore implements KvReads, KvWrites {
   @Override
   public WriteTxn beginInPieces(StateStore.Batch batch, PieceWriter pieces) {
     return working.begin(batch, pieces);
-  }
-
-  @Override
-  public long deletionBytes(ByteString key, ByteString rangeEnd) {
-    return working.deletionBytes(KeyRange.of(key, rangeEnd));
   }
 
   @Override

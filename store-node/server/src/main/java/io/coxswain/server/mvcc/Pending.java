@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /// Changes applied since the last publish: not yet (or not surely) in the state store, so the applier
@@ -44,17 +45,17 @@ final class Pending {
     return values.get(revision);
   }
 
-  /// What the superseded-bytes counter was at the end of a pending revision.
-  long supersededBytesAt(long main) {
+  /// The superseded-bytes counter at the end of a revision; empty if that end is not pending.
+  OptionalLong supersededBytesAt(long main) {
     for (Entry entry : entries.reversed()) {
       if (entry.revision.main() == main) {
-        return entry.supersededBytes;
+        return OptionalLong.of(entry.supersededBytes);
       }
     }
-    throw new IllegalStateException("revision %d is not pending".formatted(main));
+    return OptionalLong.empty();
   }
 
-  /// The tree as it was at a revision that is not older than the last published one.
+  /// The tree as it was at a revision after which all changes are pending.
   KeyTree rewound(KeyTree current, long revision) {
     KeyTreeEditor editor = new KeyTreeEditor(current);
     for (Entry entry : entries.reversed()) {

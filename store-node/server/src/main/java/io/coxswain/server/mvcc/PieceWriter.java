@@ -3,14 +3,20 @@ package io.coxswain.server.mvcc;
 import io.coxswain.server.world.StateStore;
 import java.util.List;
 
-/// Writes a transaction that is too large for memory piece by piece. Readers see none of it before [KvWrites#publish()]; after a crash
-/// in between, [MvccStore#open] removes what was written, so that the transaction can be carried out again from its beginning.
-@FunctionalInterface
+/// Bounds the memory of unpublished changes by writing their records early, piece by piece.
+///
+/// Readers see none of them before [KvWrites#publish()]. After a crash, [MvccStore#open] removes
+/// them, so that their transactions can be applied again from the beginning.
 public interface PieceWriter {
+  /// Counts a change that stays in memory until the next write.
+  void count(Change change);
 
-  /// Writes the batch, which holds these changes.
+  /// Whether a piece must be written before the next change.
+  boolean isFull();
+
+  /// Writes the batch, which holds all records since the last write, also of earlier transactions.
   ///
-  /// @param changes the next ones, in order; their previous values can be read until this returns
-  /// @return the batch to go on with
+  /// @param changes those of the open transaction, in order; there may be none
+  /// @return the batch to continue with
   StateStore.Batch write(List<Change> changes);
 }

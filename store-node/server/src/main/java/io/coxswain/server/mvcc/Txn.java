@@ -16,9 +16,6 @@ import org.jspecify.annotations.Nullable;
 
 /// The one open [WriteTxn].
 final class Txn implements WriteTxn {
-  /// A change in memory, beside key and value.
-  private static final int CHANGE_BYTES = 500;
-
   private final Working working;
   private final @Nullable PieceWriter pieces;
   private final long begun;
@@ -28,7 +25,6 @@ final class Txn implements WriteTxn {
 
   private StateStore.Batch batch;
   private long changesWritten;
-  private long pieceBytes;
   private boolean ended;
 
   /// @param pieces null: it is held whole
@@ -37,11 +33,6 @@ final class Txn implements WriteTxn {
     this.batch = batch;
     this.pieces = pieces;
     this.begun = working.counters().revision();
-  }
-
-  /// What the changes take that end the life of a key.
-  static long deletionBytes(byte[] key) {
-    return CHANGE_BYTES + (long) key.length;
   }
 
   @Override
@@ -99,6 +90,7 @@ final class Txn implements WriteTxn {
   public Optional<KeyValue> put(
       ByteString key, ByteString value, long lease, boolean wantPrevious) {
     checkOpen();
+    makeRoom();
     byte[] keyBytes = key.toByteArray();
     KeyMeta before = working.keys().get(keyBytes);
     Revision revision = nextRevision();
@@ -127,7 +119,7 @@ final class Txn implements WriteTxn {
     } else {
       working.index().change(keyBytes);
     }
-    add(change(revision, false, stored, before, previous), stored.getSerializedSize());
+    add(change(revision, false, stored, before, previous));
     return previous;
   }
 
@@ -139,6 +131,7 @@ final class Txn implements WriteTxn {
     KeyRange rest = KeyRange.of(key, rangeEnd);
     for (List<KeysAt.Row> rows = nextKeys(rest); !rows.isEmpty(); rows = nextKeys(rest)) {
       for (KeysAt.Row row : rows) {
+        makeRoom();
         Optional<KeyValue> was = wantPrevious ? valueOf(row.meta()) : Optional.empty();
         was.ifPresent(previous::add);
         delete(row, was);
@@ -163,18 +156,23 @@ final class Txn implements WriteTxn {
     working.keys().remove(row.key());
     working.index().remove(row.key());
     KeyValue seen = stored.toBuilder().setModRevision(revision.main()).build();
-    add(change(revision, true, seen, row.meta(), previous), row.key().length);
+    add(change(revision, true, seen, row.meta(), previous));
   }
 
-  private void add(Change change, int bytes) {
-    changes.add(change);
-    pieceBytes += CHANGE_BYTES + bytes;
-    if (pieces != null && pieceBytes >= KvWrites.PIECE_BYTES) {
+  /// Runs before a change and not after it, so that a single change never needs a piece.
+  private void makeRoom() {
+    if (pieces != null && pieces.isFull()) {
       batch = pieces.write(List.copyOf(changes));
-      working.wroteAhead();
+      working.wroteAhead(revision());
       changesWritten += changes.size();
       changes.clear();
-      pieceBytes = 0;
+    }
+  }
+
+  private void add(Change change) {
+    changes.add(change);
+    if (pieces != null) {
+      pieces.count(change);
     }
   }
 
@@ -203,7 +201,7 @@ final class Txn implements WriteTxn {
       @Nullable KeyMeta before,
       Optional<KeyValue> previous) {
     if (before == null) {
-      return new Change(revision, delete, seen, 0, Optional::empty);
+      return new Change(revision, delete, seen, Optional::empty);
     }
     if (before.modified().main() == revision.main()) {
       long earlier = before.modified().sub() - changesWritten;
@@ -211,20 +209,21 @@ final class Txn implements WriteTxn {
           revision,
           delete,
           seen,
-          before.lease(),
+          before,
+          0,
           earlier >= 0 ? changes.get((int) earlier)::previous : fromHistory(revision, before));
     }
     KeyValue atHand = previous.orElse(working.pending().value(before.modified()));
-    return new Change(
-        revision,
-        delete,
-        seen,
-        before.lease(),
-        atHand != null ? () -> Optional.of(atHand) : fromHistory(revision, before));
+    return atHand == null
+        ? new Change(revision, delete, seen, before, 0, fromHistory(revision, before))
+        : new Change(
+            revision, delete, seen, before, before.storedBytes(), () -> Optional.of(atHand));
   }
 
   private Supplier<Optional<KeyValue>> fromHistory(Revision revision, KeyMeta before) {
-    return () -> working.history().previous(revision.main(), before.modified());
+    // The lambda must not capture this transaction, which would retain all of its changes.
+    History history = working.history();
+    return () -> history.previous(revision.main(), before.modified());
   }
 
   private Optional<KeyValue> valueOf(@Nullable KeyMeta meta) {

@@ -1,6 +1,9 @@
 package io.coxswain.server.mvcc;
 
+import io.coxswain.api.mvcc.KeyValue;
+import io.coxswain.server.mvcc.index.KeyMeta;
 import io.coxswain.server.mvcc.index.Revision;
+import io.coxswain.server.mvcc.index.Varints;
 import io.coxswain.server.world.StateStore;
 import io.coxswain.server.world.StateStore.Batch;
 import io.coxswain.server.world.StateStore.Cursor;
@@ -8,42 +11,50 @@ import io.coxswain.server.world.StateStore.Family;
 import java.io.IOException;
 import java.util.Optional;
 
-/// Removes the remains of a transaction that a crash cut off while it was written in pieces: records behind the store's revision.
+/// Undoes the pieces that a [PieceWriter] wrote before a crash: all records above the store's
+/// revision, and the detachment of their keys from leases.
 final class UnfinishedTxn {
-  /// One batch.
-  private static final int RECORDS_AT_ONCE = 2000;
-
   private UnfinishedTxn() {}
 
-  /// Removes it, a few records at a time: cut off by a crash, this goes on at the next start.
+  /// Works in batches of bounded size. After another crash, the next start continues.
   ///
   /// @param revision the store's
-  static void remove(StateStore store, long revision) throws IOException {
-    boolean more = true;
-    while (more) {
-      try (Batch batch = store.newBatch()) {
-        int removed = collect(store, revision, batch);
-        if (removed > 0) {
+  static void remove(StateStore store, long revision, LeaseRepair leases) throws IOException {
+    try (StateStore.View view = store.view();
+        Cursor cursor =
+            view.scanUncached(Family.HISTORY, HistoryKey.firstOf(revision + 1), Optional.empty())) {
+      for (boolean more = cursor.next(); more; ) {
+        try (Batch batch = store.newBatch()) {
+          for (long bytes = 0; more && bytes < KvWrites.PIECE_BYTES; more = cursor.next()) {
+            bytes += Change.OVERHEAD_BYTES + undo(view, cursor, revision, batch, leases);
+          }
           store.write(batch);
         }
-        more = removed == RECORDS_AT_ONCE;
       }
     }
   }
 
-  private static int collect(StateStore store, long revision, Batch batch) throws IOException {
-    int removed = 0;
-    try (StateStore.View view = store.view();
-        Cursor cursor =
-            view.scan(Family.HISTORY, HistoryKey.firstOf(revision + 1), Optional.empty())) {
-      while (removed < RECORDS_AT_ONCE && cursor.next()) {
-        byte[] key = HistoryRecord.decode(cursor.value()).keyValue().getKey().toByteArray();
-        Revision written = HistoryKey.decode(cursor.key()).revision();
-        batch.delete(Family.HISTORY, cursor.key());
-        batch.delete(Family.KEY_INDEX, IndexKey.encode(key, written));
-        removed++;
+  /// @return the length of the key
+  private static long undo(
+      StateStore.View view, Cursor cursor, long revision, Batch batch, LeaseRepair leases)
+      throws IOException {
+    HistoryRecord record = HistoryRecord.decode(cursor.value());
+    KeyValue written = record.keyValue();
+    byte[] key = written.getKey().toByteArray();
+    batch.delete(Family.HISTORY, cursor.key());
+    batch.delete(
+        Family.KEY_INDEX, IndexKey.encode(key, HistoryKey.decode(cursor.key()).revision()));
+    Revision previous = record.previous();
+    if (!previous.equals(Revision.NONE) && previous.main() <= revision) {
+      byte[] meta = view.get(Family.KEY_INDEX, IndexKey.encode(key, previous));
+      if (meta == null) {
+        throw StateDamage.fault("revision %s is not in the key index".formatted(previous));
+      }
+      long lease = KeyMeta.readFrom(new Varints.Reader(meta, 0)).lease();
+      if (lease != 0) {
+        leases.reattach(view, batch, lease, written.getKey());
       }
     }
-    return removed;
+    return key.length;
   }
 }

@@ -1,7 +1,6 @@
 package io.coxswain.server.mvcc;
 
 import io.coxswain.api.mvcc.KeyValue;
-import io.coxswain.server.keys.KeyRange;
 import io.coxswain.server.mvcc.index.IndexBytes;
 import io.coxswain.server.mvcc.index.KeyTree;
 import io.coxswain.server.mvcc.index.KeyTreeEditor;
@@ -32,8 +31,9 @@ final class Working {
   private Published published;
   private @Nullable Txn open;
 
-  /// Whether changes that are not published yet are in the store already.
-  private boolean writtenAhead;
+  /// The store has all changes below this revision, and [#pending] has all above it. The revision
+  /// itself may be divided between them.
+  private long writtenTo;
 
   /// @param index has counted the keys
   Working(
@@ -50,6 +50,7 @@ final class Working {
     this.keys = new KeyTreeEditor(keys);
     this.counters = counters;
     this.sealed = counters;
+    this.writtenTo = counters.revision();
     this.published = Published.of(keys, counters);
     this.tenants = new TenantAccounts(store, this.keys, this::counters);
   }
@@ -126,7 +127,7 @@ final class Working {
     if (asked == now) {
       return reading.apply(ranges, new KeysAt.OfTree(keys.current()));
     }
-    if (asked >= published.revision() && !writtenAhead) {
+    if (asked >= writtenTo) {
       return reading.apply(ranges, new KeysAt.OfTree(pending.rewound(keys.current(), asked)));
     }
     try (StateStore.View view = store.view()) {
@@ -134,21 +135,9 @@ final class Working {
     }
   }
 
-  long deletionBytes(KeyRange span) {
-    long[] bytes = {0};
-    new KeysAt.OfTree(keys.current())
-        .visit(
-            span,
-            row -> {
-              bytes[0] += Txn.deletionBytes(row.key());
-              return bytes[0] <= KvWrites.PIECE_BYTES;
-            });
-    return bytes[0];
-  }
-
-  /// A piece of the open transaction, and all before it, has been written.
-  void wroteAhead() {
-    writtenAhead = true;
+  /// All records so far have been written, the last of them at `revision`.
+  void wroteAhead(long revision) {
+    writtenTo = revision;
     pending.passTo(history);
   }
 
@@ -175,9 +164,7 @@ final class Working {
     if (revision <= Counters.FRESH.revision()) {
       return 0; // nothing had been written
     }
-    return revision > published.revision()
-        ? pending.supersededBytesAt(revision)
-        : history.supersededBytesAt(revision);
+    return pending.supersededBytesAt(revision).orElseGet(() -> history.supersededBytesAt(revision));
   }
 
   boolean sweepPending() {
@@ -215,7 +202,7 @@ final class Working {
     }
     published = Published.of(keys.tree(), counters);
     pending.passTo(history);
-    writtenAhead = false;
+    writtenTo = counters.revision();
     return published;
   }
 }

@@ -8,18 +8,18 @@ import java.util.List;
 final class LateWatchFeed implements WatchFeed {
   private final Late<WatchFeed> lane = new Late<>("the watch lane");
 
-  /// Nothing is applied before.
+  /// The lane starts at the current revision, so it misses nothing that was applied before.
   void begin(WatchFeed made) {
     lane.set(made);
   }
 
   @Override
   public void applied(List<AppliedRevision> revisions) {
-    lane.get().applied(revisions);
+    lane.ifThere(made -> made.applied(revisions));
   }
 
   @Override
   public void restarted(long revision) {
-    lane.get().restarted(revision);
+    lane.ifThere(made -> made.restarted(revision));
   }
 }

@@ -107,8 +107,7 @@ public final class MemberCore {
     // Read first, because the Raft core takes over the entries.
     RevertGuard.Start logAtStart = RevertGuard.Start.of(log.recovered());
     LateWatchFeed watchers = new LateWatchFeed();
-    RecoveredMember found =
-        RecoveredMember.read(world, lanes, config, log.recovered(), watchers, outside);
+    RecoveredMember found = RecoveredMember.read(world, lanes, config, log, watchers, outside);
     LaneFactory parts = new LaneFactory(world, lanes, config, found, outside);
     Hashes hashes = StateFlusher.hashes(lanes.flusher());
     LeaderFeed leaders = new LeaderFeed();

@@ -17,9 +17,12 @@ import io.coxswain.server.lease.LeaseStore;
 import io.coxswain.server.lease.Lessor;
 import io.coxswain.server.monitor.SpaceLimits;
 import io.coxswain.server.state.AppliedState;
+import io.coxswain.server.state.LargeEntryMarker;
 import io.coxswain.server.state.StateDirectory;
+import io.coxswain.server.tenant.TenantMeters;
 import io.coxswain.server.wal.LogSnapshot;
 import io.coxswain.server.wal.RecoveredLog;
+import io.coxswain.server.wal.WriteAheadLog;
 import io.coxswain.server.watch.WatchFeed;
 import java.io.IOException;
 
@@ -36,20 +39,22 @@ record RecoveredMember(
     PendingCalls pending,
     RequestIds ids,
     SpaceLimits limits) {
+  private static final long RETRY_READ_BYTES = 1 << 20;
 
   /// Reads it.
   ///
-  /// @param log not kept: it may hold megabytes of entries
+  /// @param wal not kept: it may hold megabytes of entries
   /// @param watchers told of what is applied
   /// @throws io.coxswain.server.fault.StoreFault if this member must not take part
   static RecoveredMember read(
       Environment world,
       Mailboxes lanes,
       NodeConfig config,
-      RecoveredLog log,
+      WriteAheadLog.Opened wal,
       WatchFeed watchers,
       MemberCore.Outside outside)
       throws IOException {
+    RecoveredLog log = wal.recovered();
     world.disk().makeRoomToStart();
     long memberId = log.identity().memberId();
     RequestIds ids = new RequestIds(BootCounter.next(world.disk()));
@@ -60,6 +65,7 @@ record RecoveredMember(
     PendingCalls pending = PendingCalls.within(memberId, world.memory().plan().logTailBytes());
     LeaseStore leases =
         new LeaseStore(() -> lanes.lessor().offer(new Lessor.Event.Look()), world.memory().plan());
+    LargeEntryMarker largeEntry = new LargeEntryMarker(world.disk());
     AppliedState state =
         open(
             world,
@@ -68,9 +74,12 @@ record RecoveredMember(
                 leases,
                 watchers,
                 outside.work(),
-                new Callers(pending, world.memory().plan().answerBytes())),
+                new Callers(pending, world.memory().plan().answerBytes()),
+                new TenantMeters(),
+                largeEntry),
             MemberCore.configuredTiming(config.timing()));
     StartupChecks.lostState(state.standing(), log.snapshot());
+    largeEntry.retry(state, from -> wal.log().read(from, RETRY_READ_BYTES));
     StartupChecks.removed(state.standing(), memberId);
     return new RecoveredMember(
         memberId, state, leases, raft(world, config, log, state.standing()), pending, ids, limits);

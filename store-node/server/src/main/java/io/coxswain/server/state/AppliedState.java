@@ -19,6 +19,7 @@ import io.coxswain.server.auth.AuthReads;
 import io.coxswain.server.contract.ClusterRole;
 import io.coxswain.server.fault.FaultCode;
 import io.coxswain.server.fault.StoreFault;
+import io.coxswain.server.lease.LeaseRecords;
 import io.coxswain.server.memory.MemoryPlan;
 import io.coxswain.server.mvcc.ChangeCursor;
 import io.coxswain.server.mvcc.HashAnswer;
@@ -103,7 +104,7 @@ public final class AppliedState implements StateMachine, KvReads, PastChanges, A
 
   private Open open(String directory) throws IOException {
     StateStore store = opener.open(directory);
-    MvccStore kv = MvccStore.open(store, tally, memory);
+    MvccStore kv = MvccStore.open(store, tally, memory, LeaseRecords::reattach);
     return new Open(store, kv, ReplicatedState.open(store, kv, neighbours, configured));
   }
 

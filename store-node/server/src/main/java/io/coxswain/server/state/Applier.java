@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 /// The apply lane: the only writer of the state. Applies committed entries in groups, tells what came of each,
 /// then completes the reads that wait for their index. May block inside the state store.
 public final class Applier implements Lane<ApplierEvent> {
-  /// One group is one batch of the state store.
+  /// Bounds on the entries that wait to be applied together.
   private static final int GROUP_ENTRIES_MAX = 1024;
 
   private static final long GROUP_BYTES_MAX = 4L << 20;
@@ -116,13 +116,21 @@ public final class Applier implements Lane<ApplierEvent> {
   }
 
   private void applyGroup() {
-    if (group.isEmpty()) {
-      return;
-    }
-    List<Outcome> applied = state.apply(List.copyOf(group));
-    long bytes = groupBytes;
+    List<Entry> rest = List.copyOf(group);
     group.clear();
     groupBytes = 0;
+    while (!rest.isEmpty()) {
+      List<Outcome> applied = state.apply(rest);
+      report(rest.subList(0, applied.size()), applied);
+      rest = rest.subList(applied.size(), rest.size());
+    }
+  }
+
+  private void report(List<Entry> entries, List<Outcome> applied) {
+    long bytes = 0;
+    for (Entry entry : entries) {
+      bytes += entry.sizeBytes();
+    }
     tidyAtNanos = clock.nanoTime() + TIDY_PAUSE_NANOS;
     // The core first: its bound on what is unapplied is what lets the next group come.
     afterChange(bytes);

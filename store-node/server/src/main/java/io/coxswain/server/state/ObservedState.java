@@ -20,7 +20,7 @@ public record ObservedState(StateMachine state, Clock clock, ApplyObserver witne
   public List<Outcome> apply(List<Entry> group) {
     long start = clock.nanoTime();
     List<Outcome> outcomes = state.apply(group);
-    witness.applied(group, outcomes, clock.nanoTime() - start);
+    witness.applied(group.subList(0, outcomes.size()), outcomes, clock.nanoTime() - start);
     return outcomes;
   }
 

@@ -16,6 +16,7 @@ public final class AnswerSpace {
   private @Nullable ReadCost left;
 
   private boolean exceeded;
+  private long takenBytes;
 
   private AnswerSpace(@Nullable ReadCost left) {
     this.left = left;
@@ -33,13 +34,20 @@ public final class AnswerSpace {
       return false;
     }
     try {
-      left = before.minus(txn.cost(query, before));
+      ReadCost cost = txn.cost(query, before);
+      left = before.minus(cost);
+      takenBytes += cost.bytes();
       return true;
     } catch (KvReads.AnswerTooLarge _) {
       exceeded = true;
       left = null;
       return false;
     }
+  }
+
+  /// The memory that the response takes so far.
+  public long takenBytes() {
+    return takenBytes;
   }
 
   /// Whether something that belongs to the answer did not fit: what was built is worth nothing.

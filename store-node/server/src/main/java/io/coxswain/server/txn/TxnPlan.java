@@ -111,6 +111,15 @@ public record TxnPlan(boolean succeeded, List<Step> steps) {
     };
   }
 
+  /// A parsed key or value shares the bytes of its entry. Caches count only the put, so they must
+  /// not retain the comparisons and the other branch.
+  private static PutRequest copied(PutRequest put) {
+    return put.toBuilder()
+        .setKey(ByteString.copyFrom(put.getKey().asReadOnlyByteBuffer()))
+        .setValue(ByteString.copyFrom(put.getValue().asReadOnlyByteBuffer()))
+        .build();
+  }
+
   private static ResponseOp execute(
       WriteTxn txn, KeyOperations keys, RequestOp operation, AnswerSpace answer) {
     ResponseOp.Builder response = ResponseOp.newBuilder();
@@ -118,7 +127,7 @@ public record TxnPlan(boolean succeeded, List<Step> steps) {
       case REQUEST_RANGE ->
           response.setResponseRange(keys.range(txn, operation.getRequestRange(), answer));
       case REQUEST_PUT -> {
-        var put = keys.put(txn, operation.getRequestPut(), answer);
+        var put = keys.put(txn, copied(operation.getRequestPut()), answer);
         response.setResponsePut(put.setHeader(KeyOperations.headerAt(txn.revision())));
       }
       case REQUEST_DELETE_RANGE -> {

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /// it. Its lazy parts belong to the watch lane; everything else may be read by any thread.
 final class SharedRevision {
   /// What a change costs beside its bytes, rounded up.
-  private static final int OVERHEAD_BYTES = 200;
+  static final int OVERHEAD_BYTES = 200;
 
   /// How much of previous values one revision's events carry; what is beyond is left out, as if it were compacted. Deleting a large
   /// range would else bring all of it into memory at once.
@@ -29,11 +29,15 @@ final class SharedRevision {
     this.changes = applied.changes();
     long sum = 0;
     for (Change change : changes) {
-      sum += OVERHEAD_BYTES + change.keyValue().getSerializedSize();
+      sum += bytesOf(change);
     }
     this.bytes = sum;
     this.plain = new Event[changes.size()];
     this.withPrevious = new Event[changes.size()];
+  }
+
+  static long bytesOf(Change change) {
+    return OVERHEAD_BYTES + change.retainedBytes();
   }
 
   long revision() {

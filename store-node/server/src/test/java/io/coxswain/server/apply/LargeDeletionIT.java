@@ -13,10 +13,7 @@ import io.coxswain.api.etcd.TxnRequest;
 import io.coxswain.api.etcd.TxnResponse;
 import io.coxswain.server.mvcc.Change;
 import io.coxswain.server.mvcc.ChangeCursor;
-import io.coxswain.server.world.StateStore;
 import java.io.IOException;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,17 +62,21 @@ class LargeDeletionIT {
         assertThat(everythingIn(undisturbed)).as("after a restart").isEqualTo(expected);
       }
       for (int pieces = 1; pieces <= 3; pieces++) {
-        Breaking breaking = new Breaking();
+        CrashingStore store = new CrashingStore();
         try (StateWorld world =
-            new StateWorld(home.resolve("after" + pieces), Callers.ALL, breaking::around)) {
+            new StateWorld(home.resolve("after" + pieces), Callers.ALL, store::around)) {
           fill(world);
-          List<String> before = keysIn(world);
-          breaking.writesLeft = pieces;
+          List<String> before = everythingIn(world);
+          store.crashAfter(pieces);
           assertThatThrownBy(() -> world.apply(request.getValue()))
               .extracting(Throwables::getRootCause)
-              .isInstanceOf(Crash.class);
+              .isInstanceOf(CrashingStore.Crash.class);
+          if (pieces > 1) {
+            store.crashAfter(1);
+            assertThatThrownBy(world::crash).as("the undo").isInstanceOf(CrashingStore.Crash.class);
+          }
           world.crash();
-          assertThat(keysIn(world)).as("%s, cut off", request.getKey()).isEqualTo(before);
+          assertThat(everythingIn(world)).as("%s, cut off", request.getKey()).isEqualTo(before);
 
           var _ = world.applied(request.getValue());
           assertThat(everythingIn(world)).as("%s, again", request.getKey()).isEqualTo(expected);
@@ -119,7 +120,8 @@ class LargeDeletionIT {
         };
     try (StateWorld world = new StateWorld(directory, new Callers(clients, Long.MAX_VALUE))) {
       fill(world);
-      assertThat(patient).isEmpty();
+      assertThat(patient).as("of a grant, 7,000 puts at once, and one put").containsExactly(2L);
+      patient.clear();
       var deleted = (Outcome.Answered) world.apply(request -> request.setDeleteRange(all()));
       assertThat(patient).containsExactly(deleted.requestId());
     }
@@ -140,14 +142,9 @@ class LargeDeletionIT {
 
   /// All that members have to agree on.
   private static List<String> everythingIn(StateWorld world) {
-    List<String> everything = keysIn(world);
-    everything.add("held " + world.leases().exists(LEASE) + world.leases().keysOf(LEASE));
-    return everything;
-  }
-
-  /// The same without what a lease holds: that is whole again only when the request has been carried out again.
-  private static List<String> keysIn(StateWorld world) {
     List<String> everything = new ArrayList<>(world.contents());
+    everything.add(
+        "held " + world.leases().exists(LEASE) + world.leases().keysOf(LEASE).hashCode());
     everything.add("hash " + world.kv().hash(0));
     everything.add("bytes " + world.kv().logicalBytes());
     try (ChangeCursor changes = world.kv().history(0)) {
@@ -157,32 +154,5 @@ class LargeDeletionIT {
       }
     }
     return everything;
-  }
-
-  private static final class Crash extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-  }
-
-  /// A store that breaks after some writes, all of which are on disk.
-  private static final class Breaking {
-    private int writesLeft = Integer.MAX_VALUE;
-
-    StateStore around(StateStore store) {
-      return (StateStore)
-          Proxy.newProxyInstance(
-              StateStore.class.getClassLoader(),
-              new Class<?>[] {StateStore.class},
-              (_, method, arguments) -> {
-                if (method.getName().equals("write") && writesLeft-- == 0) {
-                  store.flush();
-                  throw new Crash();
-                }
-                try {
-                  return method.invoke(store, arguments);
-                } catch (InvocationTargetException failed) {
-                  throw failed.getCause();
-                }
-              });
-    }
   }
 }

@@ -18,10 +18,12 @@ import io.coxswain.raft.Entry;
 import io.coxswain.raft.Payload;
 import io.coxswain.raft.Timing;
 import io.coxswain.server.contract.Proposals.Applied;
+import io.coxswain.server.lease.LeaseRecords;
 import io.coxswain.server.lease.LeaseStore;
 import io.coxswain.server.memory.MemoryPlan;
 import io.coxswain.server.mvcc.MvccStore;
 import io.coxswain.server.mvcc.RangeQuery;
+import io.coxswain.server.mvcc.StoreStats;
 import io.coxswain.server.rocks.MemoryBudget;
 import io.coxswain.server.rocks.RocksStateStores;
 import io.coxswain.server.watch.AppliedRevision;
@@ -68,7 +70,7 @@ public final class StateWorld implements AutoCloseable {
 
   private void open() throws IOException {
     store = around.apply(stores.open("state"));
-    kv = MvccStore.open(store);
+    kv = MvccStore.open(store, new StoreStats(), MemoryPlan.DEFAULT, LeaseRecords::reattach);
     leases = new LeaseStore(() -> {}, MemoryPlan.DEFAULT);
     state =
         ReplicatedState.open(

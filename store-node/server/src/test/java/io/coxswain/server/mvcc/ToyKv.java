@@ -82,12 +82,12 @@ public final class ToyKv {
             .setVersion(before.map(KeyValue::getVersion).orElse(0L) + 1)
             .build();
     living.put(key, now);
-    return new Change(at, false, now, 0, () -> before);
+    return new Change(at, false, now, () -> before);
   }
 
   private Change delete(Revision at, ByteString key) {
     Optional<KeyValue> before = Optional.ofNullable(living.remove(key));
     KeyValue now = KeyValue.newBuilder().setKey(key).setModRevision(at.main()).build();
-    return new Change(at, true, now, 0, () -> before);
+    return new Change(at, true, now, () -> before);
   }
 }

@@ -1,0 +1,58 @@
+package io.coxswain.server.apply;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
+import io.coxswain.server.world.StateStore.Batch;
+import io.coxswain.server.world.StateStore.Family;
+import java.util.LinkedHashMap;
+import java.util.SequencedMap;
+import org.jspecify.annotations.Nullable;
+
+/// Writes that must reach the store together with the applied index, because no start could undo
+/// them. Only the last write of a key is kept, so rewriting a large record takes no more memory.
+final class DeferredWrites implements Batch {
+  /// @param end null for a single key
+  private record Target(Family family, ByteString key, @Nullable ByteString end) {}
+
+  /// In the order of their last write. The value of a deletion is null.
+  private final SequencedMap<Target, byte @Nullable []> writes = new LinkedHashMap<>();
+
+  @Override
+  public void put(Family family, byte[] key, byte[] value) {
+    writes.putLast(new Target(family, wrap(key), null), value);
+  }
+
+  @Override
+  public void delete(Family family, byte[] key) {
+    writes.putLast(new Target(family, wrap(key), null), null);
+  }
+
+  @Override
+  public void deleteRange(Family family, byte[] from, byte[] to) {
+    writes.putLast(new Target(family, wrap(from), wrap(to)), null);
+  }
+
+  /// Adds all writes to another batch, and forgets them.
+  void moveTo(Batch batch) {
+    writes.forEach((target, value) -> {
+      byte[] key = target.key().toByteArray();
+      if (target.end() != null) {
+        batch.deleteRange(target.family(), key, target.end().toByteArray());
+      } else if (value == null) {
+        batch.delete(target.family(), key);
+      } else {
+        batch.put(target.family(), key, value);
+      }
+    });
+    writes.clear();
+  }
+
+  @Override
+  public void close() {
+    writes.clear();
+  }
+
+  private static ByteString wrap(byte[] key) {
+    return UnsafeByteOperations.unsafeWrap(key);
+  }
+}
