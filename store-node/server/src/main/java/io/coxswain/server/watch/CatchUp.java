@@ -34,6 +34,7 @@ final class CatchUp {
   private final RevisionRing ring;
   private final KvReads reads;
   private final PastChanges past;
+  private final LargeRevisions large;
   private final Pacing pacing;
 
   CatchUp(
@@ -42,7 +43,9 @@ final class CatchUp {
       RevisionRing ring,
       KvReads reads,
       PastChanges past,
+      LargeRevisions large,
       Pacing pacing) {
+    this.large = large;
     this.pacing = pacing;
     this.roster = roster;
     this.delivery = delivery;
@@ -86,7 +89,7 @@ final class CatchUp {
 
   /// Those who wait for the future, or have nothing to catch up with.
   private void settleAhead(Backlog backlog, long current) {
-    for (Watcher watcher : group(backlog.from(current + 1), Long.MAX_VALUE)) {
+    for (Watcher watcher : group(backlog.from(current + 1), Long.MAX_VALUE, bounds())) {
       roster.move(watcher, new WatcherState.Synced(watcher.place().next()));
     }
   }
@@ -116,24 +119,44 @@ final class CatchUp {
       return;
     }
     try {
-      Piece piece = readHistory(above.firstKey().next(), end);
-      backlog.sweep = piece.through() + 1;
-      serve(piece, above, current);
+      long from = above.firstKey().next();
+      Watcher first = above.firstEntry().getValue();
+      if (first.unsent() != null) {
+        large.sendNext(first, current);
+        // A long run of fragments takes turns with the watchers at later revisions.
+        backlog.sweep = from + 1;
+        return;
+      }
+      Piece piece = readHistory(from, end);
+      if (piece.through() < from) {
+        large.divide(from, group(above, from, EFFICIENT), current);
+        backlog.sweep = from;
+      } else {
+        backlog.sweep = piece.through() + 1;
+        serve(piece, above, current);
+      }
     } catch (KvReads.RevisionCompacted _) {
       cancelAllCompacted(backlog, reads.compactedRevision());
     }
   }
 
   private void cancelAllCompacted(Backlog backlog, long compacted) {
-    for (Watcher watcher : group(backlog.from(0), compacted - 1)) {
+    List<Watcher> overtaken =
+        backlog.from(0).values().stream()
+            .takeWhile(watcher -> watcher.place().next() < compacted)
+            .limit(bounds().watchers())
+            .toList();
+    for (Watcher watcher : overtaken) {
       cancelCompacted(watcher, compacted);
     }
   }
 
+  /// The piece ends before a large revision, so it is empty if that is the first one.
   private Piece readHistory(long from, long end) {
     List<SharedRevision> revisions = new ArrayList<>();
     try (ChangeCursor cursor = past.from(from)) {
       long bytes = 0;
+      long revisionBytes = 0;
       List<Change> changes = new ArrayList<>();
       while (cursor.next()) {
         Change change = cursor.change();
@@ -141,12 +164,17 @@ final class CatchUp {
         if (!changes.isEmpty() && changes.getFirst().revision().main() != revision) {
           bytes += keep(changes, revisions);
           changes = new ArrayList<>();
+          revisionBytes = 0;
           if (bytes >= bounds().bytes()) {
             return new Piece(revisions, revision - 1);
           }
         }
         if (revision > end) {
           return new Piece(revisions, end);
+        }
+        revisionBytes += SharedRevision.bytesOf(change);
+        if (large.isLarge(revisionBytes)) {
+          return new Piece(revisions, revision - 1);
         }
         changes.add(change);
       }
@@ -165,16 +193,14 @@ final class CatchUp {
   }
 
   private void serve(Piece piece, SortedMap<Backlog.Spot, Watcher> from, long current) {
-    List<Watcher> group = group(from, piece.through());
+    List<Watcher> group = group(from, piece.through(), bounds());
     WatcherGroup interests = new WatcherGroup();
     group.forEach(interests::add);
     long through = findFor(interests, piece);
     for (Watcher watcher : group) {
       if (delivery.flush(watcher, through)) {
         long next = Math.max(watcher.place().next(), through + 1);
-        roster.move(
-            watcher,
-            next > current ? new WatcherState.Synced(next) : new WatcherState.CatchingUp(next));
+        roster.advance(watcher, next, current);
       }
     }
   }
@@ -205,11 +231,14 @@ final class CatchUp {
   }
 
   /// The first of them that stand at or below a revision, so many that one step stays short.
-  private List<Watcher> group(SortedMap<Backlog.Spot, Watcher> from, long through) {
+  /// Those in the middle of a large revision are left out.
+  private static List<Watcher> group(
+      SortedMap<Backlog.Spot, Watcher> from, long through, Bounds bounds) {
     return from.entrySet().stream()
         .takeWhile(entry -> entry.getKey().next() <= through)
-        .limit(bounds().watchers())
         .map(entry -> entry.getValue())
+        .filter(watcher -> watcher.unsent() == null)
+        .limit(bounds.watchers())
         .toList();
   }
 

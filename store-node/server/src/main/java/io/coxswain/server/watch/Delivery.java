@@ -34,7 +34,7 @@ final class Delivery {
     if (!watcher.hasFound()) {
       return true;
     }
-    if (!watcher.stream().isReady() || !budget.allowsEvents(watcher.stream())) {
+    if (!accepts(watcher)) {
       roster.move(watcher, new WatcherState.Blocked(watcher.foundFirst()));
       watcher.dropFound();
       return false;
@@ -47,6 +47,25 @@ final class Delivery {
     }
     sentEvents.add(events.size());
     return true;
+  }
+
+  /// Whether a watcher may be sent events now. If not, its stream is called when that changes.
+  boolean accepts(Watcher watcher) {
+    return watcher.stream().isReadyFor(watcher) && budget.allowsEvents(watcher.stream());
+  }
+
+  /// Sends events of a large revision, after [#accepts].
+  ///
+  /// @param more whether another fragment follows
+  void sendPart(Watcher watcher, long revision, List<Event> events, boolean more) {
+    watcher.stream().send(new WatchOutlet.Notice.Events(watcher.id(), revision, events, more));
+    watcher.markBusy();
+    sentEvents.add(events.size());
+    if (more) {
+      watcher.stream().reserve(watcher);
+    } else {
+      watcher.stream().release(watcher);
+    }
   }
 
   private void sendInFragments(Watcher watcher, long revision, List<Event> events) {

@@ -15,6 +15,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /// One client stream, seen from two sides: the client's thread leaves what it asks in a bounded inbox and
 /// calls the lane; everything else belongs to the watch lane.
@@ -47,6 +48,13 @@ final class OpenStream implements WatchStream {
   private long nextId;
   private boolean progressScheduled;
   private long progressDueNanos;
+
+  /// The watcher whose fragments are being sent. Clients join consecutive fragments, so no other
+  /// response may come between them.
+  private @Nullable Watcher reservedFor;
+
+  /// The cancellations of other watchers during that time; at most one for each.
+  private final List<WatchOutlet.Notice> postponed = new ArrayList<>();
 
   /// @param callLane has the lane look at the stream; called at most once until the lane answers
   /// @param memory counts the keys that wait to be watched
@@ -129,12 +137,40 @@ final class OpenStream implements WatchStream {
     return closed;
   }
 
+  /// Whether any response may be sent.
   boolean isReady() {
+    return reservedFor == null && isOutletReady();
+  }
+
+  boolean isReadyFor(Watcher watcher) {
+    return (reservedFor == null || reservedFor.equals(watcher)) && isOutletReady();
+  }
+
+  boolean isOutletReady() {
     return outlet.isReady();
   }
 
   void send(WatchOutlet.Notice notice) {
-    outlet.send(notice);
+    if (reservedFor == null || reservedFor.id() == notice.watchId()) {
+      outlet.send(notice);
+    } else {
+      postponed.add(notice);
+    }
+  }
+
+  /// Keeps the stream for one watcher until [#release].
+  void reserve(Watcher watcher) {
+    reservedFor = watcher;
+  }
+
+  /// Does nothing unless the stream is reserved for this watcher.
+  void release(Watcher watcher) {
+    if (watcher.equals(reservedFor)) {
+      reservedFor = null;
+      postponed.forEach(outlet::send);
+      postponed.clear();
+      call();
+    }
   }
 
   void showWatchers(WatchHub.Visitor visitor) {

@@ -121,7 +121,11 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
     this.roster = new WatcherTable(memory, pacing);
     this.budget = new SendBudget(memory, clock, streams);
     this.delivery = new Delivery(roster, budget, settings.fragmentBytesMax());
-    this.catchUp = new CatchUp(roster, delivery, ring, reads, past, pacing);
+    // The events of a request that carries its own values always fit.
+    long wholeBytesMax = Math.max(memory.plan().watchBytes(), 2 * settings.fragmentBytesMax());
+    LargeRevisions large =
+        new LargeRevisions(roster, delivery, past, wholeBytesMax, settings.fragmentBytesMax());
+    this.catchUp = new CatchUp(roster, delivery, ring, reads, past, large, pacing);
     this.progress = new ProgressNotices(clock, settings.progressIntervalNanos());
   }
 
@@ -287,7 +291,7 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
       return;
     }
     streams.add(stream);
-    if (stream.isReady()) {
+    if (stream.isOutletReady()) {
       roster.unblock(stream);
     }
     for (int i = 0; i < ASKS_PER_STREAM; i++) {

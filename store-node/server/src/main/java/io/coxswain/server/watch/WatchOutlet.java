@@ -54,7 +54,7 @@ public interface WatchOutlet {
       public static final long REFUSED = -1;
     }
 
-    /// @param events whole revisions, unless the watcher allows fragments
+    /// @param events whole revisions, unless they are fragments
     /// @param fragment more of the same answer follows
     record Events(long watchId, long revision, List<Event> events, boolean fragment)
         implements Notice {

@@ -4,6 +4,7 @@ import io.coxswain.api.mvcc.Event;
 import io.coxswain.server.keys.KeyRange;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// One watcher of a stream. Belongs to the watch lane; its place is changed by [WatcherTable] only.
 final class Watcher {
@@ -21,6 +22,9 @@ final class Watcher {
   private List<Event> found = new ArrayList<>();
 
   private long foundFirst;
+
+  /// Its part of the next revision, if that is a large one and was divided.
+  private LargeRevisions.@Nullable Part unsent;
 
   /// Whether events were sent since the last periodic progress notice.
   private boolean busy;
@@ -68,11 +72,29 @@ final class Watcher {
     place = newPlace;
   }
 
+  /// Whether its filters let a deletion, or else a put, pass.
+  boolean wants(boolean delete) {
+    return delete ? !spec.noDelete() : !spec.noPut();
+  }
+
+  LargeRevisions.@Nullable Part unsent() {
+    return unsent;
+  }
+
+  void setUnsent(LargeRevisions.@Nullable Part part) {
+    unsent = part;
+  }
+
+  /// Notes that it was sent events.
+  void markBusy() {
+    busy = true;
+  }
+
   /// Keeps an event for sending, unless it is filtered out or was sent before.
   ///
   /// @return whether this is the first one found in this step
   boolean find(SharedRevision revision, int position) {
-    boolean wanted = revision.isDeleteAt(position) ? !spec.noDelete() : !spec.noPut();
+    boolean wanted = wants(revision.isDeleteAt(position));
     if (!wanted || revision.revision() < place.next()) {
       return false;
     }

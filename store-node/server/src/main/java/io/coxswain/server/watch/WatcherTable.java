@@ -117,6 +117,7 @@ final class WatcherTable {
     users.remove(watcher.stream().holder());
     memory.giveBack(Share.WATCHES, watcher.bytes());
     watcher.stream().watchers().remove(watcher.id());
+    watcher.stream().release(watcher);
     unsettle(watcher);
   }
 
@@ -124,6 +125,15 @@ final class WatcherTable {
     unsettle(watcher);
     watcher.moveTo(place);
     settle(watcher);
+  }
+
+  /// Moves a watcher that has been sent everything below `next`.
+  ///
+  /// @param current the revision up to which live watchers have been served
+  void advance(Watcher watcher, long next, long current) {
+    move(
+        watcher,
+        next > current ? new WatcherState.Synced(next) : new WatcherState.CatchingUp(next));
   }
 
   /// The stream's outlet takes more again.

@@ -109,7 +109,9 @@ public final class LostWrites {
     }
     if (response.getEventsCount() > 0) {
       response.getEventsList().forEach(events);
-      next = response.getEventsList().getLast().getKv().getModRevision() + 1;
+      // A member splits a revision that is too large for its memory.
+      long revision = response.getEventsList().getLast().getKv().getModRevision();
+      next = response.getFragment() ? revision : revision + 1;
     } else if (!response.getCreated()) {
       next = Math.max(next, response.getHeader().getRevision() + 1);
     }
