@@ -18,6 +18,9 @@ final class TerminationMessage {
   /// The exit code of a member that has logged a fatal error.
   private static final int EXIT_FAILED = 1;
 
+  /// The member's last record, the JVM's own message, and one record of another thread.
+  private static final int LAST_LINES = 3;
+
   private TerminationMessage() {}
 
   static String of(ContainerStateTerminated end) {
@@ -30,10 +33,17 @@ final class TerminationMessage {
 
   private static String cause(ContainerStateTerminated end) {
     String reason = Objects.requireNonNullElse(end.getReason(), "no message");
+    List<String> lines = Objects.requireNonNullElse(end.getMessage(), "").strip().lines().toList();
+    // A member that runs out of memory cannot log, so it names the entry just before it tries it.
+    Optional<String> failedEntry =
+        lastLoggedError(lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size()))
+            .filter(error -> error.endsWith("[APPLY_FAILED]"));
+    if (failedEntry.isPresent()) {
+      return failedEntry.get();
+    }
     if (reason.equals("OOMKilled")) {
       return "OOMKilled (see docs/troubleshooting.md)";
     }
-    List<String> lines = Objects.requireNonNullElse(end.getMessage(), "").strip().lines().toList();
     if (lines.isEmpty()) {
       return reason;
     }

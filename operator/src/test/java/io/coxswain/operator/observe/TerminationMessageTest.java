@@ -47,6 +47,17 @@ class TerminationMessageTest {
   }
 
   @Test
+  void anEntryThatWasNamedJustBeforeMemoryRanOutIsQuoted() {
+    String named = "Raft log entry 7 of term 2 (txn) cannot be applied. [APPLY_FAILED]";
+    String record = "{\"level\":\"error\",\"msg\":\"" + named + "\"}\n";
+    String jvm = "Terminating due to java.lang.OutOfMemoryError: Java heap space";
+
+    assertThat(lastError(3, "Error", LOGS + record + jvm)).isEqualTo("exit code 3: " + named);
+    assertThat(lastError(137, "OOMKilled", LOGS + record)).isEqualTo("exit code 137: " + named);
+    assertThat(lastError(3, "Error", record + LOGS + LOGS + jvm)).isEqualTo("exit code 3: " + jvm);
+  }
+
+  @Test
   void theLogsOfAKilledMemberAreNotTheCause() {
     assertThat(lastError(137, "Error", LOGS)).isEqualTo("exit code 137: Error");
   }
