@@ -154,7 +154,7 @@ final class Group implements AutoCloseable {
     return new PieceWriter() {
       @Override
       public void count(Change change) {
-        firstRevision = Math.min(firstRevision, change.revision().main());
+        firstRevision = Math.min(firstRevision, change.keyValue().getModRevision());
         bytes += change.unwrittenBytes();
         pieceBytes += change.unwrittenBytes();
       }

@@ -131,9 +131,7 @@ public final class LoadedSnapshot implements Replica {
   }
 
   void applyEntries(List<Entry> entries) {
-    for (int done = 0; done < entries.size(); ) {
-      done += state.apply(entries.subList(done, entries.size())).size();
-    }
+    var _ = state.applyAll(entries);
   }
 
   private void finishCompaction() {

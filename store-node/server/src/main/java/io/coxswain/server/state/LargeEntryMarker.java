@@ -143,7 +143,7 @@ public final class LargeEntryMarker implements LargeEntries {
 
   private void warn(IOException failed) {
     LOG.atWarn()
-        .addKeyValue("file", file)
+        .addKeyValue("path", file)
         .addKeyValue("reason", failed.getMessage())
         .log("cannot use the file that names a large entry; continuing without it");
   }

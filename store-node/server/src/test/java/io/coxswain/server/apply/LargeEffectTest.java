@@ -229,13 +229,8 @@ class LargeEffectTest {
 
   /// Applies those that are not applied yet.
   private static List<Outcome> applyAll(StateWorld world, List<Entry> entries) {
-    List<Outcome> outcomes = new ArrayList<>();
-    while (world.state().standing().index() < entries.getLast().index()) {
-      long applied = world.state().standing().index();
-      outcomes.addAll(
-          world.state().apply(entries.stream().filter(entry -> entry.index() > applied).toList()));
-    }
-    return outcomes;
+    long applied = world.state().standing().index();
+    return world.state().applyAll(entries.stream().filter(one -> one.index() > applied).toList());
   }
 
   /// What all members must agree on.

@@ -93,7 +93,7 @@ public final class LoggedState implements AutoCloseable {
   /// Loses the state that was not flushed, and applies the rest of the log again as one group.
   public void crash() throws IOException {
     world.crash();
-    var _ = world.state().apply(log.subList((int) world.state().standing().index(), log.size()));
+    var _ = world.state().applyAll(log.subList((int) world.state().standing().index(), log.size()));
   }
 
   public void flush() throws IOException {

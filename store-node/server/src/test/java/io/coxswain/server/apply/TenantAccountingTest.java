@@ -242,7 +242,7 @@ class TenantAccountingTest {
       default -> {}
     }
     int applied = (int) crashing.state().standing().index();
-    assertThat(crashing.state().apply(log.subList(applied, log.size())))
+    assertThat(crashing.state().applyAll(log.subList(applied, log.size())))
         .isEqualTo(outcomes.subList(applied, log.size()));
     if (restoreAgain) {
       restoreReplica();
