@@ -92,7 +92,7 @@ public final class QuorumRecovery {
     WriteAheadLog.Opened opened = WriteAheadLog.open(disk, DataLayout.WAL);
     try (WriteAheadLog log = opened.log()) {
       Survivor survivor = survivor(asked, opened.recovered());
-      if (survivor.others().isEmpty()) {
+      if (survivor.alone()) {
         LOG.atWarn()
             .addKeyValue("remedy", "remove " + flag(asked))
             .log("skipping quorum recovery: this member is already the only member");
@@ -142,7 +142,7 @@ public final class QuorumRecovery {
     WriteAheadLog.Opened opened = WriteAheadLog.open(disk, DataLayout.WAL);
     try (WriteAheadLog log = opened.log()) {
       Survivor survivor = survivor(Recovery.RECOVER_QUORUM, opened.recovered());
-      if (!survivor.others().isEmpty()) {
+      if (!survivor.alone()) {
         note(
             "--quorum-survivors",
             survivor,
@@ -186,14 +186,17 @@ public final class QuorumRecovery {
   /// @param conf membership after the last entry that is kept
   /// @param lastIndex that entry
   /// @param term of its own: nobody has led in it, so nothing else can stand at the same place of a log
-  private record Survivor(long id, ConfState conf, long lastIndex, long term) {
+  /// @param alone whether it needs no recovery: it is the only member at the commit index, and no
+  ///     membership change follows in its log
+  private record Survivor(long id, ConfState conf, long lastIndex, long term, boolean alone) {
     List<Long> others() {
       return Stream.concat(conf.voters().stream(), conf.learners().stream())
           .filter(member -> member != id)
           .toList();
     }
 
-    /// Itself first: a membership never is without a voter.
+    /// Itself first: a membership never is without a voter. If nobody is left to remove, an empty
+    /// entry commits the entries that are kept and replaces the others.
     List<Entry> removals() {
       List<ConfChange> changes = new ArrayList<>();
       if (conf.isLearner(id)) {
@@ -204,6 +207,9 @@ public final class QuorumRecovery {
       others()
           .forEach(
               other -> changes.add(new ConfChange(ConfChange.Kind.REMOVE, other, Bytes.EMPTY)));
+      if (changes.isEmpty()) {
+        return List.of(new Entry(term, lastIndex + 1, new Payload.Empty()));
+      }
       List<Entry> entries = new ArrayList<>();
       for (ConfChange change : changes) {
         entries.add(
@@ -234,7 +240,10 @@ public final class QuorumRecovery {
           "Recover from another member. If there is none and the removal was not"
               + " committed, use --force-new-cluster, which discards the removal.");
     }
-    return new Survivor(self, conf, kept, term + 1);
+    boolean alone =
+        conf.voters().size() + conf.learners().size() == 1
+            && found.membershipChanges().stream().allMatch(entry -> entry.index() <= committed);
+    return new Survivor(self, conf, kept, term + 1, alone);
   }
 
   private AppliedMetadata standing(RecoveredLog found) throws IOException {

@@ -1,5 +1,6 @@
 package io.coxswain.server.bootstrap;
 
+import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -246,6 +247,59 @@ class QuorumRecoveryTest {
     carryOut(asked);
 
     assertAlone(log());
+  }
+
+  /// The log ends with removals of both other members, of which `committed` are known to be.
+  @ParameterizedTest
+  @CsvSource({
+    "RECOVER_QUORUM, 0", "RECOVER_QUORUM, 1",
+    "FORCE_NEW_CLUSTER, 0", "FORCE_NEW_CLUSTER, 1",
+    "NONE, 0", "NONE, 1"
+  })
+  void anUncommittedRemovalDoesNotMakeTheSurvivorTheOnlyMember(Recovery asked, int committed)
+      throws IOException {
+    append(removal(LAST + 1, "b"), LAST);
+    append(removal(LAST + 2, "c"), LAST + committed);
+
+    if (asked == Recovery.NONE) {
+      startAs("a");
+    } else {
+      carryOut(asked);
+    }
+
+    assertAlone(log());
+    assertThat(log().identity().clusterId())
+        .isEqualTo(asked == Recovery.FORCE_NEW_CLUSTER ? genesis.clusterId() : MINTED);
+  }
+
+  /// The only voter would commit the addition after its start, and lose the quorum again.
+  @ParameterizedTest
+  @EnumSource(names = "NONE", mode = EnumSource.Mode.EXCLUDE)
+  void anUncommittedAdditionDoesNotOutliveTheRecovery(Recovery asked) throws IOException {
+    Bytes context =
+        new ConfigChangeContext(99, List.of("http://d:1"), false, "", false, 0, 0).encode();
+    append(removal(LAST + 1, "b"), LAST + 1);
+    append(removal(LAST + 2, "c"), LAST + 2);
+    append(change(LAST + 3, new ConfChange(ConfChange.Kind.ADD_VOTER, 99, context)), LAST + 2);
+
+    carryOut(asked);
+
+    assertAlone(log());
+  }
+
+  @Test
+  void theRemedyForAnUncommittedRemovalOfTheSurvivorWorks() throws IOException {
+    append(removal(LAST + 1, "a"), LAST);
+    assertThatThrownBy(() -> carryOut(Recovery.RECOVER_QUORUM))
+        .hasMessageContaining("use --force-new-cluster");
+
+    carryOut(Recovery.FORCE_NEW_CLUSTER);
+
+    assertAlone(log());
+  }
+
+  private Entry removal(long index, String name) {
+    return change(index, new ConfChange(ConfChange.Kind.REMOVE, genesis.idOf(name), Bytes.EMPTY));
   }
 
   @ParameterizedTest
