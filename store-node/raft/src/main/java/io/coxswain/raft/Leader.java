@@ -160,6 +160,9 @@ final class Leader implements Role {
       return;
     }
     peer.heard(core.now());
+    if (gate.leavesOneVoter() && core.conf().isVoter(peer.id)) {
+      transfer.begin(peer, tempo.windowNanos());
+    }
     switch (message) {
       case Message.AppendReply reply -> appendReply(peer, reply);
       case Message.HeartbeatReply reply -> heartbeatReply(peer, reply);
@@ -237,7 +240,7 @@ final class Leader implements Role {
   /// was counted could still be overwritten (thesis 3.6.2).
   private void commitWhatAQuorumHolds() {
     while (core.role() == this) {
-      long reached = peers.quorumMatch();
+      long reached = Math.min(peers.quorumMatch(), gate.commitMax());
       if (reached <= core.log.commit() || core.log.termAt(reached) != core.term()) {
         return;
       }
@@ -259,6 +262,11 @@ final class Leader implements Role {
   public void membershipChanged() {
     peers.all().forEach(peer -> peer.awaitCommit(core.log.commit()));
     readQuorum.forget();
+    if (gate.committedPairRemoval()) {
+      // The other voter exits when it learns of this commit. If a crash made this member forget
+      // the commit, it would wait for that member's vote forever.
+      core.log.persist().syncCommit();
+    }
     for (Peer gone : peers.align()) {
       // A last append tells it that its removal has committed; nobody will talk to it afterwards.
       replication.send(gone, tempo.windowNanos());

@@ -25,6 +25,12 @@ final class Outbox {
     messagesAfterPersist.add(message);
   }
 
+  /// Makes all messages collected so far wait for the disk.
+  void deferAll() {
+    messagesAfterPersist.addAll(messagesNow);
+    messagesNow.clear();
+  }
+
   void read(long requestId, long index) {
     readStates.add(new Ready.ReadState(requestId, index));
   }

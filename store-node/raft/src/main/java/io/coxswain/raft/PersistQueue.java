@@ -7,6 +7,8 @@ import java.util.ArrayDeque;
 /// Batches are named by sequence and not by their last entry: a log may be overwritten and overwritten
 /// back while writes are under way, and then the same `(term, index)` is written twice.
 final class PersistQueue {
+  private static final long NEXT_BATCH = Long.MAX_VALUE;
+
   private static final class Batch {
     final long sequence;
     final long term;
@@ -28,6 +30,9 @@ final class PersistQueue {
   private long durableTerm;
   private long durableVote;
 
+  /// The batch that [#awaitsCommit()] waits for, or 0.
+  private long commitSequence;
+
   PersistQueue(long persistedIndex, HardState hardState) {
     this.persistedIndex = persistedIndex;
     this.durableTerm = hardState.term();
@@ -48,13 +53,33 @@ final class PersistQueue {
     return durableTerm == term && durableVote == vote;
   }
 
+  /// Demands an fsync of the current commit index, which otherwise needs none.
+  void syncCommit() {
+    commitSequence = NEXT_BATCH;
+  }
+
+  /// Whether that fsync is outstanding. Until it is done, no entry is applied and no message sent.
+  boolean awaitsCommit() {
+    return commitSequence != 0;
+  }
+
+  boolean mustSyncNextBatch() {
+    return commitSequence == NEXT_BATCH;
+  }
+
   /// A batch was handed out that brings the disk to `lastIndex`, `term` and `vote`.
   void handedOut(long sequence, long lastIndex, long term, long vote) {
     underWay.addLast(new Batch(sequence, lastIndex, term, vote));
+    if (mustSyncNextBatch()) {
+      commitSequence = sequence;
+    }
   }
 
   /// Every batch up to and including `sequence` is on disk.
   void completed(long sequence) {
+    if (sequence >= commitSequence) {
+      commitSequence = 0;
+    }
     for (Batch oldest = underWay.peekFirst();
         oldest != null && oldest.sequence <= sequence;
         oldest = underWay.peekFirst()) {

@@ -36,6 +36,24 @@ final class ProposalGate {
     return core.log.commit() >= ownTermIndex;
   }
 
+  /// Whether the newest committed entry removes one of two voters.
+  boolean committedPairRemoval() {
+    return pairRemovalIndex == core.log.commit();
+  }
+
+  /// Whether an uncommitted entry removes this leader, and leaves one voter.
+  boolean leavesOneVoter() {
+    return pairRemovalIndex > core.log.commit()
+        && core.log.changeAt(pairRemovalIndex) instanceof Payload.Membership(ConfChange change)
+        && change.memberId() == core.id();
+  }
+
+  /// The highest index that this leader may commit. The remaining voter of two must commit the
+  /// removal itself: if it missed the commit, it would wait for the vote of a member that is gone.
+  long commitMax() {
+    return leavesOneVoter() ? pairRemovalIndex - 1 : Long.MAX_VALUE;
+  }
+
   void committed(long bytes) {
     uncommittedBytes -= bytes;
   }

@@ -194,6 +194,7 @@ final class RaftLog {
   /// Whether entries may be applied. State never runs ahead of its own log on disk.
   boolean hasCommitted(long unappliedBytesMax) {
     return handedOut < appliable()
+        && !persist.awaitsCommit()
         && unappliedBytes < unappliedBytesMax
         && !reads.isUnderWay(handedOut + 1);
   }

@@ -61,6 +61,7 @@ public final class RaftNode {
     boolean hardStateChanged = !newest.equals(hardState);
     boolean mustSync =
         core.log.hasUnwritten()
+            || core.log.persist().mustSyncNextBatch()
             || newest.term() != hardState.term()
             || newest.vote() != hardState.vote();
     boolean mustWrite = core.log.hasUnwritten() || hardStateChanged;
@@ -70,6 +71,9 @@ public final class RaftNode {
     announced = role;
     List<Entry> committed =
         core.isInstalling() ? List.of() : core.log.takeCommitted(unappliedBytesMax);
+    if (core.log.persist().awaitsCommit()) {
+      core.outbox.deferAll();
+    }
     sequence++;
     Ready ready =
         core.outbox.drain(

@@ -112,6 +112,42 @@ class ThesisChapter4Test {
   }
 
   @Test
+  @DisplayName("4.2.2: the remaining voter of two reveals the commit only when it is on its disk")
+  void theRemainingVoterSyncsTheCommitFirst() {
+    LoneMember leader = LoneMember.of(2).elected();
+    leader.step(new Input.ProposeConfChange(change(ConfChange.Kind.REMOVE, 2)));
+    long removal = leader.lastIndex();
+    leader.takeSent();
+
+    leader.holdDisk().acknowledge(2, removal);
+
+    assertThat(leader.commit()).isEqualTo(removal);
+    assertThat(leader.takeSent()).isEmpty();
+    assertThat(leader.applied()).noneMatch(entry -> entry.index() == removal);
+
+    leader.sync();
+
+    assertThat(leader.takeSent(Message.Append.class))
+        .anyMatch(append -> append.to() == 2 && append.commit() == removal);
+    assertThat(leader.applied().getLast().index()).isEqualTo(removal);
+  }
+
+  @Test
+  @DisplayName("4.2.2: the leader of two voters lets the other one commit its removal")
+  void theRemovedLeaderOfTwoTransfersLeadership() {
+    LoneMember leader = LoneMember.of(2).elected();
+    leader.step(new Input.ProposeConfChange(change(ConfChange.Kind.REMOVE, 1)));
+    long removal = leader.lastIndex();
+
+    leader.acknowledge(2, removal);
+
+    assertThat(leader.commit()).isEqualTo(removal - 1);
+    assertThat(leader.takeSent(Message.TimeoutNow.class))
+        .extracting(Message.TimeoutNow::to)
+        .containsExactly(2L);
+  }
+
+  @Test
   @DisplayName("4.2.3: who hears a leader ignores requests for votes")
   void disruptiveMembersAreIgnored() {
     LoneMember follower = LoneMember.of(3);
