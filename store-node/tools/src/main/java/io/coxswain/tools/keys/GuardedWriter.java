@@ -16,7 +16,7 @@ import java.util.List;
 /// Writes changes in bounded transactions that fail if another client has written in between.
 final class GuardedWriter {
   /// Both are below the defaults of `--max-txn-ops` and `--max-request-bytes`.
-  private static final int TXN_KEYS_MAX = 100;
+  static final int TXN_KEYS_MAX = 100;
 
   private static final int TXN_BYTES_MAX = 256 << 10;
 

@@ -1,5 +1,9 @@
 package io.coxswain.tools.keys;
 
+import io.coxswain.api.admin.ListTenantsRequest;
+import io.coxswain.api.admin.DescribeResponse;
+import io.coxswain.api.admin.DescribeRequest;
+import io.coxswain.api.admin.AdminGrpc;
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import com.google.common.util.concurrent.Uninterruptibles;
@@ -53,6 +57,18 @@ public final class LiveCluster implements AutoCloseable {
         LogGrpc.newBlockingStub(member)
             .withDeadlineAfter(CALL_MAX)
             .read(ReadLogRequest.getDefaultInstance()));
+  }
+
+  /// An empty check against the current usage of one member and of all tenants.
+  SpaceCheck spaceCheck() throws IOException {
+    DescribeResponse described =
+        call(member -> admin(member).describe(DescribeRequest.getDefaultInstance()));
+    return new SpaceCheck(
+        described.getSpace(),
+        described.getTenants() == 0
+            ? List.of()
+            : call(member -> admin(member).listTenants(ListTenantsRequest.getDefaultInstance()))
+                .getTenantsList());
   }
 
   /// The current number of keys, with the revision in the header.
@@ -120,6 +136,10 @@ public final class LiveCluster implements AutoCloseable {
 
   static boolean is(IOException failure, WireError error) {
     return error.text().equals(Status.fromThrowable(failure).getDescription());
+  }
+
+  private static AdminGrpc.AdminBlockingStub admin(Channel member) {
+    return AdminGrpc.newBlockingStub(member).withDeadlineAfter(CALL_MAX);
   }
 
   private static KVGrpc.KVBlockingStub kv(Channel member) {

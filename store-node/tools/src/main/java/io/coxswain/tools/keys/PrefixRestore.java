@@ -50,11 +50,14 @@ public final class PrefixRestore {
     this.start = cluster.count(prefix);
   }
 
-  /// Lists the changes without writing.
+  /// Lists the changes without writing, and fails if they would not fit.
   public void dryRun(Replica past) throws IOException {
+    long revision = cluster.count(prefix).getHeader().getRevision();
+    SpaceCheck space = cluster.spaceCheck();
     new PrefixDiff(prefix, past, cluster, detachExpired)
-        .visit(cluster.count(prefix).getHeader().getRevision(), this::list);
+        .visit(revision, difference -> list(difference, space));
     summarize();
+    space.require();
     output.messages().accept("This was a dry run: nothing was changed.");
   }
 
@@ -62,12 +65,14 @@ public final class PrefixRestore {
     PrefixDiff diff = new PrefixDiff(prefix, past, cluster, detachExpired);
     Path deletes = scratch.file("deletes");
     Path puts = scratch.file("puts");
+    SpaceCheck space;
     try {
-      plan(diff, deletes, puts);
+      space = plan(diff, deletes, puts);
     } catch (IOException failed) {
       throw new IOException("nothing was restored: " + Failures.words(failed), failed);
     }
     summarize();
+    space.require();
     if (changes() == 0) {
       output.messages().accept("There is nothing to change.");
       return;
@@ -98,11 +103,12 @@ public final class PrefixRestore {
   }
 
   /// Reads the current revision, because the starting one may have been compacted during the replay.
-  private void plan(PrefixDiff diff, Path deleteFile, Path putFile) throws IOException {
+  private SpaceCheck plan(PrefixDiff diff, Path deleteFile, Path putFile) throws IOException {
     RangeResponse now = cluster.count(prefix);
     if (now.getCount() != start.getCount()) {
       throw new ConcurrentWrite("the prefix");
     }
+    SpaceCheck space = cluster.spaceCheck();
     try (OutputStream deletes = new BufferedOutputStream(Files.newOutputStream(deleteFile));
         OutputStream puts = new BufferedOutputStream(Files.newOutputStream(putFile))) {
       diff.visit(
@@ -111,13 +117,14 @@ public final class PrefixRestore {
             if (difference.current().getModRevision() > startRevision()) {
               throw new ConcurrentWrite(KeyText.name(difference.wanted().getKey()));
             }
-            list(difference);
+            list(difference, space);
             if (difference.needsWrite()) {
               GuardedWriter.change(difference)
                   .writeDelimitedTo(difference.action() == Action.DELETE ? deletes : puts);
             }
           });
     }
+    return space;
   }
 
   private void write(Path file, GuardedWriter writer) throws IOException {
@@ -145,7 +152,8 @@ public final class PrefixRestore {
         });
   }
 
-  private void list(Difference difference) {
+  private void list(Difference difference, SpaceCheck space) {
+    space.add(difference);
     counts.add(difference.action());
     output.progress().accept("comparing the prefix");
     if (difference.action() != Action.KEEP) {

@@ -5,6 +5,7 @@
 ///
 /// Invariants:
 /// - Changes come from the members' state machine, never from interpreting requests.
+/// - Nothing is written unless [SpaceCheck] finds room for all changes.
 /// - Every write compares the key's revision with the one that was read.
 /// - Memory holds one page of each side and one transaction. The plan is on disk.
 /// - Keys, values and user names reach a terminal only through [KeyText].

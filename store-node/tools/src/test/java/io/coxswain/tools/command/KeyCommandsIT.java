@@ -1,5 +1,14 @@
 package io.coxswain.tools.command;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import io.coxswain.api.admin.TenantLimits;
+import io.coxswain.api.admin.Tenant;
+import io.coxswain.api.admin.SpaceSettings;
+import io.coxswain.api.admin.PutTenantRequest;
+import io.coxswain.api.admin.ListTenantsRequest;
+import io.coxswain.api.admin.DeleteTenantRequest;
+import io.coxswain.api.admin.ConfigureSpaceRequest;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -215,6 +224,75 @@ class KeyCommandsIT {
     assertThat(store.restore(restore + " --detach-expired").rows()).hasSize(1);
     revoke(alive);
     assertThat(keys()).containsOnlyKeys("app/gone");
+  }
+
+  /// The limit is raised to exactly the number in the error, so the check must not underestimate.
+  @ParameterizedTest
+  @CsvSource({
+    "bytes, 1, tenant shop would use",
+    "bytes, 50000, tenant shop would use",
+    "keys, 1, tenant shop would have",
+    "quota, 1, cluster would use",
+    "quota, 50000, cluster would use"
+  })
+  void aRestoreThatDoesNotFitChangesNothingUntilTheLimitIsRaised(
+      String resource, int valueBytes, String error) throws Exception {
+    String value = "v".repeat(valueBytes);
+    for (int i = 0; i < 12; i++) {
+      member.put("app/old" + i, value);
+    }
+    Map<String, String> before = keys();
+    String restore = "app/ --revision " + revision();
+    store.delete("app/old1", "app0");
+    member.put("app/old0", "changed");
+    long last = member.put("app/new", value);
+    store.ship();
+    SpaceSettings settings = member.space().getSettings();
+    try {
+      limit(resource, resource.equals("keys") ? 2 : member.space().getUsedBytes() / 2);
+
+      assertThat(store.restore(restore + " --dry-run").error()).contains(error);
+      String refusal = store.restore(restore + " --yes").error();
+      assertThat(refusal).contains(error, "nothing was changed").doesNotContain(BEFORE_WRITING);
+      assertThat(revision()).isEqualTo(last);
+
+      long needed = Long.parseLong(refusal.split(error + " ", -1)[1].split(" ", -1)[0]);
+      limit(resource, resource.equals("quota") ? needed + 1 : needed);
+      assertThat(store.restore(restore + " --yes").rows()).hasSize(13);
+      assertThat(keys()).isEqualTo(before);
+    } finally {
+      var _ = member.admin().deleteTenant(DeleteTenantRequest.newBuilder().setName("shop").build());
+      limit("quota", settings.getQuotaBytes());
+    }
+  }
+
+  private void limit(String resource, long limit) throws InterruptedException {
+    if (resource.equals("quota")) {
+      SpaceSettings.Builder settings = member.space().getSettings().toBuilder();
+      var _ =
+          member
+              .admin()
+              .configureSpace(
+                  ConfigureSpaceRequest.newBuilder()
+                      .setSettings(settings.setQuotaBytes(limit))
+                      .build());
+      return;
+    }
+    TenantLimits.Builder limits = TenantLimits.newBuilder();
+    Tenant.Builder tenant =
+        Tenant.newBuilder()
+            .setName("shop")
+            .addPrefixes(ByteString.copyFromUtf8("app/"))
+            .setLimits(resource.equals("keys") ? limits.setKeys(limit) : limits.setBytes(limit));
+    var _ = member.admin().putTenant(PutTenantRequest.newBuilder().setTenant(tenant).build());
+    member.await(
+        "the tenant's history to be counted",
+        () ->
+            !member
+                .admin()
+                .listTenants(ListTenantsRequest.getDefaultInstance())
+                .getTenants(0)
+                .getCounting());
   }
 
   @Test
