@@ -34,6 +34,13 @@ final class PrefixRestoreOptions {
   boolean detachExpired;
 
   @Option(
+      names = "--recreate-leased",
+      description =
+          "With --prefix: attach keys to their former lease again if it still exists. This takes"
+              + " released locks again. Default: skip them.")
+  boolean recreateLeased;
+
+  @Option(
       names = "--cluster-id",
       paramLabel = "ID",
       description =
@@ -42,8 +49,8 @@ final class PrefixRestoreOptions {
 
   /// Fails on a missing or empty prefix, which must not turn into a restore of the whole cluster.
   boolean isRequested() {
-    if (prefix == null && (dryRun || detachExpired || clusterId != null)) {
-      throw new UserError("--dry-run, --detach-expired and --cluster-id require --prefix.");
+    if (prefix == null && (dryRun || detachExpired || recreateLeased || clusterId != null)) {
+      throw new UserError("--dry-run, --detach-expired, --recreate-leased and --cluster-id require --prefix.");
     }
     if (prefix != null && prefix.isEmpty()) {
       throw new UserError("--prefix is empty. Specify the start of the keys, such as app/.");
@@ -70,6 +77,8 @@ final class PrefixRestoreOptions {
             .add("time", at.time())
             .add("revision", at.revision())
             .add("detach-expired", detachExpired)
+            // The image of release 0.3 does not know this flag.
+            .add("recreate-leased", recreateLeased ? "true" : null)
             .add("cluster-id", clusterId)
             .addAll(pod.memberFlags());
     return pod.run(command.list(), requireNonNull(prefix), terminal.out(), terminal.err());

@@ -123,6 +123,8 @@ class ArchiveCommandsIT {
 
     run(restore + " --dry-run --yes").ok();
     assertThat(executed()).contains("--dry-run").doesNotContain("--yes");
+    run(restore + " --yes --recreate-leased").ok();
+    assertThat(executed()).contains("--recreate-leased=true");
     run(restore + " --yes").ok();
     assertThat(executed())
         .isEqualTo(
@@ -136,6 +138,8 @@ class ArchiveCommandsIT {
 
   @Test
   void aMistakeCreatesNothing() {
+    assertThat(run("restore config --revision 7 --recreate-leased --yes").error())
+        .contains("require --prefix");
     assertThat(run("restore config --revision 7 --dry-run --yes").error())
         .contains("require --prefix");
     assertThat(run("restore config --revision 7 --prefix= --yes").error()).contains("is empty");

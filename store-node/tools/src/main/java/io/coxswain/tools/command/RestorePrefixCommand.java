@@ -64,6 +64,13 @@ final class RestorePrefixCommand implements Callable<Integer> {
   boolean detachExpired;
 
   @Option(
+      names = "--recreate-leased",
+      description =
+          "Attach keys to their former lease again if it still exists. This takes released locks"
+              + " again. Default: skip them.")
+  boolean recreateLeased;
+
+  @Option(
       names = "--cluster-id",
       description =
           "Read the backups of this cluster ID, as backup list shows it. Default: the ID that the"
@@ -88,7 +95,7 @@ final class RestorePrefixCommand implements Callable<Integer> {
           new PrefixRestore(
               cluster,
               KeyRange.ofPrefix(KeyText.parse(prefix)),
-              detachExpired,
+              new PrefixRestore.Leases(detachExpired, recreateLeased),
               new PrefixRestore.Output(line.getOut()::println, err::println, progress));
       ReadLogResponse live = cluster.position();
       Archive archive =

@@ -11,9 +11,7 @@ import java.util.Deque;
 import java.util.List;
 
 /// Compares a prefix in a past state with the running cluster, page by page.
-///
-/// @param detachExpired whether a key whose lease is gone is restored without a lease, instead of being skipped
-record PrefixDiff(KeyRange prefix, Replica past, LiveCluster cluster, boolean detachExpired) {
+record PrefixDiff(KeyRange prefix, Replica past, LiveCluster cluster, PrefixRestore.Leases leases) {
   private static final int PAGE_BYTES = 256 << 10;
 
   enum Action {
@@ -30,6 +28,13 @@ record PrefixDiff(KeyRange prefix, Replica past, LiveCluster cluster, boolean de
   record Difference(Action action, KeyValue current, KeyValue wanted, long expiredLease) {
     boolean needsWrite() {
       return action != Action.SKIP && action != Action.KEEP;
+    }
+
+    /// Whether the write takes the key away from its current lease.
+    boolean detaches() {
+      return needsWrite()
+          && current.getLease() != 0
+          && (action == Action.DELETE || current.getLease() != wanted.getLease());
     }
   }
 
@@ -61,10 +66,11 @@ record PrefixDiff(KeyRange prefix, Replica past, LiveCluster cluster, boolean de
 
   private Difference compare(KeyValue before, KeyValue current) throws IOException {
     long lease = before.getLease();
-    boolean expired = lease != 0 && lease != current.getLease() && !cluster.hasLease(lease);
+    boolean attaches = lease != 0 && lease != current.getLease();
+    boolean expired = attaches && !cluster.hasLease(lease);
     KeyValue wanted = expired ? before.toBuilder().clearLease().build() : before;
     Action action;
-    if (expired && !detachExpired) {
+    if (attaches && !(expired ? leases.detachExpired() : leases.recreateLeased())) {
       action = Action.SKIP;
     } else if (current.getModRevision() == 0) {
       action = Action.CREATE;

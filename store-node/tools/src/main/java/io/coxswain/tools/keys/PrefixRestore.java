@@ -27,10 +27,20 @@ import java.util.function.Consumer;
 public final class PrefixRestore {
   private final LiveCluster cluster;
   private final KeyRange prefix;
-  private final boolean detachExpired;
+  private final Leases leases;
   private final Output output;
   private final RangeResponse start;
   private final Multiset<Action> counts = EnumMultiset.create(Action.class);
+  private boolean skipsExpired;
+  private boolean skipsLeased;
+  private boolean detaches;
+
+  /// Which keys are restored although they are not attached to their former lease any more. Such a
+  /// key can be a released lock, which nobody would release again, so by default it is skipped.
+  ///
+  /// @param detachExpired restore it without a lease if the lease is gone
+  /// @param recreateLeased attach it to the lease again if the lease exists
+  public record Leases(boolean detachExpired, boolean recreateLeased) {}
 
   /// Each consumer receives whole lines.
   ///
@@ -39,13 +49,11 @@ public final class PrefixRestore {
       Consumer<String> changes, Consumer<String> messages, Consumer<String> progress) {}
 
   /// Any write to the prefix from here on counts as concurrent, so call this before the slow replay.
-  ///
-  /// @param detachExpired whether a key whose lease is gone is restored without a lease, instead of being skipped
-  public PrefixRestore(LiveCluster cluster, KeyRange prefix, boolean detachExpired, Output output)
+  public PrefixRestore(LiveCluster cluster, KeyRange prefix, Leases leases, Output output)
       throws IOException {
     this.cluster = cluster;
     this.prefix = prefix;
-    this.detachExpired = detachExpired;
+    this.leases = leases;
     this.output = output;
     this.start = cluster.count(prefix);
   }
@@ -54,7 +62,7 @@ public final class PrefixRestore {
   public void dryRun(Replica past) throws IOException {
     long revision = cluster.count(prefix).getHeader().getRevision();
     SpaceCheck space = cluster.spaceCheck();
-    new PrefixDiff(prefix, past, cluster, detachExpired)
+    new PrefixDiff(prefix, past, cluster, leases)
         .visit(revision, difference -> list(difference, space));
     summarize();
     space.require();
@@ -62,7 +70,7 @@ public final class PrefixRestore {
   }
 
   public void run(Replica past, Scratch scratch) throws IOException {
-    PrefixDiff diff = new PrefixDiff(prefix, past, cluster, detachExpired);
+    PrefixDiff diff = new PrefixDiff(prefix, past, cluster, leases);
     Path deletes = scratch.file("deletes");
     Path puts = scratch.file("puts");
     SpaceCheck space;
@@ -77,9 +85,8 @@ public final class PrefixRestore {
       output.messages().accept("There is nothing to change.");
       return;
     }
-    output
-        .messages()
-        .accept("To undo this restore, restore the same prefix with --revision " + startRevision());
+    String undo = "--revision " + startRevision() + (detaches ? " --recreate-leased" : "");
+    output.messages().accept("To undo this restore, restore the same prefix with " + undo);
     GuardedWriter writer = new GuardedWriter(cluster, prefix, counts.size(), startRevision());
     try {
       // Deletions come first, so that a tenant at its key limit has room for the puts.
@@ -89,8 +96,8 @@ public final class PrefixRestore {
       verify(diff, writer.revision());
     } catch (IOException failed) {
       throw new IOException(
-          "the restore is incomplete after %d of %d changes: %s. Run the command again to finish it, or with --revision %d to undo it"
-              .formatted(writer.written(), changes(), Failures.words(failed), startRevision()),
+          "the restore is incomplete after %d of %d changes: %s. Run the command again to finish it, or with %s to undo it"
+              .formatted(writer.written(), changes(), Failures.words(failed), undo),
           failed);
     }
     output
@@ -155,6 +162,11 @@ public final class PrefixRestore {
   private void list(Difference difference, SpaceCheck space) {
     space.add(difference);
     counts.add(difference.action());
+    detaches |= difference.detaches();
+    if (difference.action() == Action.SKIP) {
+      skipsExpired |= difference.expiredLease() != 0;
+      skipsLeased |= difference.expiredLease() == 0;
+    }
     output.progress().accept("comparing the prefix");
     if (difference.action() != Action.KEEP) {
       output
@@ -195,7 +207,12 @@ public final class PrefixRestore {
           "Neither the backup nor the cluster has a key with this prefix. Check the prefix and the"
               + " time.");
     }
-    if (counts.contains(Action.SKIP)) {
+    if (skipsLeased) {
+      messages.accept(
+          "Keys that have left their lease are skipped, because they may be released locks."
+              + " --recreate-leased attaches them again.");
+    }
+    if (skipsExpired) {
       messages.accept(
           "Keys whose lease is gone are skipped. --detach-expired restores them without a lease.");
     }

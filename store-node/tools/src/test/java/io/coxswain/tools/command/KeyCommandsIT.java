@@ -216,7 +216,7 @@ class KeyCommandsIT {
     store.delete("app/alive", "");
     store.ship();
 
-    assertThat(store.restore(restore).rows())
+    assertThat(store.restore(restore + " --recreate-leased=true").rows())
         .containsExactly(
             "create app/alive (lease %x)".formatted(alive),
             "skip app/gone (lease %x is gone)".formatted(gone));
@@ -224,6 +224,46 @@ class KeyCommandsIT {
     assertThat(store.restore(restore + " --detach-expired").rows()).hasSize(1);
     revoke(alive);
     assertThat(keys()).containsOnlyKeys("app/gone");
+  }
+
+  @Test
+  void aKeyThatHasLeftItsLeaseIsRestoredOnlyOnRequest() throws Exception {
+    long lease = putWithLease("app/released", 600);
+    for (String key : List.of("app/detached", "app/held", "app/moved")) {
+      var _ = member.kv().put(put(key, lease).getRequestPut());
+    }
+    Map<String, String> before = keys();
+    String restore = "app/ --yes --revision " + revision();
+    store.delete("app/released", "");
+    member.put("app/detached", "new");
+    var _ = member.kv().put(put("app/held", lease).getRequestPut().toBuilder().clearValue().build());
+    putWithLease("app/moved", 600);
+    store.ship();
+
+    Result cautious = store.restore(restore + " --detach-expired");
+    assertThat(cautious.rows().stream().map(row -> row.replace(" (lease %x)".formatted(lease), "")))
+        .containsExactly(
+            "skip app/detached", "update app/held", "skip app/moved", "skip app/released");
+    assertThat(cautious.err()).contains("--recreate-leased attaches them");
+    assertThat(keys()).doesNotContainKey("app/released").containsEntry("app/detached", "new");
+
+    assertThat(store.restore(restore + " --recreate-leased").rows()).hasSize(3);
+    assertThat(keys()).isEqualTo(before);
+    revoke(lease);
+    assertThat(keys()).isEmpty();
+  }
+
+  @Test
+  void thePrintedUndoBringsBackALeasedKeyThatTheRestoreDeleted() throws Exception {
+    String restore = "app/ --yes --revision " + revision();
+    long lease = putWithLease("app/registered", 600);
+    store.ship();
+
+    String undo = store.restore(restore).err().replaceFirst("(?s).*same prefix with (\\V+).*", "$1");
+
+    assertThat(keys()).isEmpty();
+    assertThat(store.restore("app/ --yes " + undo).rows())
+        .containsExactly("create app/registered (lease %x)".formatted(lease));
   }
 
   /// The limit is raised to exactly the number in the error, so the check must not underestimate.
