@@ -289,7 +289,7 @@ class KeyCommandsIT {
     store.ship();
     SpaceSettings settings = member.space().getSettings();
     try {
-      limit(resource, resource.equals("keys") ? 2 : member.space().getUsedBytes() / 2);
+      limit(resource, 2);
 
       assertThat(store.restore(restore + " --dry-run").error()).contains(error);
       String refusal = store.restore(restore + " --yes").error();
