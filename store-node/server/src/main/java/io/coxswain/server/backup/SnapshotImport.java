@@ -1,5 +1,7 @@
 package io.coxswain.server.backup;
 
+import org.slf4j.LoggerFactory;
+import org.slf4j.Logger;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.coxswain.api.admin.Tenant;
@@ -32,6 +34,8 @@ import java.util.regex.Pattern;
 
 /// Fills an empty state store with the keys, history, leases, users and roles of a snapshot file.
 public final class SnapshotImport {
+  private static final Logger LOG = LoggerFactory.getLogger(SnapshotImport.class);
+
   private static final int BATCH_BYTES = 1 << 20;
 
   /// Files before 3.6 name no version.
@@ -105,6 +109,9 @@ public final class SnapshotImport {
   private Summary readAll(long bump) throws IOException {
     read(EtcdSchema.META, this::takeMeta);
     List<StoredTenant> tenants = isOurs() ? start.getTenantsList() : List.of();
+    if (tenants.size() < start.getTenantsCount()) {
+      warnOfDroppedTenants();
+    }
     read(EtcdSchema.AUTH, this::takeAuth);
     read(EtcdSchema.ROLES, this::takeRole);
     read(EtcdSchema.USERS, this::takeUser);
@@ -137,7 +144,23 @@ public final class SnapshotImport {
         tenants);
   }
 
+  private void warnOfDroppedTenants() {
+    List<String> names =
+        start.getTenantsList().stream().map(stored -> stored.getTenant().getName()).toList();
+    LOG.atWarn()
+        .addKeyValue(
+            "reason",
+            "etcdutl or etcd has changed the file, so its tenants may be outdated: "
+                + String.join(", ", names))
+        .addKeyValue(
+            "remedy",
+            "set their limits again (docs/tenants.md), or restore the original snapshot with"
+                + " coxswain-store restore, which keeps them")
+        .log("dropped the tenants of the snapshot; their limits are not in force");
+  }
+
   /// False also if etcd has run on one of our files: it carries our additions along, and they become stale.
+  /// `etcdutl snapshot restore` overwrites the applied index, so its output may be of either kind.
   private boolean isOurs() {
     return start.getIndex() == appliedIndex;
   }

@@ -1,5 +1,9 @@
 package io.coxswain.server.oracle;
 
+import io.coxswain.api.admin.Tenant;
+import io.coxswain.api.admin.PutTenantRequest;
+import io.coxswain.api.admin.ListTenantsRequest;
+import com.google.protobuf.ByteString;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -33,18 +37,18 @@ class EtcdutlRestoreIT {
   static void saveSnapshots() throws Exception {
     try (RealEtcd etcd = RealEtcd.start(source)) {
       // bbolt keeps a small bucket inside its parent's page, which is read differently.
-      etcdctl(etcd, "put", "~large", "x".repeat(20_000));
+      etcdctl(etcd.clientUrl(), "put", "~large", "x".repeat(20_000));
       for (String value : List.of("older", "newer")) {
-        etcdctl(etcd, "put", "key", value);
-        etcdctl(etcd, "snapshot", "save", source.resolve(value).toString());
+        etcdctl(etcd.clientUrl(), "put", "key", value);
+        etcdctl(etcd.clientUrl(), "snapshot", "save", source.resolve(value).toString());
       }
     }
   }
 
-  private static void etcdctl(RealEtcd etcd, String... arguments) throws Exception {
+  private static void etcdctl(String endpoint, String... arguments) throws Exception {
     List<String> command = new ArrayList<>();
     command.add(RealEtcd.program().resolveSibling("etcdctl").toString());
-    command.addAll(List.of("--command-timeout=1m", "--endpoints=" + etcd.clientUrl()));
+    command.addAll(List.of("--command-timeout=1m", "--endpoints=" + endpoint));
     command.addAll(List.of(arguments));
     var _ = Programs.run(command.toArray(String[]::new));
   }
@@ -119,6 +123,48 @@ class EtcdutlRestoreIT {
 
       requireEtcdExits(data, "member/snap");
     }
+  }
+
+  @Test
+  void tenantsAreDroppedWithAWarningWhoseRemedyKeepsThem() throws Exception {
+    try (ProcessCluster cluster = new ProcessCluster(directory, List.of("a"), List.of())) {
+      MemberProcess member = cluster.member("a");
+      cluster.start();
+      Tenant shop =
+          Tenant.newBuilder().setName("shop").addPrefixes(ByteString.copyFromUtf8("shop/")).build();
+      member.await(
+          "the feature level for tenants",
+          () -> {
+            var _ = member.admin().putTenant(PutTenantRequest.newBuilder().setTenant(shop).build());
+            return true;
+          });
+      Path snapshot = source.resolve("tenants");
+      etcdctl(member.clientUrl(), "snapshot", "save", snapshot.toString());
+
+      member.kill();
+      member.wipe();
+      restore("tenants", member.data());
+      assertThat(tenantsAfterStart(member)).isEmpty();
+      assertThat(member.log()).contains("dropped the tenants", ": shop", "coxswain-store restore");
+
+      member.kill();
+      member.wipe();
+      assertThat(member.restore(snapshot)).isZero();
+      assertThat(tenantsAfterStart(member)).containsExactly("shop");
+    }
+  }
+
+  private static List<String> tenantsAfterStart(MemberProcess member) throws Exception {
+    member.start();
+    member.reconnect();
+    member.awaitLeader();
+    return member
+        .admin()
+        .listTenants(ListTenantsRequest.getDefaultInstance())
+        .getTenantsList()
+        .stream()
+        .map(status -> status.getTenant().getName())
+        .toList();
   }
 
   private void requireEtcdExits(Path data, String cause) {
