@@ -21,7 +21,8 @@ public final class PointInTimeRestore {
   ///
   /// @param base the backup that it began with
   /// @param moment nothing in it was written later
-  public record Result(Manifest base, long revision, Instant moment) {}
+  /// @param endsEarly whether the archive ends before the target time
+  public record Result(Manifest base, long revision, Instant moment, boolean endsEarly) {}
 
   /// @param progress told each step in words
   public PointInTimeRestore(Archive archive, RecoveryTarget target, Consumer<String> progress) {
@@ -35,7 +36,7 @@ public final class PointInTimeRestore {
     List<Manifest> backups = archive.backups();
     Manifest base = fetchBase(backups, file);
     if (target.isBackupAlone()) {
-      return new Result(base, base.getRevision(), Times.instant(base.getTakenAt()));
+      return new Result(base, base.getRevision(), Times.instant(base.getTakenAt()), false);
     }
     return replay(
         backups,
@@ -111,7 +112,8 @@ public final class PointInTimeRestore {
         requireEndOfArchive(chain, beyond, replica.revision(), replay.moment());
       }
       reader.read(replica, replay.moment(), replay.hasReachedTarget());
-      return new Result(base, replica.revision(), replay.moment());
+      boolean endsEarly = target.time().isPresent() && !replay.hasReachedTarget();
+      return new Result(base, replica.revision(), replay.moment(), endsEarly);
     }
   }
 

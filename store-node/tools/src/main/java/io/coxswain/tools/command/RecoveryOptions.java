@@ -104,10 +104,18 @@ final class RecoveryOptions implements SnapshotSource {
         highest = Math.max(highest, revision);
       }
     }
-    return new Fetched(
+    String words =
         "cluster %s at revision %d, as of %s"
-            .formatted(Archives.nameOf(archive, all), result.revision(), result.moment()),
+            .formatted(Archives.nameOf(archive, all), result.revision(), result.moment());
+    return new Fetched(
+        result.endsEarly() ? words + ". " + endsEarlyWarning(String.valueOf(time)) : words,
         highest - result.revision());
+  }
+
+  /// The archive of an idle cluster looks the same as one whose newest segments were deleted.
+  static String endsEarlyWarning(String time) {
+    return "Warning: the backups end before %s. If the cluster was written to in between, those writes are missing; check that the backup agent was running and that no objects were deleted"
+        .formatted(time);
   }
 
   private ObjectStore store() throws IOException {

@@ -126,6 +126,9 @@ final class RestorePrefixCommand implements Callable<Integer> {
                       "the archived Raft log ends at %s, and may lack writes from before %s; to restore its end, use --revision %d"
                           .formatted(moment, time, past.revision()));
                 }
+                if (!own && !reachedTarget) {
+                  err.println(RecoveryOptions.endsEarlyWarning(requireNonNull(time)) + ".");
+                }
                 err.printf("Comparing with revision %d, as of %s.%n", past.revision(), moment);
                 if (dryRun) {
                   restore.dryRun(past);

@@ -183,6 +183,17 @@ final class ArchivedMember implements AutoCloseable {
                 CompactionRequest.newBuilder().setRevision(member.put("compacted", "")).build());
   }
 
+  /// What `backup export` and `backup restore` say about the state that they restore.
+  String describeRestore(@Nullable Instant time) throws IOException {
+    RecoveryOptions options = new RecoveryOptions();
+    options.storage.storage = storage.toString();
+    options.storage.key = directory.resolve("key");
+    options.time = time;
+    try (Scratch scratch = Scratch.in(directory)) {
+      return options.fetch(scratch, scratch.file("snapshot"), new Progress()).words();
+    }
+  }
+
   Result history(String arguments) {
     return run("history " + arguments, _ -> {});
   }

@@ -143,6 +143,25 @@ class KeyCommandsIT {
   }
 
   @Test
+  void aTimeAfterTheEndOfTheBackupsGivesAWarning() throws Exception {
+    long first = member.put("app/a", "1");
+    Instant afterFirst = store.ship();
+    member.put("app/a", "2");
+    Instant afterSecond = store.ship();
+    assertThat(store.describeRestore(afterFirst))
+        .contains("revision " + first)
+        .doesNotContain("Warning");
+
+    Files.delete(store.newestSegment());
+
+    assertThat(store.describeRestore(afterSecond))
+        .contains("revision " + first, "Warning: the backups end before " + afterSecond);
+    assertThat(store.describeRestore(null)).doesNotContain("Warning");
+    assertThat(store.restore("app/ --yes --time " + afterSecond).error())
+        .contains("may lack writes");
+  }
+
+  @Test
   void aPrefixIsRestoredAndTheRestoreUndone() throws Exception {
     List.of("app/deleted", "app/changed", "app/same", "app0")
         .forEach(key -> member.put(key, "old"));
