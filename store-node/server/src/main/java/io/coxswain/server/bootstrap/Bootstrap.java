@@ -1,5 +1,7 @@
 package io.coxswain.server.bootstrap;
 
+import io.coxswain.api.peer.RecallReply;
+import java.util.function.Predicate;
 import io.coxswain.api.peer.RecallRequest;
 import io.coxswain.raft.quorum.Quorum;
 import io.coxswain.server.config.ConfigRefused;
@@ -74,6 +76,32 @@ public final class Bootstrap {
       return genesisMember && others.isEmpty();
     }
 
+    /// The plan for the newest member list in these answers, if a member to ask was removed or has
+    /// moved since: too few of them may be left. This member then asks the current voters, as if
+    /// it had just been started to join them.
+    public Optional<Plan> revisedBy(List<RecallReply> answers) {
+      // A peer that has applied only some of the initial entries has an incomplete list.
+      long knownIndex = Math.max(known.index(), others.size() + 1);
+      return RemotePeers.newest(answers)
+          .map(Census.Cluster::members)
+          .filter(list -> list.index() > knownIndex && !others.stream().allMatch(listedIn(list)))
+          .flatMap(list ->
+              list.toSnapshot()
+                  .byId(identity.memberId())
+                  .map(self -> withVoters(CurrentVoters.of(list, self), list)))
+          .filter(revised -> revised.answersNeeded > 0);
+    }
+
+    private static Predicate<List<URI>> listedIn(MemberList list) {
+      return address ->
+          list.members().stream().anyMatch(member -> UrlComparison.sameText(address, urls(member)));
+    }
+
+    private Plan withVoters(CurrentVoters voters, MemberList list) {
+      return new Plan(
+          identity, voters.others(), voters.needed(), genesisMember, list, founder, mark, source);
+    }
+
     /// Asks whether this member is remembered.
     public RecallRequest question() throws IOException {
       return asking(mark.found()).build();
@@ -96,6 +124,19 @@ public final class Bootstrap {
       WriteAheadLog.Opened opened = source.open();
       mark.forget();
       return opened;
+    }
+  }
+
+  /// The voters of a running cluster but this member, and how many of them must answer.
+  private record CurrentVoters(List<List<URI>> others, int needed) {
+    static CurrentVoters of(MemberList list, Member self) {
+      List<List<URI>> others =
+          list.members().stream()
+              .filter(member -> !member.learner() && member.id() != self.id())
+              .map(Bootstrap::urls)
+              .toList();
+      int voting = others.size() + (self.learner() ? 0 : 1);
+      return new CurrentVoters(others, Math.min(Quorum.of(voting), others.size()));
     }
   }
 
@@ -176,16 +217,12 @@ public final class Bootstrap {
   private Plan joins(List<URI> own, Census census) throws IOException, InterruptedException {
     Census.Cluster cluster = census.find(listedOthers());
     Member self = self(own, cluster.members().members());
-    List<Member> voters =
-        cluster.members().members().stream()
-            .filter(member -> !member.learner() && member.id() != self.id())
-            .toList();
-    int voting = voters.size() + (self.learner() ? 0 : 1);
+    CurrentVoters voters = CurrentVoters.of(cluster.members(), self);
     LogIdentity identity = new LogIdentity(self.id(), cluster.id());
     return new Plan(
         identity,
-        voters.stream().map(Bootstrap::urls).toList(),
-        Math.min(Quorum.of(voting), voters.size()),
+        voters.others(),
+        voters.needed(),
         false,
         cluster.members(),
         SingleMemberGuard.NONE,

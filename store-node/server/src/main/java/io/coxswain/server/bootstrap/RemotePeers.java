@@ -33,9 +33,9 @@ public final class RemotePeers implements Bootstrap.Census {
   private static final int ROUNDS_PER_NOTICE = 50;
   private static final int BRIEF_ROUNDS_MAX = 3;
 
-  /// An initial member asks only the other initial members, and too few of them may be left.
+  /// An initial member learns of the current voters only from another initial member.
   private static final String JOIN_INSTEAD =
-      ". If the cluster already runs and has removed some of them, restart this member with"
+      ". If the cluster already runs and has removed all of them, restart this member with"
           + " --initial-cluster-state=existing and the current members in --initial-cluster";
 
   private final MemberNetwork transport;
@@ -90,15 +90,18 @@ public final class RemotePeers implements Bootstrap.Census {
   /// calls it who can't be there ([SingleMemberGuard]), so that no client is served if it has lost its disk.
   ///
   /// @throws StoreFault if one of them remembers it: its data directory should not be empty; or if it was restored beside its running cluster
-  public void admit(Bootstrap.Plan plan) throws IOException, InterruptedException {
+  /// @return the plan with the members that have answered
+  public Bootstrap.Plan admit(Bootstrap.Plan plan) throws IOException, InterruptedException {
     if (plan.answersNeeded() > 0) {
-      ask(plan, plan.question());
-      ask(plan, plan.registration());
-    } else if (plan.foundsAlone()) {
+      Bootstrap.Plan current = ask(plan, plan.question());
+      return ask(current, current.registration());
+    }
+    if (plan.foundsAlone()) {
       Thread.sleep(CALLED_WITHIN.toMillis());
     } else if (!plan.others().isEmpty()) {
       requireNoOtherCluster(plan, askBriefly(plan.others()));
     }
+    return plan;
   }
 
   /// The responses of the addresses that are up. A host that is down delays the start by a few rounds at most.
@@ -132,13 +135,18 @@ public final class RemotePeers implements Bootstrap.Census {
     }
   }
 
-  private void ask(Bootstrap.Plan plan, RecallRequest request) throws InterruptedException {
+  private Bootstrap.Plan ask(Bootstrap.Plan plan, RecallRequest request)
+      throws InterruptedException {
     RepeatedRecall recall = recall(plan.others(), request);
     for (int round = 0; ; round++) {
       List<RecallReply> answers = recall.round();
       int counted = requireUnknown(answers, request.getMemberId());
+      Optional<Bootstrap.Plan> revised = plan.revisedBy(answers);
+      if (revised.isPresent()) {
+        return ask(revised.get(), request);
+      }
       if (counted >= plan.answersNeeded()) {
-        return;
+        return plan;
       }
       pause(
           round,

@@ -161,7 +161,7 @@ public final class StoreNode {
     PeerRequests inbox =
         network.inbox(plan, world.stores()::verify, removed, lost -> fatal.inLane("peers", lost));
     PeerTransport transport = network.listen(plan, inbox);
-    new RemotePeers(transport).admit(plan);
+    plan = new RemotePeers(transport).admit(plan);
 
     Mailboxes mailboxes =
         world.scratch() ? Mailboxes.small(world.lanes()) : Mailboxes.of(world.lanes());

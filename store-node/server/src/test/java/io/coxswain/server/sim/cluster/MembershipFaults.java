@@ -140,7 +140,7 @@ public final class MembershipFaults {
   private void restartStrandedMembers(Snapshot list) {
     List<String> urls = list.members().stream().flatMap(each -> each.peerUrls().stream()).toList();
     for (SimulatedHost host : cluster.hosts()) {
-      if (urls.contains(host.peerUrl()) && host.awaitsMoreThan(urls)) {
+      if (urls.contains(host.peerUrl()) && host.knowsNoneOf(urls)) {
         host.restartWith(flagsToJoin(host.name(), list));
       }
     }

@@ -208,7 +208,10 @@ final class SimulatedBootstrap {
 
   private boolean isAnswered(Bootstrap.Plan plan, RecallRequest request) {
     List<RecallReply> answers = ask(plan.others(), request);
-    return RemotePeers.requireUnknown(answers, request.getMemberId()) >= plan.answersNeeded();
+    int counted = RemotePeers.requireUnknown(answers, request.getMemberId());
+    return plan.revisedBy(answers)
+        .map(revised -> isAnswered(revised, request))
+        .orElse(counted >= plan.answersNeeded());
   }
 
   /// The cluster that members at these addresses belong to.

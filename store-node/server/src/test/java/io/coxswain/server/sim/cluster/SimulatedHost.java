@@ -148,16 +148,17 @@ public final class SimulatedHost {
     start();
   }
 
-  /// Whether it is an initial member that has yet to bootstrap, and needs more of the other initial members than these peer URLs include.
-  boolean awaitsMoreThan(List<String> peerUrls) {
+  /// Whether it is an initial member that has yet to bootstrap, and these peer URLs include no other initial member that could tell it
+  /// of the current voters.
+  boolean knowsNoneOf(List<String> peerUrls) {
     if (tookPart || life == null || !life.plan.genesisMember()) {
       return false;
     }
-    long left =
-        life.plan.others().stream()
+    return life.plan.answersNeeded() > 0
+        && life.plan.others().stream()
             .filter(urls -> peerUrls.contains(urls.getFirst().toString()))
-            .count();
-    return left < life.plan.answersNeeded();
+            .flatMap(urls -> cluster.host(urls.getFirst().getHost()).stream())
+            .noneMatch(other -> other.tookPart);
   }
 
   /// Somebody wants the lead to be elsewhere, or this member to be removed.

@@ -125,30 +125,82 @@ class LostDiskTest {
     await(cluster::converged);
   }
 
-  @Test
-  void anInitialMemberThatMissedTheRemovalOfOthersJoinsAsAnExistingOne() {
+  /// Of five initial members, e starts only after `removals` of the others were removed.
+  private void removeBeforeTheLastStarts(int removals) {
     add("a", "b", "c", "d", "e");
     List.of("a", "b", "c", "d").forEach(name -> host(name).start());
     await(() -> cluster.leader().isPresent());
     SimulatedHost leader = cluster.leader().orElseThrow();
     List<SimulatedHost> removed =
-        cluster.hosts().stream().filter(host -> host != leader).limit(2).toList();
+        cluster.hosts().stream().filter(host -> host != leader).limit(removals).toList();
     for (SimulatedHost host : removed) {
-      cluster.run(Duration.ofSeconds(10));
-      Change removal = new Change.Remove(host.core().orElseThrow().memberId());
-      cluster.call(
-          leader,
-          member -> member.membership().change(removal, OptionalLong.empty()),
-          (_, _) -> {});
+      change(new Change.Remove(host.core().orElseThrow().memberId()));
       await(() -> !takesPart(host.name()));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void anInitialMemberThatMissedTheRemovalOfOthersJoinsAndCannotJoinTwice(int removals) {
+    removeBeforeTheLastStarts(removals);
+
+    host("e").start();
+    await(cluster::converged);
+
+    host("e").wipe();
+    host("e").start();
+    await(() -> isRefused("e"));
+  }
+
+  @Test
+  void aLateInitialMemberNeedsAQuorumOfTheCurrentVoters() {
+    removeBeforeTheLastStarts(2);
+    SimulatedHost down = cluster.leader().orElseThrow();
+    down.kill();
+
+    host("e").start();
+    cluster.run(Duration.ofSeconds(5));
+    assertThat(takesPart("e")).as("one of two has answered").isFalse();
+
+    down.start();
+    await(cluster::converged);
+  }
+
+  @Test
+  void anInitialMemberThatOutlivesAllOthersJoinsAsAnExistingOne() {
+    removeBeforeTheLastStarts(0);
+    for (String name : List.of("f", "g")) {
+      change(new Change.Add(List.of("http://" + name + ":2380"), false));
+      cluster.add(name, joining(name, "a")).start();
+    }
+    for (String name : List.of("a", "b", "c", "d")) {
+      host(name).mayHandOver(Duration.ofDays(1));
+      change(new Change.Remove(host(name).core().orElseThrow().memberId()));
+      await(() -> !takesPart(name));
     }
 
     host("e").start();
     cluster.run(Duration.ofSeconds(5));
-    assertThat(takesPart("e")).as("two of three have answered").isFalse();
+    assertThat(takesPart("e")).isFalse();
 
-    host("e").restartWith(List.of("--initial-cluster-state=existing"));
+    host("e").restartWith(joining("e", "f"));
     await(cluster::converged);
+  }
+
+  private static List<String> joining(String name, String peer) {
+    return List.of(
+        "--initial-cluster-state=existing",
+        "--initial-cluster=%1$s=http://%1$s:2380,%2$s=http://%2$s:2380".formatted(name, peer));
+  }
+
+  /// Waits until the members count as healthy, and requests the change from the leader.
+  private void change(Change change) {
+    cluster.run(Duration.ofSeconds(10));
+    cluster.call(
+        cluster.leader().orElseThrow(),
+        member -> member.membership().change(change, OptionalLong.empty()),
+        (_, _) -> {});
+    cluster.run(Duration.ofSeconds(1));
   }
 
   /// Wiped while it waits, it has promised nothing yet.
