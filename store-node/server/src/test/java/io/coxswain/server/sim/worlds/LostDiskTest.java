@@ -170,8 +170,9 @@ class LostDiskTest {
   void anInitialMemberThatOutlivesAllOthersJoinsAsAnExistingOne() {
     removeBeforeTheLastStarts(0);
     for (String name : List.of("f", "g")) {
-      change(new Change.Add(List.of("http://" + name + ":2380"), false));
-      cluster.add(name, joining(name, "a")).start();
+      SimulatedHost added = cluster.add(name, joining(name, "a"));
+      change(new Change.Add(List.of(added.peerUrl()), false));
+      added.start();
     }
     for (String name : List.of("a", "b", "c", "d")) {
       host(name).mayHandOver(Duration.ofDays(1));
