@@ -1,5 +1,6 @@
 package io.coxswain.server.api.access;
 
+import io.coxswain.api.etcd.AuthGrpc;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.coxswain.api.error.WireError;
@@ -47,6 +48,7 @@ public final class CallGate implements ServerInterceptor {
           "this member is a tie-breaker and serves no clients; remove it from the client's"
               + " endpoints");
 
+  private static final String LOGIN = AuthGrpc.getAuthenticateMethod().getFullMethodName();
   private static final String UNKNOWN_VERSION = "unknown";
 
   private final MemberFacts facts;
@@ -76,6 +78,12 @@ public final class CallGate implements ServerInterceptor {
       return refuse(call, WireError.INVALID_CLIENT_API_VERSION.status());
     }
     versions.count(unary, version.get());
+    boolean login = call.getMethodDescriptor().getFullMethodName().equals(LOGIN);
+    return start(login ? new RetriedLogin<>(call) : call, headers, next, unary);
+  }
+
+  private <Q, R> ServerCall.Listener<Q> start(
+      ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next, boolean unary) {
     if (!"true".equals(headers.get(REQUIRE_LEADER))) {
       return next.startCall(call, headers);
     }

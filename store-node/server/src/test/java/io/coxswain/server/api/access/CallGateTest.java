@@ -1,5 +1,11 @@
 package io.coxswain.server.api.access;
 
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import io.coxswain.server.contract.RequestFailed;
+import io.coxswain.api.etcd.AuthenticateResponse;
+import io.coxswain.api.etcd.AuthenticateRequest;
+import io.coxswain.api.etcd.AuthGrpc;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -152,6 +158,35 @@ class CallGateTest {
           assertThat(status.getCode()).isEqualTo(Status.Code.UNAVAILABLE);
           assertThat(WireError.of(status)).isEmpty();
         });
+  }
+
+  /// A Go client gives up its watch if the login before it fails with any of etcd's error texts.
+  @ParameterizedTest
+  @EnumSource(names = {"NO_LEADER", "TIMEOUT", "LEADER_CHANGED", "STOPPED"})
+  void aLoginWithoutAQuorumLetsClientsRetry(WireError cause) {
+    server.api.tick();
+    server.member.leaderId = 0;
+    server.member.readable = CompletableFuture.failedFuture(new RequestFailed(cause));
+    AuthGrpc.AuthStub auth = AuthGrpc.newStub(server.channel);
+
+    Status failure = logIn(cause == WireError.NO_LEADER ? WithMetadata.requireLeader(auth) : auth);
+
+    assertThat(failure.getCode()).isEqualTo(Status.Code.UNAVAILABLE);
+    assertThat(failure.getDescription()).endsWith(cause.text());
+    assertThat(WireError.of(failure)).isEmpty();
+  }
+
+  @Test
+  void aLoginThatIsRejectedKeepsEtcdsError() {
+    assertThat(WireError.of(logIn(AuthGrpc.newStub(server.channel))))
+        .contains(WireError.AUTH_NOT_ENABLED);
+  }
+
+  private Status logIn(AuthGrpc.AuthStub auth) {
+    Caught<AuthenticateRequest, AuthenticateResponse> login = Caught.all();
+    auth.authenticate(AuthenticateRequest.newBuilder().setName("ann").build(), login);
+    server.runLoop();
+    return login.failure();
   }
 
   @Test

@@ -1,0 +1,27 @@
+package io.coxswain.server.api.access;
+
+import io.coxswain.api.error.WireError;
+import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
+import io.grpc.Metadata;
+import io.grpc.ServerCall;
+import io.grpc.Status;
+
+/// A login whose temporary failures do not end the watch that it was made for.
+///
+/// etcd's Go client logs in whenever it opens a watch stream again. It turns each of etcd's error
+/// texts into an error without a gRPC code, and then gives up the watch. With any other text, it
+/// retries an `UNAVAILABLE`, also on its other endpoints.
+final class RetriedLogin<Q, R> extends SimpleForwardingServerCall<Q, R> {
+  RetriedLogin(ServerCall<Q, R> call) {
+    super(call);
+  }
+
+  @Override
+  public void close(Status status, Metadata trailers) {
+    boolean reword =
+        status.getCode() == Status.Code.UNAVAILABLE && WireError.of(status).isPresent();
+    super.close(
+        reword ? status.withDescription("cannot log in yet: " + status.getDescription()) : status,
+        trailers);
+  }
+}
