@@ -208,7 +208,7 @@ public final class UpgradeRun implements AutoCloseable {
             "writes through " + member.name(), () -> SampleData.writeKeys(member, round++));
     load.awaitProgress();
     cluster.requireEqualHashes();
-    // Under a newer leader, a member of release 0.1 lists no keys of a lease (docs/limits.md).
+    // Under a newer leader, a member of release 0.1 lists no keys of a lease (docs/upgrade.md).
     if (release.format() > 1 || cluster.buildOf(member).equals(main)) {
       requireUsersAndLeases(member);
     }
