@@ -50,7 +50,8 @@ final class PrefixRestoreOptions {
   /// Fails on a missing or empty prefix, which must not turn into a restore of the whole cluster.
   boolean isRequested() {
     if (prefix == null && (dryRun || detachExpired || recreateLeased || clusterId != null)) {
-      throw new UserError("--dry-run, --detach-expired, --recreate-leased and --cluster-id require --prefix.");
+      throw new UserError(
+          "--dry-run, --detach-expired, --recreate-leased and --cluster-id require --prefix.");
     }
     if (prefix != null && prefix.isEmpty()) {
       throw new UserError("--prefix is empty. Specify the start of the keys, such as app/.");

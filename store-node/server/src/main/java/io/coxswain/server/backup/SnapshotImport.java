@@ -1,7 +1,5 @@
 package io.coxswain.server.backup;
 
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.coxswain.api.admin.Tenant;
@@ -31,6 +29,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Fills an empty state store with the keys, history, leases, users and roles of a snapshot file.
 public final class SnapshotImport {

@@ -1,7 +1,6 @@
 package io.coxswain.server.bootstrap;
 
 import io.coxswain.api.peer.RecallReply;
-import java.util.function.Predicate;
 import io.coxswain.api.peer.RecallRequest;
 import io.coxswain.raft.quorum.Quorum;
 import io.coxswain.server.config.ConfigRefused;
@@ -18,6 +17,7 @@ import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

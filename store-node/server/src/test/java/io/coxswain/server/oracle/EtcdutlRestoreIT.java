@@ -1,12 +1,12 @@
 package io.coxswain.server.oracle;
 
-import io.coxswain.api.admin.Tenant;
-import io.coxswain.api.admin.PutTenantRequest;
-import io.coxswain.api.admin.ListTenantsRequest;
-import com.google.protobuf.ByteString;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
+import io.coxswain.api.admin.ListTenantsRequest;
+import io.coxswain.api.admin.PutTenantRequest;
+import io.coxswain.api.admin.Tenant;
 import io.coxswain.harness.FreePorts;
 import io.coxswain.harness.HarnessFailure;
 import io.coxswain.harness.MemberProcess;

@@ -56,7 +56,10 @@ class UncommittedRemovalIT {
       survivor.put("l", "new");
       assertThat(survivor.pairs("k", "m")).isEqualTo(Map.of("k", "acknowledged", "l", "new"));
       assertThat(
-              survivor.cluster().memberList(MemberListRequest.getDefaultInstance()).getMembersList())
+              survivor
+                  .cluster()
+                  .memberList(MemberListRequest.getDefaultInstance())
+                  .getMembersList())
           .hasSize(1);
     }
   }

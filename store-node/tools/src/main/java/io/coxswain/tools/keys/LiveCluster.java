@@ -1,13 +1,13 @@
 package io.coxswain.tools.keys;
 
-import io.coxswain.api.admin.ListTenantsRequest;
-import io.coxswain.api.admin.DescribeResponse;
-import io.coxswain.api.admin.DescribeRequest;
-import io.coxswain.api.admin.AdminGrpc;
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import com.google.common.util.concurrent.Uninterruptibles;
 import com.google.protobuf.ByteString;
+import io.coxswain.api.admin.AdminGrpc;
+import io.coxswain.api.admin.DescribeRequest;
+import io.coxswain.api.admin.DescribeResponse;
+import io.coxswain.api.admin.ListTenantsRequest;
 import io.coxswain.api.backup.LogGrpc;
 import io.coxswain.api.backup.ReadLogRequest;
 import io.coxswain.api.backup.ReadLogResponse;

@@ -1,14 +1,5 @@
 package io.coxswain.tools.command;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.coxswain.api.admin.TenantLimits;
-import io.coxswain.api.admin.Tenant;
-import io.coxswain.api.admin.SpaceSettings;
-import io.coxswain.api.admin.PutTenantRequest;
-import io.coxswain.api.admin.ListTenantsRequest;
-import io.coxswain.api.admin.DeleteTenantRequest;
-import io.coxswain.api.admin.ConfigureSpaceRequest;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -16,7 +7,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Struct;
 import com.google.protobuf.util.JsonFormat;
+import io.coxswain.api.admin.ConfigureSpaceRequest;
+import io.coxswain.api.admin.DeleteTenantRequest;
+import io.coxswain.api.admin.ListTenantsRequest;
+import io.coxswain.api.admin.PutTenantRequest;
 import io.coxswain.api.admin.ReadCoordinationRequest;
+import io.coxswain.api.admin.SpaceSettings;
+import io.coxswain.api.admin.Tenant;
+import io.coxswain.api.admin.TenantLimits;
 import io.coxswain.api.admin.UpdateCoordinationRequest;
 import io.coxswain.api.etcd.Compare;
 import io.coxswain.api.etcd.LeaseGrantRequest;
@@ -39,6 +37,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// `backup history` and `backup restore-prefix` with a real member and archive.
 @Timeout(300)
@@ -255,7 +255,8 @@ class KeyCommandsIT {
     String restore = "app/ --yes --revision " + revision();
     store.delete("app/released", "");
     member.put("app/detached", "new");
-    var _ = member.kv().put(put("app/held", lease).getRequestPut().toBuilder().clearValue().build());
+    var _ =
+        member.kv().put(put("app/held", lease).getRequestPut().toBuilder().clearValue().build());
     putWithLease("app/moved", 600);
     store.ship();
 
@@ -278,7 +279,8 @@ class KeyCommandsIT {
     long lease = putWithLease("app/registered", 600);
     store.ship();
 
-    String undo = store.restore(restore).err().replaceFirst("(?s).*same prefix with (\\V+).*", "$1");
+    String undo =
+        store.restore(restore).err().replaceFirst("(?s).*same prefix with (\\V+).*", "$1");
 
     assertThat(keys()).isEmpty();
     assertThat(store.restore("app/ --yes " + undo).rows())

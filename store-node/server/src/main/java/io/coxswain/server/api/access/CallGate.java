@@ -1,9 +1,9 @@
 package io.coxswain.server.api.access;
 
-import io.coxswain.api.etcd.AuthGrpc;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.coxswain.api.error.WireError;
+import io.coxswain.api.etcd.AuthGrpc;
 import io.coxswain.api.etcd.KVGrpc;
 import io.coxswain.api.etcd.LeaseGrpc;
 import io.coxswain.api.etcd.MaintenanceGrpc;

@@ -1,16 +1,13 @@
 package io.coxswain.server.api.access;
 
-import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.coxswain.server.contract.RequestFailed;
-import io.coxswain.api.etcd.AuthenticateResponse;
-import io.coxswain.api.etcd.AuthenticateRequest;
-import io.coxswain.api.etcd.AuthGrpc;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.coxswain.api.error.WireError;
+import io.coxswain.api.etcd.AuthGrpc;
+import io.coxswain.api.etcd.AuthenticateRequest;
+import io.coxswain.api.etcd.AuthenticateResponse;
 import io.coxswain.api.etcd.ClusterGrpc;
 import io.coxswain.api.etcd.KVGrpc;
 import io.coxswain.api.etcd.MaintenanceGrpc;
@@ -33,6 +30,7 @@ import io.coxswain.api.header.ReadProbe;
 import io.coxswain.server.api.ApiUnderTest;
 import io.coxswain.server.api.Caught;
 import io.coxswain.server.contract.ClusterRole;
+import io.coxswain.server.contract.RequestFailed;
 import io.grpc.Status;
 import io.grpc.health.v1.HealthCheckRequest;
 import io.grpc.health.v1.HealthCheckResponse;
@@ -44,6 +42,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class CallGateTest {
   private static final PutRequest PUT =
