@@ -5,8 +5,10 @@ import io.coxswain.server.disk.DataLayout;
 import io.coxswain.server.fault.FaultCode;
 import io.coxswain.server.fault.FileFailures;
 import io.coxswain.server.fault.StoreFault;
+import io.coxswain.server.state.StateFaults;
 import io.coxswain.server.wal.LogSnapshot;
 import io.coxswain.server.world.Disk;
+import io.coxswain.server.world.StateStore;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
@@ -29,7 +31,10 @@ public final class StartupChecks {
 
   /// A disk that is full or fails, or has changed a file that only the start reads.
   public static StoreFault unusable(Path dataDir, IOException failure) {
-    if (isFull(failure)) {
+    if (failure instanceof StateStore.Damaged damage) {
+      return StateFaults.damaged(damage);
+    }
+    if (failure instanceof Disk.NoSpace) {
       return new StoreFault(
           FaultCode.DATA_DIR_UNUSABLE,
           "This member cannot start from " + dataDir,
@@ -44,16 +49,10 @@ public final class StartupChecks {
             .formatted(FileFailures.describe(failure)),
         failure instanceof AccessDeniedException
             ? "No data is lost. Run the member as the owner of the files, or change their owner."
-            : "If the disk has failed, replace it. If the file is missing or corrupt, remove"
-                + " this member from the cluster and add a new one with an empty data directory.",
+            : "Free disk space and inodes if they are used up, and check the mount and the disk."
+                + " Only if the file is missing or corrupt, remove this member from the cluster and"
+                + " add a new one with an empty data directory.",
         failure);
-  }
-
-  /// Only writes raise [Disk.NoSpace]. Creating a file or a directory, for example without a free inode, reports it in words.
-  private static boolean isFull(IOException failure) {
-    return failure instanceof Disk.NoSpace
-        || String.valueOf(failure.getMessage())
-            .matches("(?s).*(No space left|Disk quota exceeded).*");
   }
 
   /// A state that is older than what the log still holds.

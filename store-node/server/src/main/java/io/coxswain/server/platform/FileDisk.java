@@ -10,6 +10,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
 import java.nio.file.FileStore;
+import java.nio.file.FileSystemException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -82,8 +83,26 @@ public final class FileDisk implements Disk {
   }
 
   @Override
-  public boolean exists(String path) {
-    return Files.exists(resolve(path));
+  public boolean exists(String path) throws IOException {
+    return exists(resolve(path));
+  }
+
+  /// `Files.exists` takes every error for absence, and a member that finds its files absent reports
+  /// them as lost.
+  private static boolean exists(Path path) throws IOException {
+    try {
+      var _ = Files.readAttributes(path, BasicFileAttributes.class);
+      return true;
+    } catch (NoSuchFileException _) {
+      return false;
+    } catch (FileSystemException failure) {
+      // The JDK has no type for the error that a parent is a file.
+      Path parent = path.getParent();
+      if (parent != null && (!exists(parent) || Files.isRegularFile(parent))) {
+        return false;
+      }
+      throw failure;
+    }
   }
 
   @Override

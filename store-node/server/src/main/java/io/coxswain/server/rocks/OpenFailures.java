@@ -1,43 +1,96 @@
 package io.coxswain.server.rocks;
 
 import io.coxswain.server.fault.FaultCode;
+import io.coxswain.server.fault.FileFailures;
 import io.coxswain.server.fault.StoreFault;
+import io.coxswain.server.world.StateStore;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.regex.Pattern;
 import org.rocksdb.RocksDBException;
+import org.rocksdb.Status;
 
-/// Recognizes failures to open a state store whose data is intact. Any other is reported as `STATE_DAMAGED`, for which the operator deletes
-/// the volume. RocksDB tells these apart only in its messages.
+/// Classifies a failure to open a state directory. Only corruption and missing files are damage,
+/// for which the operator deletes the volume. The system's messages are translated, so RocksDB's
+/// status code and the files themselves decide.
 final class OpenFailures {
-  private static final Pattern NEWER_FORMAT = Pattern.compile("Column families not opened");
-
-  private static final Pattern ENVIRONMENT =
-      Pattern.compile(
-          "Permission denied|Operation not permitted|Too many open files|Cannot allocate"
-              + " memory|Read-only file system");
+  /// RocksDB's own text. It has no status code for this.
+  private static final String NEWER_FORMAT = "Column families not opened";
 
   private OpenFailures() {}
 
-  /// @throws StoreFault if `failure` is no sign of damage
-  static void throwIfIntact(Path directory, RocksDBException failure) {
-    String message = String.valueOf(failure.getMessage());
-    String happened = "The state store in %s cannot be opened".formatted(directory);
-    if (NEWER_FORMAT.matcher(message).find()) {
+  /// Opens a directory.
+  interface Attempt<T> {
+    T run() throws RocksDBException;
+  }
+
+  /// Runs the attempt, and once more if it meets corruption.
+  ///
+  /// @param what completes "the state store cannot"
+  /// @throws StateStore.Damaged if the corruption repeats, or a file is missing
+  /// @throws StoreFault `FORMAT_TOO_NEW`
+  static <T> T attempt(String what, Path directory, Attempt<T> attempt) throws IOException {
+    try {
+      try {
+        return attempt.run();
+      } catch (RocksDBException first) {
+        if (!isCorruption(first)) {
+          throw first;
+        }
+        return attempt.run();
+      }
+    } catch (RocksDBException failure) {
+      throw classify(what, directory, failure);
+    }
+  }
+
+  static boolean isCorruption(RocksDBException failure) {
+    Status status = failure.getStatus();
+    return status != null && status.getCode() == Status.Code.Corruption;
+  }
+
+  private static IOException classify(String what, Path directory, RocksDBException failure) {
+    if (String.valueOf(failure.getMessage()).contains(NEWER_FORMAT)) {
       throw new StoreFault(
           FaultCode.FORMAT_TOO_NEW,
-          happened,
-          "a newer version of Coxswain has added to it (%s)".formatted(message),
+          "The state store in %s cannot be opened".formatted(directory),
+          "a newer version of Coxswain has added to it (%s)".formatted(failure.getMessage()),
           "The data is intact; do not delete it. Run the version that wrote it, or a later one.",
           failure);
     }
-    if (ENVIRONMENT.matcher(message).find()) {
-      throw new StoreFault(
-          FaultCode.DATA_DIR_UNUSABLE,
-          happened,
-          "the system refuses access (%s)".formatted(message),
-          "No data is lost. Check the owner of the files, the mount and the limits of the process,"
-              + " then restart the member.",
-          failure);
+    IOException described = RocksStateStore.failed(what, failure);
+    try {
+      if (isCorruption(failure)) {
+        // RocksDB also reports a table file as corrupt if it cannot access it.
+        requireReadable(directory);
+      } else if (!lacksManifest(directory)) {
+        return described;
+      }
+    } catch (IOException unreadable) {
+      return new IOException(
+          "%s (%s)".formatted(described.getMessage(), FileFailures.describe(unreadable)), failure);
     }
+    return new StateStore.Damaged(String.valueOf(described.getMessage()), failure);
+  }
+
+  private static void requireReadable(Path directory) throws IOException {
+    try (DirectoryStream<Path> tables = Files.newDirectoryStream(directory, "*.sst")) {
+      for (Path table : tables) {
+        try (InputStream in = Files.newInputStream(table)) {
+          var _ = in.read();
+        }
+      }
+    }
+  }
+
+  /// RocksDB reports this as an I/O error, whose subcode its Java API does not have.
+  private static boolean lacksManifest(Path directory) throws IOException {
+    Path current = directory.resolve("CURRENT");
+    return Files.isRegularFile(current)
+        && Files.notExists(
+            directory.resolve(Files.readString(current, StandardCharsets.US_ASCII).strip()));
   }
 }

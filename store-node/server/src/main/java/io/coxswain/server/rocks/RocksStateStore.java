@@ -62,6 +62,12 @@ final class RocksStateStore implements StateStore {
   }
 
   static RocksStateStore open(Path root, Path directory, Tuning tuning) throws IOException {
+    return OpenFailures.attempt(
+        "open the state in " + directory, directory, () -> openOnce(root, directory, tuning));
+  }
+
+  private static RocksStateStore openOnce(Path root, Path directory, Tuning tuning)
+      throws RocksDBException {
     List<AutoCloseable> owned = new ArrayList<>();
     List<ColumnFamilyDescriptor> descriptors = descriptors(tuning, owned);
     DBOptions database = tuning.database();
@@ -78,23 +84,34 @@ final class RocksStateStore implements StateStore {
       return new RocksStateStore(root, db, handles, owned, tuning.compacts());
     } catch (RocksDBException e) {
       closeAll(owned);
-      OpenFailures.throwIfIntact(directory, e);
-      throw failed("open the state in " + directory, e);
+      throw e;
     }
   }
 
   /// Reads every block of every file and compares checksums.
   static void verify(Path directory, Tuning tuning) throws IOException {
+    var _ =
+        OpenFailures.attempt(
+            "verify the checksums in " + directory,
+            directory,
+            () -> {
+              verifyOnce(directory, tuning);
+              return directory;
+            });
+  }
+
+  private static void verifyOnce(Path directory, Tuning tuning) throws RocksDBException {
     List<AutoCloseable> owned = new ArrayList<>();
     List<ColumnFamilyDescriptor> descriptors = descriptors(tuning, owned);
     DBOptions database = tuning.database();
     owned.add(database);
     List<ColumnFamilyHandle> opened = new ArrayList<>();
     try (RocksDB db = RocksDB.openReadOnly(database, directory.toString(), descriptors, opened)) {
-      db.verifyChecksum();
-      closeAll(List.copyOf(opened)); // before the database
-    } catch (RocksDBException e) {
-      throw failed("verify the checksums in " + directory, e);
+      try {
+        db.verifyChecksum();
+      } finally {
+        closeAll(List.copyOf(opened)); // before the database
+      }
     } finally {
       closeAll(owned);
     }

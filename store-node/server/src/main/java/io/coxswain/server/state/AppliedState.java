@@ -39,6 +39,7 @@ import io.coxswain.server.watch.PastChanges;
 import io.coxswain.server.world.Disk;
 import io.coxswain.server.world.StateStore;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
@@ -91,14 +92,9 @@ public final class AppliedState implements StateMachine, KvReads, PastChanges, A
           "No data is lost. Free disk space, then restart the member.",
           full);
     } catch (IOException unreadable) {
-      throw new StoreFault(
-          FaultCode.STATE_DAMAGED,
-          "The state store in %s cannot be opened".formatted(directory),
-          "of an I/O error: " + unreadable.getMessage(),
-          "Nothing was changed. If the disk becomes readable again, restart the member."
-              + " Otherwise, remove it from the cluster and add a new one with an empty data"
-              + " directory, which gets the data from the other members.",
-          unreadable);
+      throw StateFaults.cannotOpen(directory, unreadable);
+    } catch (UncheckedIOException unreadable) {
+      throw StateFaults.cannotOpen(directory, unreadable);
     }
   }
 

@@ -1,6 +1,7 @@
 package io.coxswain.server.state;
 
 import io.coxswain.raft.MemberId;
+import io.coxswain.server.world.StateStore;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
@@ -44,7 +45,7 @@ public final class DamagedSnapshots {
           .log(
               "a member rejected a snapshot as corrupt, but the local copy is intact; check"
                   + " the receiver's disk");
-    } catch (IOException damaged) {
+    } catch (StateStore.Damaged damaged) {
       found.incrementAndGet();
       LOG.atError()
           .addKeyValue("member", MemberId.format(by))
@@ -64,6 +65,11 @@ public final class DamagedSnapshots {
                   LOG.warn("transferred leadership because this member's state store is corrupt");
                 }
               });
+    } catch (IOException unreadable) {
+      LOG.atWarn()
+          .addKeyValue("member", MemberId.format(by))
+          .addKeyValue("reason", unreadable.getMessage())
+          .log("a member rejected a snapshot as corrupt, and the local copy cannot be checked");
     }
   }
 }

@@ -1,8 +1,10 @@
 package io.coxswain.server.wal;
 
 import io.coxswain.server.fault.FaultCode;
+import io.coxswain.server.fault.FileFailures;
 import io.coxswain.server.fault.StoreFault;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import org.jspecify.annotations.Nullable;
 
 /// Words for a log that can't be trusted.
@@ -13,6 +15,23 @@ final class LogDamage {
           + " the WAL: that can lose acknowledged writes.";
 
   private LogDamage() {}
+
+  /// A read of the WAL that changes nothing.
+  interface Read<T> {
+    T run() throws IOException;
+  }
+
+  /// Reads once more if the first read finds damage: only an error that repeats is on the disk.
+  static <T> T confirming(Read<T> read) throws IOException {
+    try {
+      return read.run();
+    } catch (StoreFault first) {
+      if (first.code() != FaultCode.LOG_DAMAGED) {
+        throw first;
+      }
+      return read.run();
+    }
+  }
 
   static StoreFault at(String path, long offset, String why) {
     return at(path, offset, why, null);
@@ -32,12 +51,17 @@ final class LogDamage {
         FaultCode.LOG_DAMAGED, "The WAL in %s cannot be used".formatted(directory), why, REMEDY);
   }
 
+  /// Only a missing segment is damage. Any other I/O error says nothing about the data.
   static StoreFault unreadable(String directory, IOException failure) {
+    boolean missing = failure instanceof NoSuchFileException;
     return new StoreFault(
-        FaultCode.LOG_DAMAGED,
+        missing ? FaultCode.LOG_DAMAGED : FaultCode.DATA_DIR_UNUSABLE,
         "An entry of the WAL in %s cannot be read back".formatted(directory),
-        "of an I/O error: " + failure.getMessage(),
-        REMEDY,
+        "of an I/O error: " + FileFailures.describe(failure),
+        missing
+            ? REMEDY
+            : "No data is lost. Check the disk and the limits of the process, then restart the"
+                + " member.",
         failure);
   }
 

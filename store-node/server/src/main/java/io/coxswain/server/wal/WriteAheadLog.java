@@ -134,7 +134,7 @@ public final class WriteAheadLog implements Closeable {
   static Opened open(Disk disk, String directory, long segmentBytes, long catchUpEntries)
       throws IOException {
     List<SegmentName> segments = SegmentName.allIn(disk, directory);
-    LogReader.End end = new LogReader(disk, directory, segments, catchUpEntries).read();
+    LogReader.End end = LogDamage.confirming(() -> new LogReader(disk, directory, segments, catchUpEntries).read());
     disk.delete(directory + "/" + NEXT_SEGMENT);
     Disk.File tail = disk.open(directory + "/" + segments.getLast().fileName());
     WriteAheadLog log =
@@ -240,8 +240,12 @@ public final class WriteAheadLog implements Closeable {
     if (from <= places.baseIndex() || from > places.lastIndex()) {
       return List.of();
     }
-    try (EntryReader reader = new EntryReader(disk, directory, segments)) {
-      return reader.read(places, from, bytesMax);
+    try {
+      return LogDamage.confirming(() -> {
+        try (EntryReader reader = new EntryReader(disk, directory, segments)) {
+          return reader.read(places, from, bytesMax);
+        }
+      });
     } catch (IOException failure) {
       throw LogDamage.unreadable(directory, failure);
     }

@@ -40,8 +40,27 @@ public interface StateStore extends AutoCloseable {
 
     /// Reads all of a directory that no store has open, and changes nothing.
     ///
-    /// @throws IOException if anything in it isn't as it was written
+    /// @throws Damaged if anything in it isn't as it was written
     void verify(String directory) throws IOException;
+  }
+
+  /// A file of the store is missing, or is corrupt on two reads. No other I/O error is damage.
+  final class Damaged extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    public Damaged(String message, @Nullable Throwable cause) {
+      super(message, cause);
+    }
+
+    /// The damage among a failure and its causes.
+    public static Optional<Damaged> in(Throwable failure) {
+      for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+        if (cause instanceof Damaged damaged) {
+          return Optional.of(damaged);
+        }
+      }
+      return Optional.empty();
+    }
   }
 
   /// Starts a batch; hand it to [#write(Batch)] or close it.

@@ -1,6 +1,7 @@
 package io.coxswain.server.sim;
 
 import io.coxswain.server.world.Disk;
+import io.coxswain.server.world.StateStore;
 import io.coxswain.server.world.StateStore.Family;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
@@ -102,13 +103,13 @@ record StateImage(long number, Families families) {
     }
     content.flip();
     if (content.remaining() < HEAD_BYTES) {
-      throw new IOException("Corruption: " + path + " is too short");
+      throw new StateStore.Damaged("Corruption: " + path + " is too short", null);
     }
     long checksum = content.getLong();
     byte[] entries = new byte[Math.clamp(content.getInt(), 0, content.remaining())];
     content.get(entries);
     if (checksum(ByteBuffer.wrap(entries)) != checksum) {
-      throw new IOException("Corruption: checksum mismatch in " + path);
+      throw new StateStore.Damaged("Corruption: checksum mismatch in " + path, null);
     }
     return decode(entries);
   }

@@ -109,4 +109,14 @@ class EntriesReadBackTest {
         .isInstanceOf(StoreFault.class)
         .hasMessageContaining("LOG_DAMAGED");
   }
+
+  @Test
+  void aReadErrorIsNoDamage() throws Exception {
+    SimulatedDisk disk = LogFixture.disk(1);
+    WriteAheadLog log = WriteAheadLog.create(disk, DIRECTORY, LogFixture.IDENTITY);
+    LogFixture.write(log, new HardState(1, 0, 0), List.of(entry(1, 1, "a")));
+    disk.trouble().failReadsAfter(0);
+
+    assertThatThrownBy(() -> log.read(1, 1000)).hasMessageEndingWith("[DATA_DIR_UNUSABLE]");
+  }
 }

@@ -1,0 +1,35 @@
+package io.coxswain.server.state;
+
+import io.coxswain.server.fault.FaultCode;
+import io.coxswain.server.fault.FileFailures;
+import io.coxswain.server.fault.StoreFault;
+import io.coxswain.server.world.StateStore;
+
+/// The fatal errors for a state store that cannot be read.
+public final class StateFaults {
+  private StateFaults() {}
+
+  /// The operator deletes the volume of a member that exits with this.
+  public static StoreFault damaged(StateStore.Damaged damage) {
+    return new StoreFault(
+        FaultCode.STATE_DAMAGED,
+        "This member's state store is damaged",
+        String.valueOf(damage.getMessage()),
+        "If the other members form a quorum, remove this one and add a new one with an empty data"
+            + " directory. Otherwise keep the directory, and see docs/errors.md.",
+        damage);
+  }
+
+  static StoreFault cannotOpen(String directory, Exception failure) {
+    return StateStore.Damaged.in(failure)
+        .map(StateFaults::damaged)
+        .orElseGet(() ->
+            new StoreFault(
+                FaultCode.DATA_DIR_UNUSABLE,
+                "The state store in %s cannot be opened".formatted(directory),
+                "of an I/O error: " + FileFailures.describe(failure),
+                "No data is lost. Check the owner of the files, the mount, the disk and the limits"
+                    + " of the process, then restart the member.",
+                failure));
+  }
+}
