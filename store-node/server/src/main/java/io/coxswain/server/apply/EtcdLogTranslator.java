@@ -96,6 +96,13 @@ public final class EtcdLogTranslator {
         .build();
   }
 
+  /// Whether an entry names its proposer, as only those of Coxswain's members do.
+  public static boolean isProposedByCoxswain(Entry entry) {
+    return entry.payload() instanceof Payload.Command(Bytes bytes)
+        && !isV2(bytes)
+        && Request.parse(bytes, entry.index()).getHeader().getCoxswainMemberId() != 0;
+  }
+
   /// Translates the next entry of the log.
   ///
   /// @throws IllegalArgumentException if it is not an entry of etcd 3.5 to 3.7

@@ -2,6 +2,7 @@ package io.coxswain.server.bootstrap;
 
 import io.coxswain.server.disk.DataLayout;
 import io.coxswain.server.fault.FaultCode;
+import io.coxswain.server.fault.FileFailures;
 import io.coxswain.server.fault.StoreFault;
 import io.coxswain.server.wal.ReadOnlyLog;
 import io.coxswain.server.world.Disk;
@@ -17,8 +18,13 @@ import java.util.Optional;
 /// 3. The directory `replaced/etcd-N/` is created. From here on, a start finishes the swap instead of converting again.
 /// 4. etcd's files move there, and ours take their place. Ours include a file `member/snap`, where etcd needs a directory.
 /// 5. `proxy` is deleted.
+///
+/// If etcd's `member` cannot be moved in step 4, the earlier steps are undone so that etcd can start.
 public final class EtcdDirectory {
   private static final String STAGE_PREFIX = "etcd-";
+
+  private static final String WAL_NAME = "wal";
+  private static final String REFUSED = "etcd's data directory cannot be converted";
 
   private final Disk data;
   private final Optional<Disk> walDir;
@@ -74,6 +80,7 @@ public final class EtcdDirectory {
   ///
   /// @return where etcd's files are kept
   public String replace(Converter converter) throws IOException {
+    requireMovable();
     int number = 1;
     while (data.exists(kept(STAGE_PREFIX + number))) {
       number++;
@@ -82,8 +89,7 @@ public final class EtcdDirectory {
     try {
       stage(stage, converter);
     } catch (IOException | StoreFault failed) {
-      data.delete(DataLayout.STAGED);
-      data.delete(DataLayout.ETCD_FENCE);
+      letEtcdStart();
       throw failed;
     }
     data.createDirectories(kept(stage));
@@ -93,8 +99,24 @@ public final class EtcdDirectory {
     return kept(stage);
   }
 
+  private void requireMovable() throws IOException {
+    Layouts.requireSwappable(data, FaultCode.DATA_DIR_FOREIGN, REFUSED);
+    if (walDir.isPresent()) {
+      for (String name : List.of(WAL_NAME, DataLayout.REPLACED)) {
+        Layouts.refuse(walDir.get().attachmentAt(name), FaultCode.DATA_DIR_FOREIGN, REFUSED);
+      }
+    }
+  }
+
+  private void letEtcdStart() throws IOException {
+    data.delete(DataLayout.ETCD_FENCE);
+    data.syncDirectory("");
+    data.delete(DataLayout.STAGED);
+  }
+
   private void stage(String stage, Converter converter) throws IOException {
     String directory = staged(stage);
+    data.delete(DataLayout.STAGED);
     StagedRestore.prepare(data, stage);
     converter.convert(directory);
     for (String file : List.of(DataLayout.CONVERTED, DataLayout.ETCD_SNAP)) {
@@ -109,19 +131,57 @@ public final class EtcdDirectory {
   }
 
   private void swap(String stage) throws IOException {
-    if (walDir.isPresent()) {
-      keepSegments(walDir.get(), kept(stage));
-    } else if (data.exists(staged(stage) + "/" + DataLayout.MEMBER)
-        && !data.exists(staged(stage) + "/" + DataLayout.WAL)) {
+    requireSameWalDir(stage);
+    try {
+      requireMovable();
+      if (walDir.isPresent()) {
+        keepSegments(walDir.get(), kept(stage));
+      }
+      StagedRestore.take(data, stage);
+    } catch (IOException | StoreFault failed) {
+      if (data.exists(DataLayout.ETCD_DATABASE) && data.list(kept(stage)).isEmpty()) {
+        undo(stage);
+        if (failed instanceof IOException) {
+          throw new StoreFault(
+              FaultCode.DATA_DIR_FOREIGN,
+              REFUSED,
+              "its files cannot be moved (%s)".formatted(FileFailures.describe(failed)),
+              "etcd can start in it. Check the owner of the files and the mounts, and try again.",
+              failed);
+        }
+      }
+      throw failed;
+    }
+    data.delete(DataLayout.ETCD_FENCE);
+    data.syncDirectory("");
+  }
+
+  private void requireSameWalDir(String stage) throws IOException {
+    if (!data.exists(staged(stage) + "/" + DataLayout.MEMBER)) {
+      return;
+    }
+    boolean inside = data.exists(staged(stage) + "/" + DataLayout.WAL);
+    if (walDir.isPresent() ? inside || !walDir.get().exists(WAL_NAME) : !inside) {
       throw new StoreFault(
           FaultCode.WAL_DIR_MISMATCH,
           "The conversion of etcd's data directory cannot be finished",
-          "it was started with --wal-dir",
-          "Start the member with the same --wal-dir.");
+          inside ? "it was started without --wal-dir" : "its WAL is in another --wal-dir",
+          "Start the member with the same flags and mounts as before.");
     }
-    StagedRestore.take(data, stage);
-    data.delete(DataLayout.ETCD_FENCE);
-    data.syncDirectory("");
+  }
+
+  /// Goes back to before step 2. No member has run on the converted files yet.
+  private void undo(String stage) throws IOException {
+    if (walDir.isPresent()) {
+      Disk log = walDir.get();
+      for (String segment : ReadOnlyLog.segmentsIn(log, kept(stage))) {
+        log.rename(kept(stage) + "/" + segment, segment);
+      }
+      log.syncDirectory("");
+    }
+    data.delete(kept(stage));
+    data.syncDirectory(DataLayout.REPLACED);
+    letEtcdStart();
   }
 
   private static void keepSegments(Disk log, String kept) throws IOException {

@@ -158,6 +158,9 @@ public final class QuorumRecovery {
   /// Whose log it is from now on.
   private LogIdentity goOnAlone(
       Recovery asked, Survivor survivor, WriteAheadLog log, RecoveredLog found) throws IOException {
+    if (asked != Recovery.FORCE_NEW_CLUSTER) {
+      Layouts.requireWalReplaceable(disk);
+    }
     new RevertMarker(disk).clear();
     LogIdentity identity = found.identity();
     List<Entry> removals = survivor.removals();

@@ -194,6 +194,7 @@ public final class Restore {
 
   /// Marks the directory as incomplete, and removes what an interrupted attempt has left.
   static void begin(Disk disk) throws IOException {
+    Layouts.requireReplaceable(disk, FaultCode.RESTORE_REFUSED, "The snapshot cannot be restored");
     if (disk.exists(DataLayout.MEMBER) && !disk.exists(DataLayout.RESTORING)) {
       throw new StoreFault(
           FaultCode.RESTORE_REFUSED,

@@ -13,14 +13,45 @@ import org.slf4j.LoggerFactory;
 public final class StagedRestore {
   private static final Logger LOG = LoggerFactory.getLogger(StagedRestore.class);
 
+  /// Not a valid name for `--stage`.
+  private static final String DISCARDED = DataLayout.STAGED + "/.discarded";
+
   private StagedRestore() {}
 
-  /// Makes an empty directory to restore into, and removes what earlier restores have left unused.
+  /// Makes an empty directory to restore into, and removes unfinished restores. A finished one stays,
+  /// because the member may still have to start from it if this one fails.
   public static void prepare(Disk disk, String name) throws IOException {
-    disk.delete(DataLayout.STAGED);
+    disk.delete(DISCARDED);
+    for (String other : disk.list(DataLayout.STAGED)) {
+      String stage = DataLayout.STAGED + "/" + other;
+      if (other.equals(name)
+          || disk.exists(stage + "/" + DataLayout.RESTORING)
+          || !disk.exists(stage + "/" + DataLayout.MEMBER)) {
+        discard(disk, other);
+      }
+    }
     disk.createDirectories(DataLayout.STAGED + "/" + name + "/" + DataLayout.RESTORING);
     disk.syncDirectory(DataLayout.STAGED);
     disk.syncDirectory("");
+  }
+
+  /// Removes the restores that the finished one of this name supersedes.
+  public static void discardOthers(Disk disk, String name) throws IOException {
+    for (String other : disk.list(DataLayout.STAGED)) {
+      if (!other.equals(name)) {
+        discard(disk, other);
+      }
+    }
+  }
+
+  /// Removes a restore. It loses its name first, so that no member starts from a part of it.
+  public static void discard(Disk disk, String name) throws IOException {
+    disk.delete(DISCARDED);
+    if (disk.exists(DataLayout.STAGED + "/" + name)) {
+      disk.rename(DataLayout.STAGED + "/" + name, DISCARDED);
+      disk.syncDirectory(DataLayout.STAGED);
+      disk.delete(DISCARDED);
+    }
   }
 
   /// Does nothing where nothing of that name is staged, and never does it twice. May be cut off anywhere.
@@ -38,6 +69,8 @@ public final class StagedRestore {
           "the restore did not finish",
           "Run the restore again.");
     }
+    Layouts.requireSwappable(
+        disk, FaultCode.RESTORE_REFUSED, "The member cannot start from the staged restore " + name);
     disk.createDirectories(replaced);
     disk.syncDirectory(DataLayout.REPLACED);
     disk.syncDirectory("");

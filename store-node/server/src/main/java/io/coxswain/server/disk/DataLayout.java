@@ -9,7 +9,10 @@ package io.coxswain.server.disk;
 /// replaced/NAME/            the data directory that it has replaced; never removed
 /// proxy                     keeps etcd out while its files are replaced
 /// pairing                   names the --wal-dir, which then holds wal* and reserve in the place of `member`
+/// mounts                    the parts of `member` that were mount points or links at the last start
 /// member/
+///   owner, wal/owner        the same ID in both says that the log belongs to this state
+///   damaged                 says that the state store was found corrupt
 ///   format                  the data format; absent in formats 1 and 2
 ///   wal/                    the log, in etcd's format
 ///   wal.recovering/         a log that is being written anew after a lost quorum
@@ -33,6 +36,7 @@ public final class DataLayout {
   public static final String REPLACED = "replaced";
   public static final String MEMBER = "member";
   public static final String FORMAT_FILE = "format";
+  public static final String OWNER_FILE = "owner";
   public static final String WAL = MEMBER + "/wal";
   public static final String WAL_RECOVERING = WAL + ".recovering";
   public static final String WAL_RECOVERED = WAL + ".recovered";

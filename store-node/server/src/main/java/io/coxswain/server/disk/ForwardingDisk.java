@@ -62,6 +62,11 @@ abstract class ForwardingDisk implements Disk {
   }
 
   @Override
+  public final List<Attachment> attachments(String path) throws IOException {
+    return disk.attachments(path);
+  }
+
+  @Override
   public final long freeBytes() throws IOException {
     return disk.freeBytes();
   }

@@ -2,6 +2,7 @@ package io.coxswain.server.disk;
 
 import io.coxswain.server.world.Disk;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -82,6 +83,24 @@ public final class SplitDisk implements Disk {
     if (directory.equals(DataLayout.MEMBER)) {
       log.syncDirectory("");
     }
+  }
+
+  @Override
+  public List<Attachment> attachments(String path) throws IOException {
+    List<Attachment> all = new ArrayList<>();
+    if (isApart(path)) {
+      for (Attachment found : log.attachments(nameOf(path))) {
+        all.add(new Attachment(BELOW_MEMBER + found.path(), found.location(), found.link()));
+      }
+      return all;
+    }
+    all.addAll(data.attachments(path));
+    if (path.equals(DataLayout.MEMBER)) {
+      for (String name : namesApart()) {
+        all.addAll(attachments(BELOW_MEMBER + name));
+      }
+    }
+    return all;
   }
 
   /// Of the disk that has less.

@@ -1,5 +1,6 @@
 package io.coxswain.server.node;
 
+import io.coxswain.server.bootstrap.Layouts;
 import io.coxswain.server.bootstrap.WalDirectory;
 import io.coxswain.server.disk.DataLayout;
 import io.coxswain.server.platform.DataDirectoryLock;
@@ -24,6 +25,7 @@ record Directories(Disk disk, List<DataDirectoryLock> locks) implements Closeabl
     List<DataDirectoryLock> locks = new ArrayList<>(List.of(DataDirectoryLock.acquire(dataDir)));
     Directories data = new Directories(new FileDisk(dataDir), locks);
     try {
+      Layouts.requireMounted(data.disk);
       if (walDir.isEmpty()) {
         WalDirectory.requireNone(data.disk);
         return data;

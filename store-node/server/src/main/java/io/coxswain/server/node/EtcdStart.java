@@ -4,15 +4,19 @@ import io.coxswain.server.backup.EtcdDatabase;
 import io.coxswain.server.bbolt.MalformedFile;
 import io.coxswain.server.bootstrap.EtcdConversion;
 import io.coxswain.server.bootstrap.EtcdDirectory;
+import io.coxswain.server.bootstrap.WalOwner;
 import io.coxswain.server.config.NodeConfig;
+import io.coxswain.server.contract.Membership.Member;
 import io.coxswain.server.disk.DataLayout;
 import io.coxswain.server.disk.SplitDisk;
 import io.coxswain.server.fault.FaultCode;
 import io.coxswain.server.fault.StoreFault;
+import io.coxswain.server.membership.MemberList;
 import io.coxswain.server.memory.MemoryPlan;
 import io.coxswain.server.platform.DataDirectoryLock;
 import io.coxswain.server.platform.FileDisk;
 import io.coxswain.server.platform.SystemClock;
+import io.coxswain.server.platform.SystemRandomness;
 import io.coxswain.server.rocks.MemoryBudget;
 import io.coxswain.server.rocks.RocksStateStores;
 import io.coxswain.server.wal.ReadOnlyLog;
@@ -20,10 +24,13 @@ import io.coxswain.server.wal.RecoveredLog;
 import io.coxswain.server.world.Clock;
 import io.coxswain.server.world.Disk;
 import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -67,9 +74,50 @@ final class EtcdStart implements EtcdDirectory.Converter {
     directory.resume();
     if (directory.lastSegment().isPresent()) {
       requireEtcdStopped();
+      requireSeparateWalDir();
       LOG.atInfo()
           .addKeyValue("path", dataDir.resolve(directory.replace(this)).toString())
           .log("converted etcd's data directory; etcd's files are kept until you delete them");
+    }
+  }
+
+  /// The flags are compared as text, but a link or a bind mount gives a directory a second name.
+  private void requireSeparateWalDir() throws IOException {
+    if (walDir.isEmpty()) {
+      return;
+    }
+    Path log = Path.of(config.walDir()).toRealPath();
+    Path root = dataDir.toRealPath();
+    boolean overlaps =
+        Files.isSameFile(log, root)
+            || (data.exists(DataLayout.WAL) && Files.isSameFile(log, root.resolve(DataLayout.WAL)))
+            || Stream.of(DataLayout.MEMBER, DataLayout.STAGED, DataLayout.STAGING_LOCK)
+                .anyMatch(moved -> log.startsWith(root.resolve(moved)));
+    if (overlaps) {
+      throw new StoreFault(
+          FaultCode.DATA_DIR_FOREIGN,
+          "etcd's data directory %s cannot be converted".formatted(dataDir),
+          "--wal-dir leads to %s, a directory that the conversion moves or locks".formatted(log),
+          "Nothing was changed. If that is member/wal, remove --wal-dir, or the link or mount at"
+              + " member/wal. Otherwise move the WAL out of the data directory.");
+    }
+  }
+
+  /// etcd's files have no mark, and only its WAL has the member's ID.
+  private void requireOwnWal(ReadOnlyLog log, EtcdDatabase database) throws IOException {
+    MemberList members = database.members();
+    long owner = log.recovered().identity().memberId();
+    List<String> urls = config.urls().advertisePeer().stream().map(URI::toString).toList();
+    for (Member member : members.members()) {
+      boolean configured = member.name().equals(config.name()) && member.peerUrls().equals(urls);
+      if (configured && member.id() != owner && members.contains(owner)) {
+        throw new StoreFault(
+            FaultCode.WAL_DIR_MISMATCH,
+            "etcd's data directory %s cannot be converted".formatted(dataDir),
+            "its WAL belongs to member %x, and %s is member %x"
+                .formatted(owner, config.name(), member.id()),
+            "Nothing was changed. Check --name, --data-dir, --wal-dir and their mounts.");
+      }
     }
   }
 
@@ -92,7 +140,9 @@ final class EtcdStart implements EtcdDirectory.Converter {
             new RocksStateStores(path, MemoryBudget.of(memory.rocksBytes()))) {
       LOG.atInfo().addKeyValue("bytes", file.size()).log("converting etcd's data directory");
       Disk.File guarded = StagingSpace.guard(file, data, "etcd's database");
-      new EtcdConversion(log, new EtcdDatabase(new ObservedFile(guarded, this::report)))
+      EtcdDatabase database = new EtcdDatabase(new ObservedFile(guarded, this::report));
+      requireOwnWal(log, database);
+      new EtcdConversion(log, database)
           .run(
               target,
               stores,
@@ -100,6 +150,7 @@ final class EtcdStart implements EtcdDirectory.Converter {
                   memory,
                   MemberCore.configuredTiming(config.timing()),
                   config.limits().maxLearners()));
+      new WalOwner(target).mark(new SystemRandomness());
     } catch (MalformedFile malformed) {
       throw refused("its database is damaged: " + malformed.getMessage(), malformed);
     } catch (IllegalArgumentException unsupported) {

@@ -2,8 +2,10 @@ package io.coxswain.server.node;
 
 import io.coxswain.server.backup.SnapshotImport;
 import io.coxswain.server.bbolt.MalformedFile;
+import io.coxswain.server.bootstrap.Layouts;
 import io.coxswain.server.bootstrap.Restore;
 import io.coxswain.server.bootstrap.StagedRestore;
+import io.coxswain.server.bootstrap.WalOwner;
 import io.coxswain.server.config.NodeConfig;
 import io.coxswain.server.config.RestoreConfig;
 import io.coxswain.server.disk.DataLayout;
@@ -13,6 +15,7 @@ import io.coxswain.server.fault.StoreFault;
 import io.coxswain.server.memory.MemoryPlan;
 import io.coxswain.server.platform.DataDirectoryLock;
 import io.coxswain.server.platform.FileDisk;
+import io.coxswain.server.platform.SystemRandomness;
 import io.coxswain.server.rocks.MemoryBudget;
 import io.coxswain.server.rocks.RocksStateStores;
 import io.coxswain.server.world.Disk;
@@ -67,8 +70,16 @@ public final class RestoreCommand {
   }
 
   /// Swaps in the staged restore of this name, if there is one. The lock keeps another restore from deleting it halfway.
-  static void takeStaged(Disk disk, Path dataDir, String name) throws IOException {
+  static void takeStaged(Disk disk, Path dataDir, NodeConfig config) throws IOException {
+    String name = config.bootstrap().stagedRestore();
     if (!name.isEmpty() && disk.exists(DataLayout.STAGED + "/" + name + "/" + DataLayout.MEMBER)) {
+      if (!config.walDir().isEmpty()) {
+        throw new StoreFault(
+            FaultCode.RESTORE_REFUSED,
+            "The member cannot start from the staged restore " + name,
+            "its WAL would not be in --wal-dir",
+            "Nothing was changed. Move both directories aside, and restore without --stage.");
+      }
       try (DataDirectoryLock _ =
           DataDirectoryLock.acquire(dataDir.resolve(DataLayout.STAGING_LOCK))) {
         StagedRestore.take(disk, name);
@@ -87,19 +98,34 @@ public final class RestoreCommand {
 
   private static Restore.Restored stage(
       Disk.File source, Path root, Path dataDir, RestoreConfig config) throws IOException {
-    try (Directories directories = Directories.openForStaging(root)) {
+    try (Cancellation cancellation = Cancellation.onShutdown();
+        Directories directories = Directories.openForStaging(root)) {
       Disk disk = directories.disk();
+      Layouts.requireSwappable(disk, FaultCode.RESTORE_REFUSED, "The snapshot cannot be staged");
       StagedRestore.prepare(disk, config.stage());
+      Restore.Restored restored;
       try {
         Disk.File guarded =
             disk.exists(DataLayout.MEMBER)
                 ? StagingSpace.guard(source, disk, "The snapshot")
                 : source;
-        return restore(guarded, new FileDisk(dataDir), dataDir, config);
+        restored =
+            restore(
+                new ObservedFile(guarded, _ -> cancellation.check()),
+                new FileDisk(dataDir),
+                dataDir,
+                config);
+        cancellation.check();
       } catch (IOException | RuntimeException failed) {
-        StagedRestore.prepare(disk, config.stage()); // frees the space, and leaves it unfinished
+        if (cancellation.isRequested()) {
+          StagedRestore.discard(disk, config.stage());
+        } else {
+          StagedRestore.prepare(disk, config.stage()); // frees the space, and leaves it unfinished
+        }
         throw failed;
       }
+      StagedRestore.discardOthers(disk, config.stage());
+      return restored;
     }
   }
 
@@ -109,8 +135,11 @@ public final class RestoreCommand {
     MemoryPlan memory = ProcessWorld.planOfThisProcess();
     try (RocksStateStores stores =
         new RocksStateStores(dataDir, MemoryBudget.of(memory.rocksBytes()))) {
-      return new Restore(disk, stores, memory, MemberCore.configuredTiming(member.timing()))
-          .run(Restore.Request.of(withProgress(source), config));
+      Restore.Restored restored =
+          new Restore(disk, stores, memory, MemberCore.configuredTiming(member.timing()))
+              .run(Restore.Request.of(withProgress(source), config));
+      new WalOwner(disk).mark(new SystemRandomness());
+      return restored;
     }
   }
 

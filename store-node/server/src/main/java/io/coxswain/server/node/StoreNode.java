@@ -16,6 +16,7 @@ import io.coxswain.server.bootstrap.RemotePeers;
 import io.coxswain.server.bootstrap.StartupChecks;
 import io.coxswain.server.bootstrap.UrlComparison;
 import io.coxswain.server.bootstrap.WalBootstrap;
+import io.coxswain.server.bootstrap.WalOwner;
 import io.coxswain.server.config.DiscoverySettings;
 import io.coxswain.server.config.NodeConfig;
 import io.coxswain.server.consensus.ConsensusEvent;
@@ -147,8 +148,10 @@ public final class StoreNode {
     Resources storage = world.resources().add(new Resources());
     PeerNetwork network = new PeerNetwork(given, world, world.peerTls(given.tls().peers()), fatal);
     Environment around = world.environment();
-    RestoreCommand.takeStaged(around.disk(), dataDir, given.bootstrap().stagedRestore());
+    RestoreCommand.takeStaged(around.disk(), dataDir, given);
     var _ = new FormatFile(around.disk()).read();
+    WalOwner owner = new WalOwner(around.disk());
+    owner.check();
     NodeConfig config = discovered(given, around.disk());
     new QuorumRecovery(
             around.disk(),
@@ -181,6 +184,7 @@ public final class StoreNode {
             mailboxes);
     WriteAheadLog.Opened log = plan.open();
     storage.onClose(log.log());
+    owner.mark(around.randomness());
     Late<ClientServer> clients = new Late<>("the client side");
     MemberCore.Running core =
         MemberCore.start(

@@ -4,6 +4,7 @@ import com.google.common.io.Closer;
 import io.coxswain.server.backup.DataDirectoryExport;
 import io.coxswain.server.backup.LoadedSnapshot;
 import io.coxswain.server.backup.Replica;
+import io.coxswain.server.bootstrap.WalOwner;
 import io.coxswain.server.config.ApiVersion;
 import io.coxswain.server.config.NodeConfig;
 import io.coxswain.server.config.RestoreConfig;
@@ -85,6 +86,7 @@ public final class ToolSupport {
       OutputStream file)
       throws IOException {
     DataDirectoryCopy.make(dataDir, walDir, copy);
+    new WalOwner(new FileDisk(copy)).check();
     MemoryPlan memory = ProcessWorld.planOfThisProcess();
     try (RocksStateStores stores =
         new RocksStateStores(copy, MemoryBudget.of(memory.rocksBytes()))) {

@@ -162,6 +162,11 @@ public final class FileDisk implements Disk {
   }
 
   @Override
+  public List<Attachment> attachments(String path) throws IOException {
+    return Attachments.find(root, resolve(path));
+  }
+
+  @Override
   public long freeBytes() throws IOException {
     return fileSystem().getUsableSpace();
   }

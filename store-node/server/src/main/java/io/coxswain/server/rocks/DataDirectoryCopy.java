@@ -6,11 +6,18 @@ import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Copies the WAL and the state store of a stopped member. The original is only read, so it may be on a read-only or full disk.
 public final class DataDirectoryCopy {
+  private static final List<String> COPIED =
+      List.of(
+          DataLayout.MEMBER + "/" + DataLayout.FORMAT_FILE,
+          DataLayout.MEMBER + "/" + DataLayout.OWNER_FILE,
+          DataLayout.CONVERTED);
+
   private DataDirectoryCopy() {}
 
   /// @param walDir the member's `--wal-dir`, if it has one
@@ -19,9 +26,10 @@ public final class DataDirectoryCopy {
     Path wal = findWal(dataDir, walDir);
     try (DataDirectoryLock _ = DataDirectoryLock.acquireForReading(dataDir)) {
       Files.createDirectories(target.resolve(DataLayout.MEMBER));
-      Path format = Path.of(DataLayout.MEMBER, DataLayout.FORMAT_FILE);
-      if (Files.exists(dataDir.resolve(format))) {
-        Files.copy(dataDir.resolve(format), target.resolve(format));
+      for (String name : COPIED) {
+        if (Files.exists(dataDir.resolve(name))) {
+          Files.copy(dataDir.resolve(name), target.resolve(name));
+        }
       }
       copyTree(wal, target.resolve(DataLayout.WAL));
       copyTree(dataDir.resolve(DataLayout.STATE), target.resolve(DataLayout.STATE));
@@ -55,14 +63,16 @@ public final class DataDirectoryCopy {
   }
 
   private static void copyTree(Path from, Path to) throws IOException {
-    Path root = from.toRealPath();
-    try (Stream<Path> paths = Files.walk(root)) {
-      for (Path path : paths.toList()) {
-        Path copy = to.resolve(root.relativize(path));
-        if (Files.isDirectory(path)) {
-          Files.createDirectories(copy);
-        } else if (!isImmutable(path) || !link(copy, path)) {
-          Files.copy(path, copy);
+    Files.createDirectories(to);
+    try (Stream<Path> children = Files.list(from)) {
+      for (Path path : children.toList()) {
+        Path copy = to.resolve(path.getFileName());
+        if (!Files.isDirectory(path)) {
+          if (!isImmutable(path) || !link(copy, path)) {
+            Files.copy(path, copy);
+          }
+        } else if (!path.endsWith("lost+found")) { // only root can read it
+          copyTree(path, copy);
         }
       }
     }

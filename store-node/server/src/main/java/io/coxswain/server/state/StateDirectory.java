@@ -4,6 +4,7 @@ import io.coxswain.server.disk.AtomicFile;
 import io.coxswain.server.disk.DataLayout;
 import io.coxswain.server.world.Disk;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -16,6 +17,8 @@ public final class StateDirectory {
 
   /// No snapshot has this index, and every start deletes a directory of that name.
   private static final String WITHDRAWN = DataLayout.STATE + "/ffffffffffffffff";
+
+  private static final int COPY_BYTES = 256 << 10;
 
   private static final Pattern NAME = Pattern.compile("[0-9a-f]{16}");
 
@@ -81,9 +84,32 @@ public final class StateDirectory {
     if (disk.exists(own)) {
       disk.delete(directory);
     } else {
-      disk.rename(directory, own);
+      disk.rename(moveNextToState(directory), own);
       disk.syncDirectory(DataLayout.STATE);
     }
+  }
+
+  /// A rename cannot cross a mount point, so a state on its own disk gets a durable copy.
+  private String moveNextToState(String directory) throws IOException {
+    if (disk.attachmentAt(DataLayout.STATE).isEmpty()
+        && disk.attachmentAt(DataLayout.INCOMING).isEmpty()) {
+      return directory;
+    }
+    disk.delete(WITHDRAWN);
+    disk.createDirectories(WITHDRAWN);
+    ByteBuffer buffer = ByteBuffer.allocate(COPY_BYTES);
+    for (String name : disk.list(directory)) {
+      try (Disk.File from = disk.open(directory + "/" + name);
+          Disk.File to = disk.create(WITHDRAWN + "/" + name)) {
+        for (long at = 0; from.read(at, buffer.clear()) >= 0; at += buffer.limit()) {
+          to.write(at, buffer.flip());
+        }
+        to.sync();
+      }
+    }
+    disk.syncDirectory(WITHDRAWN);
+    disk.delete(directory);
+    return WITHDRAWN;
   }
 
   /// Deletes a received snapshot that is not needed.

@@ -4,6 +4,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// A directory tree on a disk that may lie until it is told to sync. Paths are relative to the root,
@@ -47,6 +48,26 @@ public interface Disk {
 
   /// Makes the names inside `directory` durable.
   void syncDirectory(String directory) throws IOException;
+
+  /// The mount points and symbolic links at and below `path`, but not those inside of them.
+  default List<Attachment> attachments(String path) throws IOException {
+    return List.of();
+  }
+
+  /// Whether `path` itself is a mount point or a symbolic link.
+  default Optional<Attachment> attachmentAt(String path) throws IOException {
+    return attachments(path).stream().filter(found -> found.path().equals(path)).findFirst();
+  }
+
+  /// A name whose content lies elsewhere. Renaming it or its parent does not move that content.
+  ///
+  /// @param location its absolute path, for messages
+  /// @param link whether it is a symbolic link rather than a mount point
+  record Attachment(String path, String location, boolean link) {
+    public String describe() {
+      return location + (link ? " is a symbolic link" : " is a mount point");
+    }
+  }
 
   /// Bytes that can still be written.
   long freeBytes() throws IOException;

@@ -1,0 +1,51 @@
+package io.coxswain.server.node;
+
+import com.google.common.util.concurrent.Uninterruptibles;
+import io.coxswain.server.fault.FaultCode;
+import io.coxswain.server.fault.StoreFault;
+import java.util.concurrent.CountDownLatch;
+
+/// Lets a restore clean up after SIGTERM or SIGINT: the process exits only once this is closed.
+final class Cancellation implements AutoCloseable {
+  private final CountDownLatch closed = new CountDownLatch(1);
+  private final Thread hook = new Thread(this::request, "cancel");
+  private volatile boolean requested;
+
+  private Cancellation() {}
+
+  static Cancellation onShutdown() {
+    Cancellation cancellation = new Cancellation();
+    Runtime.getRuntime().addShutdownHook(cancellation.hook);
+    return cancellation;
+  }
+
+  private void request() {
+    requested = true;
+    Uninterruptibles.awaitUninterruptibly(closed);
+  }
+
+  boolean isRequested() {
+    return requested;
+  }
+
+  /// @throws StoreFault `RESTORE_REFUSED` if the process was asked to exit
+  void check() {
+    if (requested) {
+      throw new StoreFault(
+          FaultCode.RESTORE_REFUSED,
+          "The snapshot was not staged",
+          "the restore was cancelled",
+          "The member's data is unchanged.");
+    }
+  }
+
+  @Override
+  public void close() {
+    closed.countDown();
+    try {
+      Runtime.getRuntime().removeShutdownHook(hook);
+    } catch (IllegalStateException _) {
+      // The process is exiting already.
+    }
+  }
+}
