@@ -31,6 +31,7 @@ calm:
     coxswain_client_connections_limit: 1000+0x120
     coxswain_finding{cause="SlowDisk"}: 1+0x120
     coxswain_damaged_snapshots_total: 0+0x120
+    coxswain_state_damaged: 0+0x120
     coxswain_certificate_expires_timestamp_seconds{for="clients"}: 3456000+0x120
   agent:
     up: 1+0x120
@@ -224,6 +225,13 @@ stories:
   - story: A member has sent a damaged snapshot
     config-1:
       coxswain_damaged_snapshots_total: 0+0x9 1+0x110
+    quiet until: 9
+    by: 10
+    fires: {CoxswainDataDamaged: *cluster}
+
+  - story: A member runs with a damaged state store
+    config-1:
+      coxswain_state_damaged: 0+0x9 1+0x110
     quiet until: 9
     by: 10
     fires: {CoxswainDataDamaged: *cluster}

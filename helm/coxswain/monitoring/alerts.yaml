@@ -145,11 +145,11 @@ groups:
           runbook: docs/monitoring.md#coxswainconnectionsnearlyusedup
 
       - alert: CoxswainDataDamaged
-        expr: max by (namespace, storecluster) (etcd_debugging_server_alarms{job=~"coxswain-etcd/.+", alarm_type="CORRUPT"} or coxswain_damaged_snapshots_total) > 0
+        expr: max by (namespace, storecluster) (etcd_debugging_server_alarms{job=~"coxswain-etcd/.+", alarm_type="CORRUPT"} or coxswain_state_damaged > 0 or coxswain_damaged_snapshots_total) > 0
         labels: {severity: critical}
         annotations:
           summary: A member of StoreCluster {{ $labels.namespace }}/{{ $labels.storecluster }} has corrupt data.
-          description: Find the member with `etcdctl alarm list` or the metric coxswain_damaged_snapshots_total, and replace it.
+          description: Find the member with `etcdctl alarm list` or the metrics coxswain_state_damaged and coxswain_damaged_snapshots_total, and replace it.
           runbook: docs/monitoring.md#coxswaindatadamaged
 
       - alert: CoxswainCertificateExpiring

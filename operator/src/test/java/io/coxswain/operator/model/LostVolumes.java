@@ -56,6 +56,12 @@ public final class LostVolumes {
             + " raised X. [APPLY_FAILED]";
   }
 
+  /// A pod's member exits with this code at every start from this volume.
+  public void exitWith(String pod, String code) {
+    damage(pod);
+    lastWords = "exit code 1: This member cannot start. [%s]".formatted(code);
+  }
+
   /// A pod's volume is an older copy of its member's data.
   public void revert(String pod) {
     damage(pod);

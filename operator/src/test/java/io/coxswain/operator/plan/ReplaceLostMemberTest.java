@@ -73,6 +73,19 @@ class ReplaceLostMemberTest {
   }
 
   @Test
+  void aMemberWithADamagedStateIsReplaced() {
+    cluster.lost.exitWith("config-1", "STATE_DAMAGED");
+    assertThat(acts(60)).startsWith("BeginOperation", "RemoveMember").endsWith("Promote");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"WAL_DIR_MISMATCH", "DATA_DIR_UNUSABLE"})
+  void aWrongMountOrAnIoErrorCostsNoVolume(String code) {
+    cluster.lost.exitWith("config-1", code);
+    assertThat(acts(100)).isEmpty();
+  }
+
+  @Test
   void oneThatIsMerelyAwayIsNot() {
     cluster.require("config-1").up = false;
     assertThat(acts(100)).isEmpty();

@@ -38,7 +38,7 @@
 /// | `peer` | the connections to the other members | peer.transfer peer.codec timing version tls grpc lane platform metrics fault wire world |
 /// | `peer.transfer` | the files of a snapshot transfer | peer.codec fault wire world |
 /// | `peer.codec` | peer messages and their checksums | wire |
-/// | `contract` | interfaces between the client API and the member | watch pacing mvcc tenant version |
+/// | `contract` | interfaces between the client API and the member | watch pacing mvcc tenant version world |
 /// | `usage` | traffic by user and size by prefix |  |
 /// | `watch` | watchers and their events | pacing mvcc mvcc.index keys lane memory world |
 /// | `pacing` | CPU allowances for heavy users | tenant memory world |

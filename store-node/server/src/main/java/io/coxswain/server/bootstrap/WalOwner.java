@@ -93,7 +93,8 @@ public final class WalOwner {
       }
     }
     ReadOnlyLog log = new ReadOnlyLog(disk, DataLayout.WAL);
-    for (long next = log.recovered().snapshot().index() + 1; next <= log.recovered().lastIndex(); ) {
+    for (long next = log.recovered().snapshot().index() + 1;
+        next <= log.recovered().lastIndex(); ) {
       List<Entry> entries = log.read(next, BATCH_BYTES);
       if (entries.stream().anyMatch(EtcdLogTranslator::isProposedByCoxswain)) {
         return false;

@@ -6,8 +6,10 @@ import io.coxswain.server.mvcc.KvReads.RevisionCompacted;
 import io.coxswain.server.mvcc.KvReads.RevisionInFuture;
 import io.coxswain.server.mvcc.RangeScan.StateReplaced;
 import io.coxswain.server.watch.TooManyWatchCommands;
+import io.coxswain.server.world.StateStore;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import java.io.UncheckedIOException;
 import java.util.concurrent.CancellationException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -16,6 +18,9 @@ import org.slf4j.LoggerFactory;
 public final class Faults {
   private static final Logger LOG = LoggerFactory.getLogger(Faults.class);
   private static final int DESCRIPTION_CHARS_MAX = 1024;
+
+  private static final String DAMAGED =
+      "this member's state store is damaged where the request reads it; try another member";
 
   private Faults() {}
 
@@ -43,6 +48,8 @@ public final class Faults {
       case TooManyWatchCommands asked ->
           Status.RESOURCE_EXHAUSTED.withDescription(asked.getMessage());
       case CancellationException _ -> WireError.CANCELED.status();
+      case UncheckedIOException failed when StateStore.Damaged.in(failed).isPresent() ->
+          Status.DATA_LOSS.withDescription(DAMAGED);
       default -> {
         logUnforeseen(cause);
         yield Status.UNKNOWN.withDescription(String.valueOf(cause.getMessage()));

@@ -4,7 +4,7 @@ import static io.coxswain.server.metrics.MetricType.*;
 
 import java.util.List;
 
-/// The metric families other than [LimitMetric]: name, type, labels, buckets. Names, labels and buckets are etcd's where they begin with `etcd_`, `grpc_` or
+/// The metric families other than [LimitMetric] and [DamageMetric]: name, type, labels, buckets. Names, labels and buckets are etcd's where they begin with `etcd_`, `grpc_` or
 /// `process_`; ours begin with `coxswain_`.
 public enum Metric implements MetricFamily {
   HAS_LEADER(GAUGE, "etcd_server_has_leader", "Whether a leader is known: 1 or 0."),
@@ -401,11 +401,6 @@ public enum Metric implements MetricFamily {
   DISTANCE(GAUGE, "coxswain_peer_distance_seconds", "Round-trip time without host delays.", "To"),
   TCP_ROUND_TRIP(
       GAUGE, "coxswain_peer_tcp_rtt_seconds", "Kernel TCP round-trip time to a member.", "To"),
-  DAMAGED_SNAPSHOTS(
-      COUNTER,
-      "coxswain_damaged_snapshots_total",
-      "Snapshots from this member that were rejected as corrupt and are also corrupt"
-          + " locally. If it is above 0, replace the member."),
   DISK_FREE(GAUGE, "coxswain_disk_free_bytes", "Free disk space at the last check, in bytes."),
   DISK_LOW(GAUGE, "coxswain_disk_low", "1 while low disk space blocks writes, otherwise 0."),
   SITE_MEMBERS(GAUGE, "coxswain_site_members", "Members with this member's value of `--site`."),

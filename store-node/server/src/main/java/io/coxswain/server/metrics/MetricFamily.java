@@ -4,10 +4,11 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /// The declaration of a metric family.
-public sealed interface MetricFamily permits Metric, LimitMetric {
+public sealed interface MetricFamily permits Metric, DamageMetric, LimitMetric {
   /// Every family that a member can export.
   static List<MetricFamily> all() {
-    return Stream.<MetricFamily>concat(Stream.of(Metric.values()), Stream.of(LimitMetric.values()))
+    return Stream.<MetricFamily[]>of(Metric.values(), DamageMetric.values(), LimitMetric.values())
+        .flatMap(Stream::of)
         .toList();
   }
 

@@ -8,6 +8,7 @@ import io.coxswain.server.mvcc.index.Revision;
 import io.coxswain.server.world.Milestones;
 import io.coxswain.server.world.StateStore;
 import io.coxswain.server.world.StateStore.Family;
+import java.io.UncheckedIOException;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -18,6 +19,7 @@ final class Working {
   private static final Logger LOG = LoggerFactory.getLogger(Working.class);
 
   private Milestones sweepProgress = Milestones.ofRecords();
+  private boolean sweepMetDamage;
   private final StateStore store;
   private final History history;
   private final KeyTreeEditor keys;
@@ -168,13 +170,21 @@ final class Working {
   }
 
   boolean sweepPending() {
-    return !counters.isSwept();
+    return !counters.isSwept() && !sweepMetDamage;
   }
 
   boolean sweep(StateStore.Batch batch, int recordsMax) {
     // A reader may still hold the older state until the compaction has been published.
     if (counters.compacted() == published.compacted() && sweepPending()) {
-      counters = Compaction.step(store, batch, counters, recordsMax, tally.compactedKeys());
+      try {
+        counters = Compaction.step(store, batch, counters, recordsMax, tally.compactedKeys());
+      } catch (UncheckedIOException failure) {
+        if (StateStore.Damaged.in(failure).isEmpty()) {
+          throw failure;
+        }
+        // Only disk space depends on the sweep, so entries are still applied.
+        sweepMetDamage = true;
+      }
       if (!sweepPending()) {
         sweepProgress = Milestones.ofRecords();
       } else if (sweepProgress.advance(recordsMax)) {

@@ -27,6 +27,7 @@ import io.coxswain.server.pacing.Pacer;
 import io.coxswain.server.state.AppliedLog;
 import io.coxswain.server.state.AppliedState;
 import io.coxswain.server.state.ApplierDoor;
+import io.coxswain.server.state.StallOnDamage;
 import io.coxswain.server.state.StateFlusher;
 import io.coxswain.server.timing.Meters;
 import io.coxswain.server.tuning.Tuner;
@@ -153,12 +154,21 @@ public final class MemberCore {
     lanes.space().start(space);
     lanes.corruption().start(running.corruption());
     lanes.monitor().start(running.monitor());
-    lanes.applier().start(parts.applier(notifier));
+    lanes
+        .applier()
+        .start(new StallOnDamage<>(parts.applier(notifier), () -> serveLastState(running, lanes)));
     lanes.pauses().start(outside.measured().pauses());
     lanes.tuner().start(running.tuner());
     lanes.consensus().start(running.consensus());
     lanes.monitor().offer(new ClusterMonitor.Event.Begin());
     return running;
+  }
+
+  /// The member cannot catch up any further, so its clients need not wait for that. The flush lets
+  /// the next start serve the same state.
+  private static void serveLastState(Running running, Mailboxes lanes) {
+    lanes.flusher().offer(new StateFlusher.Task.Flush(running.state().standing()));
+    running.monitor().caughtUp().complete(null);
   }
 
   private static ReadyHandler outlets(

@@ -19,6 +19,7 @@ import io.coxswain.server.consensus.PromotionCounts;
 import io.coxswain.server.memory.Ledger;
 import io.coxswain.server.memory.MemoryPlan;
 import io.coxswain.server.memory.Share;
+import io.coxswain.server.metrics.DamageMetric;
 import io.coxswain.server.metrics.Metric;
 import io.coxswain.server.metrics.Metrics;
 import io.coxswain.server.peer.LinkFigures;
@@ -155,8 +156,9 @@ final class MemberMetrics {
   }
 
   /// @param found how many snapshots of the own state were damaged
-  void bindDamage(LongSupplier found) {
-    metrics.compute(DAMAGED_SNAPSHOTS, found::getAsLong);
+  void bindDamage(LongSupplier snapshots, BooleanSupplier damaged) {
+    metrics.compute(DamageMetric.DAMAGED_SNAPSHOTS, snapshots::getAsLong);
+    metrics.compute(DamageMetric.STATE_DAMAGED, () -> damaged.getAsBoolean() ? 1 : 0);
   }
 
   private void bindConsensus(MemberCore.Running core) {

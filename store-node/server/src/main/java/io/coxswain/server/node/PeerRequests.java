@@ -20,6 +20,7 @@ import io.coxswain.server.version.FeatureLevel;
 import io.coxswain.server.world.Network.Purpose;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +34,7 @@ public final class PeerRequests implements PeerHandler {
   private volatile @Nullable ForwardHandler forwarded;
   private volatile @Nullable Mailbox<ConsensusEvent> consensus;
   private volatile Supplier<FeatureLevel> level = () -> FeatureLevel.LOWEST;
+  private volatile BooleanSupplier damaged = () -> false;
 
   /// @param onRemoved told, perhaps several times, that a peer says that this member was removed
   public PeerRequests(
@@ -58,6 +60,11 @@ public final class PeerRequests implements PeerHandler {
             core.tuner()::exchange,
             core.levels()::support);
     level = () -> core.state().standing().features().level();
+  }
+
+  /// A damaged member fails feature inspections, so that another one does not count on it.
+  void reportDamage(BooleanSupplier damaged) {
+    this.damaged = damaged;
   }
 
   /// From here on this member takes part.
@@ -112,7 +119,7 @@ public final class PeerRequests implements PeerHandler {
   @Override
   public CompletableFuture<ForwardReply> onForward(ForwardRequest request) {
     ForwardHandler handler = forwarded;
-    if (handler != null) {
+    if (handler != null && !(request.hasFeatureInspection() && damaged.getAsBoolean())) {
       return handler.answer(request);
     }
     // NOT_LEADER would pass for the response of a member without feature levels.

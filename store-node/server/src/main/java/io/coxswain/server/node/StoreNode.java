@@ -34,11 +34,13 @@ import io.coxswain.server.monitor.InitialCorruptionCheck;
 import io.coxswain.server.pacing.Pacer;
 import io.coxswain.server.peer.LinkFigures;
 import io.coxswain.server.peer.PeerTransport;
+import io.coxswain.server.platform.FileDisk;
 import io.coxswain.server.platform.HostAddresses;
 import io.coxswain.server.platform.Jvm;
 import io.coxswain.server.platform.Resources;
 import io.coxswain.server.platform.SecretRandomness;
 import io.coxswain.server.platform.SystemFiles;
+import io.coxswain.server.state.DamageMarker;
 import io.coxswain.server.state.DamagedSnapshots;
 import io.coxswain.server.state.StateDirectory;
 import io.coxswain.server.timing.Deadlines;
@@ -105,10 +107,12 @@ public final class StoreNode {
       NodeConfig config, ThreadLanes.UncaughtFailure fatal, Runnable removed)
       throws InterruptedException {
     Path dataDir = Path.of(config.dataDir()).toAbsolutePath();
+    ThreadLanes.UncaughtFailure inLane =
+        DamageHandling.recording(new DamageMarker(new FileDisk(dataDir)), fatal);
     try {
       EtcdStart.convertIfNeeded(dataDir, config);
       return start(
-          ProcessWorld.open(dataDir, config.walDir(), fatal), dataDir, config, fatal, removed);
+          ProcessWorld.open(dataDir, config.walDir(), inLane), dataDir, config, fatal, removed);
     } catch (IOException failure) {
       throw StartupChecks.unusable(dataDir, failure);
     }
@@ -152,6 +156,7 @@ public final class StoreNode {
     var _ = new FormatFile(around.disk()).read();
     WalOwner owner = new WalOwner(around.disk());
     owner.check();
+    new DamageMarker(around.disk()).recheck(world.stores()::recheck);
     NodeConfig config = discovered(given, around.disk());
     new QuorumRecovery(
             around.disk(),
@@ -170,8 +175,10 @@ public final class StoreNode {
         world.scratch() ? Mailboxes.small(world.lanes()) : Mailboxes.of(world.lanes());
     DamagedSnapshots damage =
         new DamagedSnapshots(
-            world.stores()::verify, new LeadershipRequests(mailboxes.consensus())::stepDown);
-    world.memberMetrics().bindDamage(damage::found);
+            world.stores()::verifyCheckpoint,
+            new LeadershipRequests(mailboxes.consensus())::stepDown);
+    world.memberMetrics().bindDamage(damage::found, () -> world.stores().damage().isPresent());
+    inbox.reportDamage(() -> world.stores().damage().isPresent());
     PeerClient peers =
         new PeerClient(
             plan.identity().memberId(),
@@ -191,6 +198,7 @@ public final class StoreNode {
             around, mailboxes, config, log, outside(world, config, peers, clients, removed));
     storage.onClose(core.state());
     takePart(core, config, inbox, peers.deadlines());
+    DamageHandling.startMonitor(world, core, peers);
     world.memberMetrics().bind(core, config, world.meters(), peers::figures);
     NettyLoops loops =
         new NettyLoops(Runtime.getRuntime().availableProcessors(), "client", core.pacer());

@@ -15,13 +15,19 @@ final class RocksCursor implements Cursor {
   private final ReadOptions reads;
   private final @Nullable Slice bound;
   private final RocksIterator iterator;
-  private final byte[] from;
+  private final RocksStateStore store;
+
+  /// The position: so many steps after the last seek. A failed iterator has lost its own.
+  private byte[] from;
+
+  private long steps;
   private boolean started;
   private boolean valid;
 
   /// @param reads closed with this cursor
   RocksCursor(
       RocksStateStore store, Family family, ReadOptions reads, byte[] from, Optional<byte[]> to) {
+    this.store = store;
     this.from = from;
     bound = to.map(Slice::new).orElse(null);
     this.reads = reads;
@@ -36,6 +42,7 @@ final class RocksCursor implements Cursor {
     if (started) {
       if (valid) {
         iterator.next();
+        steps++;
       }
     } else {
       iterator.seek(from);
@@ -47,6 +54,8 @@ final class RocksCursor implements Cursor {
   @Override
   public boolean seek(byte[] key) throws IOException {
     iterator.seek(key);
+    from = key;
+    steps = 0;
     started = true;
     return moved();
   }
@@ -59,9 +68,18 @@ final class RocksCursor implements Cursor {
     try {
       iterator.status();
     } catch (RocksDBException e) {
-      throw RocksStateStore.failed("scan", e);
+      valid = store.readAgain("scan", e, this::moveAgain);
     }
-    return false;
+    return valid;
+  }
+
+  private boolean moveAgain() throws RocksDBException {
+    iterator.seek(from);
+    for (long step = 0; step < steps && iterator.isValid(); step++) {
+      iterator.next();
+    }
+    iterator.status();
+    return iterator.isValid();
   }
 
   @Override

@@ -11,6 +11,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.Checkpoint;
 import org.rocksdb.ColumnFamilyDescriptor;
@@ -47,6 +48,7 @@ final class RocksStateStore implements StateStore {
           .setBottommostLevelCompaction(BottommostLevelCompaction.kForceOptimized);
 
   private boolean compacts;
+  private volatile @Nullable Damaged damage;
 
   private RocksStateStore(
       Path root,
@@ -162,7 +164,7 @@ final class RocksStateStore implements StateStore {
     try {
       db.write(writes, ((RocksBatch) batch).take());
     } catch (RocksDBException e) {
-      throw failed("write a batch", e);
+      throw failedToWrite("write a batch", e);
     } finally {
       users.leave();
     }
@@ -174,7 +176,7 @@ final class RocksStateStore implements StateStore {
     try {
       return db.get(handle(family), reads, key);
     } catch (RocksDBException e) {
-      throw failed("read from " + family, e);
+      return readAgain("read from " + family, e, () -> db.get(handle(family), reads, key));
     } finally {
       users.leave();
     }
@@ -191,7 +193,7 @@ final class RocksStateStore implements StateStore {
     try (FlushOptions options = new FlushOptions().setWaitForFlush(true).setAllowWriteStall(true)) {
       db.flush(options, new ArrayList<>(handles.values()));
     } catch (RocksDBException e) {
-      throw failed("flush", e);
+      throw failedToWrite("flush", e);
     } finally {
       users.leave();
     }
@@ -205,7 +207,7 @@ final class RocksStateStore implements StateStore {
       checkpoint.createCheckpoint(target.toString());
       RocksStateStores.syncParent(target); // RocksDB syncs what is inside
     } catch (RocksDBException e) {
-      throw failed("make a checkpoint in " + directory, e);
+      throw failedToWrite("make a checkpoint in " + directory, e);
     } finally {
       users.leave();
     }
@@ -223,13 +225,16 @@ final class RocksStateStore implements StateStore {
 
   @Override
   public void compact() throws IOException {
+    if (damage != null) {
+      throw new IOException("the state store cannot rewrite its files because it is damaged");
+    }
     users.enter();
     try {
       for (ColumnFamilyHandle handle : handles.values()) {
         db.compactRange(handle, null, null, wholeCompaction);
       }
     } catch (RocksDBException e) {
-      throw failed("rewrite its files", e);
+      throw failedToWrite("rewrite its files", e);
     } finally {
       users.leave();
     }
@@ -239,7 +244,9 @@ final class RocksStateStore implements StateStore {
   /// more. `SstFileManager` could judge each compaction by its size, but one that it has refused is never tried again.
   @Override
   public synchronized void allowCompactions(long bytes) throws IOException {
-    boolean fits = bytes >= Math.min(LARGEST_COMPACTION, sumOf("rocksdb.total-sst-files-size"));
+    boolean fits =
+        damage == null
+            && bytes >= Math.min(LARGEST_COMPACTION, sumOf("rocksdb.total-sst-files-size"));
     if (fits == compacts) {
       return;
     }
@@ -298,6 +305,69 @@ final class RocksStateStore implements StateStore {
         throw new IllegalStateException("RocksDB could not free an object", e);
       }
     }
+  }
+
+  /// A read of the open database.
+  interface Read<T extends @Nullable Object> {
+    T run() throws RocksDBException;
+  }
+
+  /// Repeats a read that has met corruption, which may have been in memory or on the bus.
+  ///
+  /// @throws Damaged if it meets corruption again
+  <T extends @Nullable Object> T readAgain(String what, RocksDBException first, Read<T> read)
+      throws IOException {
+    if (!OpenFailures.isCorruption(first)) {
+      throw failed(what, first);
+    }
+    try {
+      return read.run();
+    } catch (RocksDBException second) {
+      IOException failure = failed(what, second);
+      if (!OpenFailures.isCorruption(second)) {
+        throw failure;
+      }
+      Damaged found = new Damaged(String.valueOf(failure.getMessage()), second);
+      markDamaged(found);
+      throw found;
+    }
+  }
+
+  /// After a compaction has met corruption, RocksDB fails every write with that status.
+  private IOException failedToWrite(String what, RocksDBException failure) {
+    if (OpenFailures.isCorruption(failure)) {
+      checkFiles();
+      Damaged found = damage;
+      if (found != null) {
+        return new Damaged(String.valueOf(found.getMessage()), failure);
+      }
+    }
+    return failed(what, failure);
+  }
+
+  /// Reads all files, as the second read for corruption that was met elsewhere.
+  void checkFiles() {
+    users.enter();
+    try {
+      if (damage == null) {
+        db.verifyChecksum();
+      }
+    } catch (RocksDBException e) {
+      if (OpenFailures.isCorruption(e)) {
+        markDamaged(new Damaged(String.valueOf(failed("read its files", e).getMessage()), e));
+      }
+    } finally {
+      users.leave();
+    }
+  }
+
+  /// A damaged store compacts no more, so that it can still be written.
+  void markDamaged(Damaged found) {
+    damage = found;
+  }
+
+  Optional<Damaged> damage() {
+    return Optional.ofNullable(damage);
   }
 
   static IOException failed(String what, RocksDBException e) {

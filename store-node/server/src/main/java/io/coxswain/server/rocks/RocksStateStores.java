@@ -5,6 +5,10 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.Env;
 import org.rocksdb.LRUCache;
 import org.rocksdb.RocksDB;
@@ -20,6 +24,11 @@ public final class RocksStateStores implements StateStore.Opener, AutoCloseable 
   private final WriteBufferManager memtables;
   private final SstFileManager files;
   private final MemoryBudget budget;
+
+  /// What [#recheck(String)] has found, for the store that opens that directory.
+  private final Map<String, StateStore.Damaged> damagedDirectories = new ConcurrentHashMap<>();
+
+  private volatile @Nullable RocksStateStore newest;
 
   /// @param root the directory that [StateStore.Opener#open(String)]'s paths are relative to
   public RocksStateStores(Path root, MemoryBudget budget) {
@@ -43,7 +52,42 @@ public final class RocksStateStores implements StateStore.Opener, AutoCloseable 
       Files.createDirectories(path);
       syncParent(path); // RocksDB syncs what is inside
     }
-    return RocksStateStore.open(root, path, tuning(hasRoomForAnyCompaction(path)));
+    StateStore.Damaged damage = damagedDirectories.get(directory);
+    RocksStateStore store =
+        RocksStateStore.open(root, path, tuning(damage == null && hasRoomForAnyCompaction(path)));
+    if (damage != null) {
+      store.markDamaged(damage);
+    }
+    newest = store;
+    return store;
+  }
+
+  /// Reads all of a directory that no store has open. If it is damaged, it will open as such.
+  ///
+  /// @return whether it is damaged
+  public boolean recheck(String directory) throws IOException {
+    try {
+      verify(directory);
+      return false;
+    } catch (StateStore.Damaged damage) {
+      damagedDirectories.put(directory, damage);
+      return true;
+    }
+  }
+
+  /// The damage that is known of the store that was opened last. Any thread.
+  public Optional<StateStore.Damaged> damage() {
+    return Optional.ofNullable(newest).flatMap(RocksStateStore::damage);
+  }
+
+  /// Verifies a checkpoint of the store that was opened last, and the store too if that is damaged.
+  public void verifyCheckpoint(String directory) throws IOException {
+    try {
+      verify(directory);
+    } catch (StateStore.Damaged damage) {
+      Optional.ofNullable(newest).ifPresent(RocksStateStore::checkFiles);
+      throw damage;
+    }
   }
 
   @Override

@@ -29,7 +29,8 @@ final class RocksView implements View {
     try {
       return store.db().get(store.handle(family), reads, key);
     } catch (RocksDBException e) {
-      throw RocksStateStore.failed("read from " + family, e);
+      return store.readAgain(
+          "read from " + family, e, () -> store.db().get(store.handle(family), reads, key));
     }
   }
 

@@ -5,6 +5,7 @@ import io.coxswain.server.disk.DataLayout;
 import io.coxswain.server.world.Disk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -56,6 +57,11 @@ public final class StateDirectory {
       }
     }
     return DataLayout.STATE + "/" + name;
+  }
+
+  /// The directory that holds the state, if there is one. Changes nothing.
+  public Optional<String> find() throws IOException {
+    return exists() ? Optional.of(DataLayout.STATE + "/" + read()) : Optional.empty();
   }
 
   private void finish(long loggedIndex) throws IOException {

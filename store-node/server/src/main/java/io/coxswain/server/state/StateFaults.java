@@ -16,7 +16,8 @@ public final class StateFaults {
         "This member's state store is damaged",
         String.valueOf(damage.getMessage()),
         "If the other members form a quorum, remove this one and add a new one with an empty data"
-            + " directory. Otherwise keep the directory, and see docs/errors.md.",
+            + " directory. Otherwise keep the directory and restart the member, which serves what"
+            + " it can; see docs/errors.md.",
         damage);
   }
 

@@ -15,6 +15,7 @@ import io.coxswain.server.mvcc.KvReads;
 import io.coxswain.server.wal.LogCommand;
 import io.coxswain.server.wal.LogSnapshot;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -151,6 +152,8 @@ public final class StateFlusher implements Lane<StateFlusher.Task> {
       answer.completeExceptionally(new RequestFailed(WireError.COMPACTED));
     } catch (KvReads.RevisionInFuture future) {
       answer.completeExceptionally(new RequestFailed(WireError.FUTURE_REV));
+    } catch (UncheckedIOException unreadable) {
+      answer.completeExceptionally(unreadable);
     }
   }
 }

@@ -134,7 +134,8 @@ public final class WriteAheadLog implements Closeable {
   static Opened open(Disk disk, String directory, long segmentBytes, long catchUpEntries)
       throws IOException {
     List<SegmentName> segments = SegmentName.allIn(disk, directory);
-    LogReader.End end = LogDamage.confirming(() -> new LogReader(disk, directory, segments, catchUpEntries).read());
+    LogReader.End end =
+        LogDamage.confirming(() -> new LogReader(disk, directory, segments, catchUpEntries).read());
     disk.delete(directory + "/" + NEXT_SEGMENT);
     Disk.File tail = disk.open(directory + "/" + segments.getLast().fileName());
     WriteAheadLog log =

@@ -6,6 +6,8 @@ import io.coxswain.server.mvcc.ChangeCursor;
 import io.coxswain.server.mvcc.KvReads;
 import io.coxswain.server.pacing.Pacing;
 import io.coxswain.server.pacing.Work;
+import io.coxswain.server.world.StateStore;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +20,9 @@ import java.util.SortedMap;
 /// way, then again from the lowest. So a stream of newcomers at the bottom can't hold up those half way.
 final class CatchUp {
   static final long PIECE_BYTES_MAX = 1 << 20;
+
+  private static final String DAMAGED =
+      "this member's state store is damaged in the requested history; try another member";
 
   /// Bounds on one piece. It ends with the revision that reaches one of them.
   ///
@@ -137,6 +142,15 @@ final class CatchUp {
       }
     } catch (KvReads.RevisionCompacted _) {
       cancelAllCompacted(backlog, reads.compactedRevision());
+    } catch (UncheckedIOException failure) {
+      if (StateStore.Damaged.in(failure).isEmpty()) {
+        throw failure;
+      }
+      for (Watcher watcher : group(above, above.firstKey().next())) {
+        roster.remove(watcher);
+        watcher.stream()
+            .send(new WatchOutlet.Notice.Cancelled(watcher.id(), ring.last(), 0, DAMAGED));
+      }
     }
   }
 

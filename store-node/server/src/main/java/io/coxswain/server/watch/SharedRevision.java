@@ -3,6 +3,8 @@ package io.coxswain.server.watch;
 import com.google.protobuf.ByteString;
 import io.coxswain.api.mvcc.Event;
 import io.coxswain.server.mvcc.Change;
+import io.coxswain.server.world.StateStore;
+import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -66,11 +68,23 @@ final class SharedRevision {
     @Nullable Event[] made = previous ? withPrevious : plain;
     Event event = made[position];
     if (event == null) {
-      event = changes.get(position).toEvent(previous && previousBytes < PREVIOUS_BYTES_MAX);
+      event = eventOf(changes.get(position), previous && previousBytes < PREVIOUS_BYTES_MAX);
       previousBytes += event.getPrevKv().getSerializedSize();
       made[position] = event;
     }
     return event;
+  }
+
+  /// A previous value that is damaged is left out, as if it were compacted.
+  private static Event eventOf(Change change, boolean previous) {
+    try {
+      return change.toEvent(previous);
+    } catch (UncheckedIOException failure) {
+      if (StateStore.Damaged.in(failure).isEmpty()) {
+        throw failure;
+      }
+      return change.toEvent(false);
+    }
   }
 
   /// Bytes of previous values that were read for its events. Watch lane only.

@@ -11,7 +11,8 @@ import org.junit.jupiter.api.Test;
 class StartupChecksTest {
   @Test
   void onAFullDiskTheAdviceIsToFreeSpace() {
-    IOException full = new Disk.NoSpace("Auf dem Gerät ist kein Speicherplatz mehr verfügbar", null);
+    IOException full =
+        new Disk.NoSpace("Auf dem Gerät ist kein Speicherplatz mehr verfügbar", null);
 
     assertThat(StartupChecks.unusable(Path.of("data"), full))
         .hasMessageContaining("Free disk space")

@@ -129,7 +129,7 @@ class EtcdSwapIT {
           Programs.run(
               "sh",
               "-ec",
-              "cd %s; mv member swapped; mv replaced/etcd-1/member .; cd %s; mv replaced/etcd-1/*.wal ."
+              "cd %s; mv member swapped; mv replaced/etcd-1/member .; cd %s; mv wal swapped; mv replaced/etcd-1/*.wal ."
                   .formatted(member.data(), wal));
       startEtcd(member);
       assertThat(member.pairs("a", "z")).isEqualTo(Map.of("by", "etcd"));

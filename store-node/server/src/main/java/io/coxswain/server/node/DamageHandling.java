@@ -1,0 +1,48 @@
+package io.coxswain.server.node;
+
+import io.coxswain.server.consensus.LeadershipRequests;
+import io.coxswain.server.lane.Lanes;
+import io.coxswain.server.lane.ThreadLanes;
+import io.coxswain.server.monitor.DamageMonitor;
+import io.coxswain.server.state.DamageMarker;
+import io.coxswain.server.state.StateFaults;
+import io.coxswain.server.world.StateStore;
+import java.util.Optional;
+
+/// Connects a member to the handling of a damaged state store (decision 086).
+final class DamageHandling {
+  private static final Lanes.Bounds BOUNDS = new Lanes.Bounds(2, 1, 1);
+
+  private DamageHandling() {}
+
+  /// Records damage that has stopped a lane, and reports it as `STATE_DAMAGED`.
+  static ThreadLanes.UncaughtFailure recording(
+      DamageMarker marker, ThreadLanes.UncaughtFailure fatal) {
+    return (lane, failure) -> {
+      Optional<StateStore.Damaged> damage = StateStore.Damaged.in(failure);
+      damage.ifPresent(marker::record);
+      fatal.inLane(lane, damage.<Throwable>map(StateFaults::damaged).orElse(failure));
+    };
+  }
+
+  /// Every release responds to a feature inspection, so that serves as the probe.
+  static void startMonitor(ProcessWorld world, MemberCore.Running core, PeerClient peers) {
+    LeadershipRequests leadership = core.leadership();
+    DamageMonitor.Context context =
+        new DamageMonitor.Context(
+            world.stores()::damage,
+            new DamageMarker(world.environment().disk()),
+            leadership::describe,
+            peers.asked()::features,
+            target -> {
+              var _ = leadership.transferTo(target); // The next round repeats one that fails.
+            });
+    var _ =
+        world
+            .lanes()
+            .<DamageMonitor.Probed>open(
+                "damage",
+                BOUNDS,
+                own -> new DamageMonitor(own, context, world.environment().clock()));
+  }
+}
