@@ -155,7 +155,7 @@ final class MemberMetrics {
     metrics.compute(BUILD_INFO, () -> 1, Version.ours());
   }
 
-  /// @param found how many snapshots of the own state were damaged
+  /// @param snapshots how many snapshots of the own state were damaged
   void bindDamage(LongSupplier snapshots, BooleanSupplier damaged) {
     metrics.compute(DamageMetric.DAMAGED_SNAPSHOTS, snapshots::getAsLong);
     metrics.compute(DamageMetric.STATE_DAMAGED, () -> damaged.getAsBoolean() ? 1 : 0);
