@@ -123,8 +123,8 @@ final class CatchUp {
     if (above.isEmpty() || above.firstKey().next() > end) {
       return;
     }
+    long from = above.firstKey().next();
     try {
-      long from = above.firstKey().next();
       Watcher first = above.firstEntry().getValue();
       if (first.unsent() != null) {
         large.sendNext(first, current);
@@ -146,7 +146,7 @@ final class CatchUp {
       if (StateStore.Damaged.in(failure).isEmpty()) {
         throw failure;
       }
-      for (Watcher watcher : group(above, above.firstKey().next())) {
+      for (Watcher watcher : firstBelow(above, from + 1)) {
         roster.remove(watcher);
         watcher.stream()
             .send(new WatchOutlet.Notice.Cancelled(watcher.id(), ring.last(), 0, DAMAGED));
@@ -155,14 +155,17 @@ final class CatchUp {
   }
 
   private void cancelAllCompacted(Backlog backlog, long compacted) {
-    List<Watcher> overtaken =
-        backlog.from(0).values().stream()
-            .takeWhile(watcher -> watcher.place().next() < compacted)
-            .limit(bounds().watchers())
-            .toList();
-    for (Watcher watcher : overtaken) {
+    for (Watcher watcher : firstBelow(backlog.from(0), compacted)) {
       cancelCompacted(watcher, compacted);
     }
+  }
+
+  /// Unlike [#group], this includes the watchers in the middle of a large revision.
+  private List<Watcher> firstBelow(SortedMap<Backlog.Spot, Watcher> watchers, long revision) {
+    return watchers.values().stream()
+        .takeWhile(watcher -> watcher.place().next() < revision)
+        .limit(bounds().watchers())
+        .toList();
   }
 
   /// The piece ends before a large revision, so it is empty if that is the first one.
