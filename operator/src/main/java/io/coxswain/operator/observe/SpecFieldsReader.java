@@ -3,7 +3,6 @@ package io.coxswain.operator.observe;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.coxswain.operator.event.Reason;
 import io.coxswain.operator.schema.DefinitionCheck;
 import io.coxswain.operator.schema.PruningCheck;
 import io.coxswain.operator.schema.UntypedStoreCluster;
@@ -53,7 +52,7 @@ final class SpecFieldsReader {
             .getStatus()
             .path("conditions")
             .findValuesAsText("reason")
-            .contains(Reason.FIELDS_PRUNED.pascalCase());
+            .contains("FieldsPruned");
   }
 
   private static boolean isPeerService(ClusterNames names, HasMetadata object) {
