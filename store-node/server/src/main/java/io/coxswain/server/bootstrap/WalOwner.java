@@ -27,7 +27,7 @@ public final class WalOwner {
   private static final String PENDING = " pending";
 
   /// etcd preallocates its segments to this length.
-  private static final long ETCD_SEGMENT_BYTES = 64_000_000;
+  private static final long ETCD_SEGMENT_BYTES = 64L * 1000 * 1000;
 
   private static final long BATCH_BYTES = 1 << 20;
 

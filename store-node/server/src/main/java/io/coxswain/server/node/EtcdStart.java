@@ -25,7 +25,6 @@ import io.coxswain.server.world.Clock;
 import io.coxswain.server.world.Disk;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -89,8 +88,8 @@ final class EtcdStart implements EtcdDirectory.Converter {
     Path log = Path.of(config.walDir()).toRealPath();
     Path root = dataDir.toRealPath();
     boolean overlaps =
-        Files.isSameFile(log, root)
-            || (data.exists(DataLayout.WAL) && Files.isSameFile(log, root.resolve(DataLayout.WAL)))
+        FileDisk.isSame(log, root)
+            || FileDisk.isSame(log, root.resolve(DataLayout.WAL))
             || Stream.of(DataLayout.MEMBER, DataLayout.STAGED, DataLayout.STAGING_LOCK)
                 .anyMatch(moved -> log.startsWith(root.resolve(moved)));
     if (overlaps) {

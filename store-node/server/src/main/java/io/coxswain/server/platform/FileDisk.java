@@ -87,6 +87,11 @@ public final class FileDisk implements Disk {
     return exists(resolve(path));
   }
 
+  /// Whether both paths exist and lead to one file, also through a link or a bind mount.
+  public static boolean isSame(Path one, Path other) throws IOException {
+    return exists(one) && exists(other) && Files.isSameFile(one, other);
+  }
+
   /// `Files.exists` takes every error for absence, and a member that finds its files absent reports
   /// them as lost.
   private static boolean exists(Path path) throws IOException {

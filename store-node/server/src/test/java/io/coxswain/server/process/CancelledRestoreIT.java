@@ -3,11 +3,13 @@ package io.coxswain.server.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coxswain.harness.MemberProcess;
+import io.coxswain.harness.Poller;
 import io.coxswain.harness.ProcessCluster;
 import io.coxswain.harness.StoreProcess;
 import io.grpc.ManagedChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -43,9 +45,8 @@ class CancelledRestoreIT {
                   "--stage=second",
                   "--data-dir=" + member.data()))) {
         restore.start();
-        while (Files.notExists(staged.resolve("second")) && restore.isRunning()) {
-          Thread.sleep(1);
-        }
+        new Poller(List.of(), Poller.DEFAULT_TIMEOUT, Duration.ofMillis(1))
+            .until("the stage", () -> Files.exists(staged.resolve("second")));
         restore.stop();
 
         // On a busy machine, the restore can finish before the signal arrives.
