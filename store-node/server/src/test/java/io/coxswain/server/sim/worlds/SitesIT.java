@@ -22,7 +22,7 @@ class SitesIT {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void writesResumeWithinTwoElectionTimeoutsWhenAnySiteIsCutOff(long seed) {
+  void writesResumeAfterAtMostOneElectionWhenAnySiteIsCutOff(long seed) {
     SiteCluster sites = new SiteCluster(seed);
     Clients clients = new Clients(sites.cluster, CompactedBy.CLIENTS);
     assertThat(sites.electionMillis())
@@ -39,13 +39,25 @@ class SitesIT {
     clients.judge();
   }
 
+  /// The five voters' timers have one slot each after the election timeout. The lost site can hold
+  /// the first two, so the election starts by the end of the third. Four round trips to the
+  /// tie-breaker follow, and the last heartbeat took half a round trip between the full sites.
+  private static long failoverMillisMax(long electionMillis) {
+    return electionMillis + 3 * electionMillis / 5 + 4 * 80 + 40 / 2;
+  }
+
   private static void loseAndRegain(SiteCluster sites, String lost, String writing) {
     long electionMillis = sites.electionMillis();
+    boolean losesLeader = lost.equals(sites.leadingSite());
+    long term = sites.term();
     sites.writeOneAtATimeIn(writing);
     sites.seconds(1);
     sites.cutOff(lost);
     sites.seconds(5);
-    assertThat(sites.longestGapMillis()).as("without %s", lost).isLessThan(2 * electionMillis);
+    assertThat(sites.longestGapMillis())
+        .as("without %s", lost)
+        .isLessThan(losesLeader ? failoverMillisMax(electionMillis) : electionMillis);
+    assertThat(sites.term()).isEqualTo(losesLeader ? term + 1 : term);
     assertThat(sites.leadingSite()).isEqualTo(writing);
     sites.stopWriting();
     sites.connect();
