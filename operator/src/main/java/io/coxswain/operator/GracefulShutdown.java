@@ -39,7 +39,7 @@ record GracefulShutdown(
     Thread stopping = Thread.ofPlatform().name("shutdown").start(this::stop);
     Uninterruptibles.joinUninterruptibly(stopping, TIMEOUT);
     if (stopping.isAlive()) {
-      LOG.warn("timed out waiting for a reconcile or the API server; a held Lease will expire");
+      LOG.warn("timed out waiting for a reconcile or the API server, so the Lease will expire");
     }
   }
 
