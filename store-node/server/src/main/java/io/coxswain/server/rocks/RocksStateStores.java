@@ -25,7 +25,7 @@ public final class RocksStateStores implements StateStore.Opener, AutoCloseable 
   private final SstFileManager files;
   private final MemoryBudget budget;
 
-  /// What [#recheck(String)] has found, for the store that opens that directory.
+  /// The result of [#recheck(String)], for the store that opens that directory.
   private final Map<String, StateStore.Damaged> damagedDirectories = new ConcurrentHashMap<>();
 
   private volatile @Nullable RocksStateStore newest;

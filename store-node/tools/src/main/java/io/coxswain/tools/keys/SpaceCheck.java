@@ -19,7 +19,7 @@ import java.util.List;
 ///
 /// Deleted and replaced values count until a compaction, so no change frees any bytes.
 final class SpaceCheck {
-  /// What a stored record takes beyond the restored `KeyValue`: its revision, and larger numbers.
+  /// The bytes of a stored record beyond the restored `KeyValue`: its revision, and larger numbers.
   private static final int RECORD_BYTES = 32;
 
   /// A member checks each put of a transaction with an estimate that is at most this much higher.
@@ -27,7 +27,7 @@ final class SpaceCheck {
 
   private static final int QUOTA_MARGIN_BYTES = 256;
 
-  /// What a key takes in a member's memory beyond its own bytes.
+  /// The memory of a key in a member, beyond its own bytes.
   private static final int KEY_MEMORY_BYTES = 40;
 
   /// Large tenants with limits cannot use the last fifth of the key memory.
@@ -130,7 +130,7 @@ final class SpaceCheck {
     return space.getKeysBytesMax() - space.getKeysBytes() - total.keyMemory;
   }
 
-  /// What the changes add to a tenant or to the cluster.
+  /// The usage that the changes add to a tenant or to the cluster.
   private static final class Demand {
     long bytes;
     long keyMemory;
