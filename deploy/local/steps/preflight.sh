@@ -47,7 +47,6 @@ prefer_k3s() {
 
 # Sets foreign_kubeconfig. K3s is used as a cluster of the user's would be.
 check_options() {
-  [ -z "$plain_http" ] || [ -n "$registry" ] || die "--plain-http requires --registry"
   [[ $registry != *://* ]] || die "--registry takes HOST/PATH, not a URL" "Use --registry ${registry#*://}, with --plain-http if the registry has no TLS."
   if [ -n "$k3s" ]; then
     [ -z "$registry$foreign_kubeconfig$context" ] ||
