@@ -20,6 +20,9 @@ final class Core {
   /// So many lost rounds in a row are repeated soon, while a process is known to be gone.
   private static final int QUICK_ROUNDS_MAX = 3;
 
+  /// A leader that has stepped down leaves this many election timeouts to the others: their timers, and one lost round.
+  private static final int ABSTAINED_ELECTIONS = 3;
+
   /// etcd's upper bound for election timeouts.
   static final long RETRY_NANOS_MAX = 50_000_000_000L;
 
@@ -36,6 +39,7 @@ final class Core {
   private long now;
   private @Nullable SnapshotMeta installing;
   private int failedRounds;
+  private long abstainUntilNanos;
 
   /// Members whose process is proven to have ended, until they are heard again or leave. The leader is one
   /// of them even if the membership here doesn't know it.
@@ -56,6 +60,7 @@ final class Core {
     term = recovered.hardState().term();
     vote = recovered.hardState().vote();
     now = nowNanos;
+    abstainUntilNanos = nowNanos;
     role = new Follower(this, MemberId.NONE);
     // Every change that is known committed is in force before this member says its first word; else
     // two memberships without a common voter could elect side by side.
@@ -84,6 +89,7 @@ final class Core {
       case Input.SnapshotInstalled(SnapshotMeta meta) -> installed(meta);
       case Input.SnapshotFailed(SnapshotMeta meta) -> endInstalling(meta);
       case Input.Campaign _ -> preCampaign();
+      case Input.StepDown(long successor) -> stepDown(successor);
       case Input.WidenTimer(long electionNanos) -> timing.widen(electionNanos);
       case Input.AwaitQuorum(long nanos) -> timing.awaitQuorum(nanos);
       case Input.RankLast(List<Long> voters) -> rankedLast = voters;
@@ -203,6 +209,20 @@ final class Core {
     term++;
     vote = id();
     enter(new Candidate(this, sanctioned));
+  }
+
+  private void stepDown(long successor) {
+    if (role instanceof Leader && successor != id() && conf.isVoter(successor)) {
+      outbox.now(new Message.TimeoutNow(id(), successor, term));
+      abstainUntilNanos = now + ABSTAINED_ELECTIONS * timing.electionNanos();
+      follow(term, MemberId.NONE);
+    }
+  }
+
+  /// Postpones an election timer that would expire soon after [Input.StepDown].
+  long afterAbstention(long deadlineNanos) {
+    boolean early = deadlineNanos != Deadline.NEVER && deadlineNanos - abstainUntilNanos < 0;
+    return early ? abstainUntilNanos : deadlineNanos;
   }
 
   void lead() {

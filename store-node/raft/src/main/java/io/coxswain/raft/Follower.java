@@ -69,6 +69,10 @@ final class Follower implements Role {
   }
 
   private long electionDeadlineNanos() {
+    return core.afterAbstention(electionTimerNanos());
+  }
+
+  private long electionTimerNanos() {
     boolean mayCampaign = core.mayCampaign();
     if (!mayCampaign && leader == MemberId.NONE) {
       return Deadline.NEVER;

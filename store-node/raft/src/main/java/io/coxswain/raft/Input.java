@@ -78,6 +78,11 @@ public sealed interface Input {
   /// Transfer leadership to `to`, if this member leads and `to` votes. Given up after an election timeout.
   record TransferLeadership(long to) implements Hint {}
 
+  /// Give up leadership at once, because this leader's entries reach no quorum. `successor` is told to start an election although it may lack
+  /// entries, and this member starts none for a while although its log is the longest. Does nothing unless this member leads and
+  /// `successor` is another voter.
+  record StepDown(long successor) implements Input {}
+
   /// Campaign at once, as if the election timer had run out. For tests, tools and single members.
   record Campaign() implements Input {}
 
