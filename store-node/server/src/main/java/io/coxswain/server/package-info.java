@@ -3,12 +3,13 @@
 ///
 /// | package | job | uses |
 /// |---|---|---|
-/// | `node` | `main`, wiring, ports, life cycle | warmup discovery tuning monitor forward consensus bootstrap backup state gateway api api.backend admin apply fairness validation lease auth membership peer contract watch pacing timing wal mvcc tenant bbolt rocks version disk tls lane platform config memory metrics fault world |
+/// | `node` | `main`, wiring, ports, life cycle | warmup discovery tuning health monitor forward consensus bootstrap backup state gateway api api.backend admin apply fairness validation lease auth membership peer contract watch pacing timing wal mvcc tenant bbolt rocks version disk tls lane platform config memory metrics fault world |
 /// | `training` | the heavy load under which the AOT cache is recorded | warmup |
 /// | `warmup` | the JIT warm-up on a scratch cluster | timing platform config memory world |
 /// | `launch` | the launcher for images without a shell | memory |
 /// | `discovery` | etcd's v3 discovery | membership config world |
-/// | `tuning` | timeout tuning, diagnosis and leader placement | forward consensus fairness peer contract timing lane metrics world |
+/// | `tuning` | timeout tuning, diagnosis and leader placement | health forward consensus fairness peer contract timing lane metrics world |
+/// | `health` | whether this member makes progress, and which links work | consensus peer contract timing lane metrics world |
 /// | `monitor` | periodic checks: disk space, corruption, cluster version, feature level, compaction | forward consensus state apply lease membership contract mvcc version disk lane config fault world |
 /// | `forward` | requests that are forwarded to another member | consensus lease membership peer contract timing mvcc |
 /// | `consensus` | the only caller of `RaftNode`; proposals, reads and leader transfers in flight | state apply lease membership contract timing wal version disk lane world |

@@ -1,6 +1,7 @@
 package io.coxswain.server.admin;
 
 import io.coxswain.api.admin.Link;
+import io.coxswain.api.telemetry.Health;
 import io.coxswain.raft.RaftStatus;
 import io.coxswain.server.auth.AuthReads;
 import io.coxswain.server.contract.ClusterRole;
@@ -34,6 +35,7 @@ public record AdminBackend(
     Membership membership,
     Leadership leadership,
     Timings timings,
+    Supplier<Health> health,
     LeaderFeed leaders,
     SpaceControl space,
     TenantAdmin tenants,

@@ -43,6 +43,7 @@ final class Description {
         .setPause(pause())
         .setTelemetry(backend.timings().telemetry())
         .setAssessment(backend.timings().assessment())
+        .setHealth(backend.health().get())
         .setTiming(timing(raft))
         .setMembership(membership(backend.membership().current(), raft))
         .setSpace(backend.space().status())

@@ -2,6 +2,7 @@ package io.coxswain.server.contract;
 
 import io.coxswain.api.admin.Tenant;
 import io.coxswain.api.etcd.AlarmMember;
+import io.coxswain.api.telemetry.Health;
 import io.coxswain.server.mvcc.TenantSpace;
 import io.coxswain.server.pacing.Pacer;
 import io.coxswain.server.tenant.TenantMeters;
@@ -23,6 +24,9 @@ public interface MemberFacts {
   long leaderId();
 
   boolean isLearner();
+
+  /// The result of the last health check.
+  Health health();
 
   /// Whether this member's flags make it a tie-breaker.
   boolean isTieBreaker();

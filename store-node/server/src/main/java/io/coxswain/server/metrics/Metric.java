@@ -4,7 +4,7 @@ import static io.coxswain.server.metrics.MetricType.*;
 
 import java.util.List;
 
-/// The metric families other than [LimitMetric] and [DamageMetric]: name, type, labels, buckets. Names, labels and buckets are etcd's where they begin with `etcd_`, `grpc_` or
+/// The metric families other than [LimitMetric] and [HealthMetric]: name, type, labels, buckets. Names, labels and buckets are etcd's where they begin with `etcd_`, `grpc_` or
 /// `process_`; ours begin with `coxswain_`.
 public enum Metric implements MetricFamily {
   HAS_LEADER(GAUGE, "etcd_server_has_leader", "Whether a leader is known: 1 or 0."),

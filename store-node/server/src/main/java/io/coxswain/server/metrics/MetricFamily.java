@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /// The declaration of a metric family.
-public sealed interface MetricFamily permits Metric, DamageMetric, LimitMetric {
+public sealed interface MetricFamily permits Metric, HealthMetric, LimitMetric {
   /// Every family that a member can export.
   static List<MetricFamily> all() {
-    return Stream.<MetricFamily[]>of(Metric.values(), DamageMetric.values(), LimitMetric.values())
+    return Stream.<MetricFamily[]>of(Metric.values(), HealthMetric.values(), LimitMetric.values())
         .flatMap(Stream::of)
         .toList();
   }

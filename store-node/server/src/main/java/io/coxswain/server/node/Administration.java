@@ -104,6 +104,7 @@ final class Administration {
                 core.membership(),
                 core.leadership(),
                 new Retimer(),
+                core.health()::health,
                 core.leaders(),
                 new SpaceReport(core.space(), core.state(), memory),
                 tenants(),

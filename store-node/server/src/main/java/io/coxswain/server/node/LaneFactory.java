@@ -13,6 +13,7 @@ import io.coxswain.server.contract.Hashes;
 import io.coxswain.server.contract.Membership;
 import io.coxswain.server.fairness.WriteScheduler;
 import io.coxswain.server.forward.LeaseForwarding;
+import io.coxswain.server.health.HealthMonitor;
 import io.coxswain.server.lease.Lessor;
 import io.coxswain.server.memory.Share;
 import io.coxswain.server.monitor.AutoCompactor;
@@ -172,7 +173,20 @@ final class LaneFactory {
         follower);
   }
 
-  Tuner tuner(DiskSpaceMonitor space, WriteScheduler scheduler) {
+  HealthMonitor healthMonitor() {
+    return new HealthMonitor(
+        lanes.health(),
+        new HealthMonitor.Context(
+            lanes.consensus(),
+            () -> state.standing().members().members(),
+            () -> state.standing().index(),
+            outside.peers().health(),
+            outside.peers().deadlines()),
+        found.raft().status(),
+        world.clock());
+  }
+
+  Tuner tuner(DiskSpaceMonitor space, WriteScheduler scheduler, HealthMonitor health) {
     SpaceReport report = new SpaceReport(space, state, world.memory());
     OwnTelemetry measured =
         new OwnTelemetry(
@@ -192,6 +206,7 @@ final class LaneFactory {
             views::view,
             () -> state.standing().members().members(),
             () -> found.leases().size() > 0,
+            health::health,
             measured,
             outside.peers().asked(),
             outside.peers().deadlines(),

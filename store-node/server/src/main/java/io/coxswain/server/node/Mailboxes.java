@@ -1,5 +1,6 @@
 package io.coxswain.server.node;
 
+import io.coxswain.raft.RaftStatus;
 import io.coxswain.server.consensus.ConsensusEvent;
 import io.coxswain.server.lane.Lanes;
 import io.coxswain.server.lease.Lessor;
@@ -26,6 +27,7 @@ public record Mailboxes(
     Lanes.Unstarted<ApplierEvent> applier,
     Lanes.Unstarted<Void> pauses,
     Lanes.Unstarted<Tuner.Event> tuner,
+    Lanes.Unstarted<RaftStatus> health,
     Lanes.Unstarted<ConsensusEvent> consensus) {
   /// Enough that only a stuck lane fills it.
   private static final Lanes.Bounds BOUNDS = new Lanes.Bounds(1 << 16, 1 << 16, 512);
@@ -54,6 +56,7 @@ public record Mailboxes(
         lanes.mailbox("applier", bounds),
         lanes.mailbox("pauses", FEW),
         lanes.mailbox("tuner", FEW),
+        lanes.mailbox("health", FEW),
         lanes.mailbox("consensus", bounds));
   }
 }

@@ -16,6 +16,7 @@ import io.coxswain.server.contract.Hashes;
 import io.coxswain.server.contract.LeaderFeed;
 import io.coxswain.server.fairness.WriteScheduler;
 import io.coxswain.server.forward.LeaseForwarding;
+import io.coxswain.server.health.HealthMonitor;
 import io.coxswain.server.lane.Mailbox;
 import io.coxswain.server.lease.Lessor;
 import io.coxswain.server.monitor.ClusterMonitor;
@@ -92,6 +93,7 @@ public final class MemberCore {
       LeaderFeed leaders,
       AppliedLog log,
       Tuner tuner,
+      HealthMonitor health,
       Pacer pacer,
       WriteScheduler scheduler) {}
 
@@ -119,6 +121,7 @@ public final class MemberCore {
     Lessor lessor = parts.lessor(pacer);
     DiskSpaceMonitor space = parts.spaceWatch();
     FeatureLevels levels = parts.featureLevels();
+    HealthMonitor health = parts.healthMonitor();
     Running running =
         new Running(
             found.memberId(),
@@ -141,7 +144,8 @@ public final class MemberCore {
             lessor,
             leaders,
             new AppliedLog(found.state(), lanes.log(), parts.requests()),
-            parts.tuner(space, scheduler),
+            parts.tuner(space, scheduler, health),
+            health,
             pacer,
             scheduler);
     watchers.begin(running.watches());
@@ -159,6 +163,7 @@ public final class MemberCore {
         .start(new StallOnDamage<>(parts.applier(notifier), () -> serveLastState(running, lanes)));
     lanes.pauses().start(outside.measured().pauses());
     lanes.tuner().start(running.tuner());
+    lanes.health().start(health);
     lanes.consensus().start(running.consensus());
     lanes.monitor().offer(new ClusterMonitor.Event.Begin());
     return running;

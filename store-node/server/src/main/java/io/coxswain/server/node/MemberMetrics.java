@@ -16,10 +16,11 @@ import io.coxswain.server.config.NodeConfig;
 import io.coxswain.server.config.Version;
 import io.coxswain.server.consensus.ConsensusLoop;
 import io.coxswain.server.consensus.PromotionCounts;
+import io.coxswain.server.health.HealthMetrics;
 import io.coxswain.server.memory.Ledger;
 import io.coxswain.server.memory.MemoryPlan;
 import io.coxswain.server.memory.Share;
-import io.coxswain.server.metrics.DamageMetric;
+import io.coxswain.server.metrics.HealthMetric;
 import io.coxswain.server.metrics.Metric;
 import io.coxswain.server.metrics.Metrics;
 import io.coxswain.server.peer.LinkFigures;
@@ -148,6 +149,7 @@ final class MemberMetrics {
     bindWatches(core);
     bindPeers(core, links);
     bindTiming(core, measured);
+    HealthMetrics.bind(metrics, core.health()::health);
     TuningMetrics.bind(metrics, core.memberId(), core.tuner(), measured.campaigns());
     metrics.compute(SERVER_ID, () -> 1, MemberId.format(core.memberId()));
     metrics.compute(SERVER_VERSION, () -> 1, ApiVersion.SERVER);
@@ -157,8 +159,8 @@ final class MemberMetrics {
 
   /// @param snapshots how many snapshots of the own state were damaged
   void bindDamage(LongSupplier snapshots, BooleanSupplier damaged) {
-    metrics.compute(DamageMetric.DAMAGED_SNAPSHOTS, snapshots::getAsLong);
-    metrics.compute(DamageMetric.STATE_DAMAGED, () -> damaged.getAsBoolean() ? 1 : 0);
+    metrics.compute(HealthMetric.DAMAGED_SNAPSHOTS, snapshots::getAsLong);
+    metrics.compute(HealthMetric.STATE_DAMAGED, () -> damaged.getAsBoolean() ? 1 : 0);
   }
 
   private void bindConsensus(MemberCore.Running core) {

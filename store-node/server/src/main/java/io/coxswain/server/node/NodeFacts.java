@@ -2,9 +2,11 @@ package io.coxswain.server.node;
 
 import io.coxswain.api.admin.Tenant;
 import io.coxswain.api.etcd.AlarmMember;
+import io.coxswain.api.telemetry.Health;
 import io.coxswain.server.consensus.ConsensusLoop;
 import io.coxswain.server.contract.ClusterRole;
 import io.coxswain.server.contract.MemberFacts;
+import io.coxswain.server.health.HealthMonitor;
 import io.coxswain.server.monitor.DiskSpaceMonitor;
 import io.coxswain.server.mvcc.TenantSpace;
 import io.coxswain.server.pacing.Pacer;
@@ -23,6 +25,7 @@ record NodeFacts(
     long memberId,
     boolean isTieBreaker,
     ConsensusLoop consensus,
+    HealthMonitor monitor,
     AppliedState state,
     CompletableFuture<Void> caughtUp,
     DiskSpaceMonitor space,
@@ -42,6 +45,11 @@ record NodeFacts(
   @Override
   public boolean isLearner() {
     return consensus.view().learner();
+  }
+
+  @Override
+  public Health health() {
+    return monitor.health();
   }
 
   @Override

@@ -12,6 +12,7 @@ import io.coxswain.server.forward.PeerCalls;
 import io.coxswain.server.lane.Mailbox;
 import io.coxswain.server.membership.MemberList;
 import io.coxswain.server.membership.ReconfigCheck;
+import io.coxswain.server.peer.HealthLinks;
 import io.coxswain.server.peer.LinkFigures;
 import io.coxswain.server.peer.MemberNetwork;
 import io.coxswain.server.state.DamagedSnapshots;
@@ -168,6 +169,11 @@ public final class PeerClient implements PeerLinks {
   @Override
   public PeerCalls asked() {
     return asked;
+  }
+
+  @Override
+  public HealthLinks health() {
+    return transport;
   }
 
   @Override

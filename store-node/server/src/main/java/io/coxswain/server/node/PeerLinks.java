@@ -4,6 +4,7 @@ import io.coxswain.raft.Message;
 import io.coxswain.raft.Ready;
 import io.coxswain.server.forward.PeerCalls;
 import io.coxswain.server.membership.MemberList;
+import io.coxswain.server.peer.HealthLinks;
 import io.coxswain.server.peer.LinkFigures;
 import io.coxswain.server.timing.Deadlines;
 import java.util.Map;
@@ -43,4 +44,7 @@ interface PeerLinks {
 
   /// How long this member waits for them.
   Deadlines deadlines();
+
+  /// The links as the health checks use them.
+  HealthLinks health();
 }

@@ -317,6 +317,7 @@ public final class StoreNode {
             core.memberId(),
             core.monitor().attributes().isTieBreaker(),
             core.consensus(),
+            core.health(),
             core.state(),
             core.monitor().caughtUp(),
             core.space(),

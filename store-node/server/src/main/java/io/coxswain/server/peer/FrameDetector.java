@@ -32,6 +32,7 @@ final class FrameDetector extends ByteToMessageDecoder {
 
   @Override
   protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
+    service.reads().observe(context.channel());
     for (Purpose purpose : Purpose.values()) {
       if (in.getByte(in.readerIndex()) == Frames.preface(purpose)) {
         in.skipBytes(1);

@@ -99,8 +99,23 @@ final class IncomingStream implements StreamObserver<Envelope> {
     if (envelope.hasMessage()) {
       take(envelope);
     }
+    if (envelope.hasProbe() || !envelope.hasMessage()) {
+      service.meter(peer).ifPresent(meter -> noteSigns(meter.reception(), envelope));
+    }
     if (envelope.hasProbe()) {
       echo(envelope.getProbe(), arrivedNanos);
+    }
+  }
+
+  /// Subscribes each time, because this member's own link to the peer can be created after the stream.
+  private void noteSigns(Reception reception, Envelope envelope) {
+    reception.arrived(purpose);
+    service.reads().subscribe(origin, () -> reception.arrived(purpose));
+    if (purpose == Purpose.CONTROL && envelope.hasProbe()) {
+      reception.applied(envelope.getProbe().getAppliedIndex());
+    }
+    if (envelope.hasHealth()) {
+      reception.reported(envelope.getHealth());
     }
   }
 

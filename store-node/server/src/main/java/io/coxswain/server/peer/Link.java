@@ -161,6 +161,17 @@ final class Link {
     return true;
   }
 
+  /// Sends an envelope without a Raft message, unless the link is down or congested.
+  void signal(Envelope.Builder envelope) {
+    loop.execute(() -> {
+      LinkConnection current = connection;
+      if (up && current != null && current.isReady()) {
+        send(current, envelope, purpose == Purpose.CONTROL);
+        current.flush();
+      }
+    });
+  }
+
   /// Ends the link once what was sent has left: a removed member learns from its leader's last append that its
   /// removal has committed.
   void close() {
@@ -414,7 +425,9 @@ final class Link {
     boolean first = wasUp;
     wasUp = false;
     goDown();
-    if (!first && Dialer.refused(status.asException()) && bootId != 0) {
+    boolean refused = Dialer.refused(status.asException());
+    meter.reception().refusing(refused);
+    if (!first && refused && bootId != 0) {
       bootId = 0;
       listener.onGone();
     }

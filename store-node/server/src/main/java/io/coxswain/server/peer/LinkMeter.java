@@ -20,6 +20,7 @@ public final class LinkMeter {
   private final LinkObserver witness;
   private final Duration warmUp;
   private final RoundTrips roundTrips;
+  private final Reception reception = new Reception();
   private final AtomicLong connections = new AtomicLong();
   private volatile OptionalLong upSinceNanos = OptionalLong.empty();
   private volatile long bootId;
@@ -39,12 +40,17 @@ public final class LinkMeter {
     this.roundTrips = new RoundTrips(clock);
   }
 
+  public Reception reception() {
+    return reception;
+  }
+
   /// @param boot which process answers
   public void up(long nowNanos, long boot) {
     if (boot != bootId) {
       roundTrips.coldUntil(nowNanos + warmUp.toNanos());
     }
     bootId = boot;
+    reception.refusing(false);
     connections.incrementAndGet();
     upSinceNanos = OptionalLong.of(nowNanos);
   }

@@ -14,7 +14,7 @@ import java.util.concurrent.CompletableFuture;
 
 /// Sends messages and snapshots to the other members: the [PeerTransport] over TCP, or a simulated network.
 /// Thread-safe; nothing blocks but [#close()]. What comes the other way is for a [PeerHandler].
-public interface MemberNetwork extends Network<Message>, AutoCloseable {
+public interface MemberNetwork extends Network<Message>, HealthLinks, AutoCloseable {
 
   /// Talks to these members at these addresses from now on, and to no others but callers whose list is newer ([AddressBook]).
   ///
@@ -31,9 +31,6 @@ public interface MemberNetwork extends Network<Message>, AutoCloseable {
   /// message. Fails with the reason if the other side didn't take it: [SnapshotDamaged] if the files can't be
   /// read here, or are not what was once written as the other side finds.
   CompletableFuture<Void> sendSnapshot(Message.InstallSnapshot message, String directory);
-
-  /// Asks a member something that only the leader can answer. Fails if it can't be reached in time.
-  CompletableFuture<ForwardReply> forward(long to, ForwardRequest request, Duration patience);
 
   /// Asks whoever listens at `address` what it knows of a member. Needs no link, so it can be asked before
   /// the members are known.

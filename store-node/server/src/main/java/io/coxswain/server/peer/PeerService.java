@@ -39,6 +39,7 @@ final class PeerService extends PeerGrpc.PeerImplBase {
   private final LongFunction<Optional<LinkMeter>> meters;
   private final RateLimitedLog log;
   private final ProgressMemory progress = new ProgressMemory();
+  private final SocketReads reads = new SocketReads();
 
   /// @param onCaller told who has opened a stream and is not turned away
   PeerService(
@@ -160,6 +161,10 @@ final class PeerService extends PeerGrpc.PeerImplBase {
 
   ProgressMemory progress() {
     return progress;
+  }
+
+  SocketReads reads() {
+    return reads;
   }
 
   CallerAddresses callers() {

@@ -1,11 +1,13 @@
 package io.coxswain.server.peer;
 
 import io.coxswain.api.error.MalformedMessages;
+import io.coxswain.api.peer.Envelope;
 import io.coxswain.api.peer.ForwardReply;
 import io.coxswain.api.peer.ForwardRequest;
 import io.coxswain.api.peer.RecallReply;
 import io.coxswain.api.peer.RecallRequest;
 import io.coxswain.api.peer.Route;
+import io.coxswain.api.telemetry.HealthReport;
 import io.coxswain.raft.MemberId;
 import io.coxswain.raft.Message;
 import io.coxswain.server.grpc.GrpcConnection;
@@ -31,6 +33,7 @@ import java.net.InetAddress;
 import java.net.SocketAddress;
 import java.net.URI;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -333,6 +336,21 @@ public final class PeerTransport implements MemberNetwork {
     Map<Long, LinkFigures> figures = new ConcurrentHashMap<>();
     peers.forEach((id, peer) -> figures.put(id, peer.meter.figures()));
     return Map.copyOf(figures);
+  }
+
+  @Override
+  public void broadcast(HealthReport report) {
+    for (Peer peer : peers.values()) {
+      peer.control.signal(Envelope.newBuilder().setHealth(report));
+      peer.append.signal(Envelope.newBuilder());
+    }
+  }
+
+  @Override
+  public Map<Long, Reception.Signs> takeSigns() {
+    Map<Long, Reception.Signs> signs = new HashMap<>();
+    peers.forEach((id, peer) -> signs.put(id, peer.meter.reception().take()));
+    return signs;
   }
 
   @Override

@@ -30,7 +30,24 @@ final class UnaryCalls implements AutoCloseable {
   private final LongFunction<Optional<InetAddress>> pinned;
   private final Map<Long, Line> lines = new ConcurrentHashMap<>();
 
-  private record Line(List<URI> addresses, ManagedChannel channel) {}
+  /// A dropped packet blocks its whole connection. So the requests that fill packets do not share one with lease renewals.
+  private record Line(
+      List<URI> addresses,
+      ManagedChannel requests,
+      ManagedChannel telemetry,
+      ManagedChannel probes) {
+
+    ManagedChannel channelFor(ForwardRequest request) {
+      if (request.hasPadding()) {
+        return probes;
+      }
+      return request.hasAssessment() ? telemetry : requests;
+    }
+
+    List<ManagedChannel> channels() {
+      return List.of(requests, telemetry, probes);
+    }
+  }
 
   /// @param pinned see [Link#pinnedTo()]
   UnaryCalls(
@@ -51,12 +68,12 @@ final class UnaryCalls implements AutoCloseable {
         .removeIf(entry -> {
           boolean gone = !entry.getValue().addresses().equals(members.get(entry.getKey()));
           if (gone) {
-            entry.getValue().channel().shutdown();
+            entry.getValue().channels().forEach(ManagedChannel::shutdown);
           }
           return gone;
         });
     members.forEach((id, addresses) ->
-        lines.computeIfAbsent(id, _ -> new Line(addresses, dial(id, addresses))));
+        lines.computeIfAbsent(id, _ -> new Line(addresses, dial(id, addresses), dial(id, addresses), dial(id, addresses))));
   }
 
   private ManagedChannel dial(long id, List<URI> addresses) {
@@ -71,11 +88,22 @@ final class UnaryCalls implements AutoCloseable {
               .withDescription("member %x is unknown to this member".formatted(to))
               .asException());
     }
-    line.channel().resetConnectBackoff();
+    ManagedChannel channel = line.channelFor(request);
+    channel.resetConnectBackoff();
     ForwardRequest addressed = Checksums.sealed(request.toBuilder().setRoute(self.routeTo(to)));
     CompletableFuture<ForwardReply> reply =
-        ask(line.channel(), patience, (stub, answer) -> stub.forward(addressed, answer));
-    return reply.thenApply(UnaryCalls::intact);
+        ask(channel, patience, (stub, answer) -> stub.forward(addressed, answer));
+    return reply
+        .whenComplete((_, failure) -> {
+          if (failure != null && !channel.equals(line.requests()) && timedOut(failure)) {
+            channel.enterIdle(); // TCP's backoff would outlast the repair of the path.
+          }
+        })
+        .thenApply(UnaryCalls::intact);
+  }
+
+  private static boolean timedOut(Throwable failure) {
+    return Status.fromThrowable(failure).getCode() == Status.Code.DEADLINE_EXCEEDED;
   }
 
   private static ForwardReply intact(ForwardReply reply) {
@@ -89,7 +117,7 @@ final class UnaryCalls implements AutoCloseable {
   void redial(long to) {
     Line line = lines.get(to);
     if (line != null) {
-      line.channel().enterIdle();
+      line.channels().forEach(ManagedChannel::enterIdle);
     }
   }
 
@@ -113,7 +141,7 @@ final class UnaryCalls implements AutoCloseable {
 
   @Override
   public void close() {
-    lines.values().forEach(line -> line.channel().shutdownNow());
+    lines.values().forEach(line -> line.channels().forEach(ManagedChannel::shutdownNow));
     lines.clear();
   }
 }

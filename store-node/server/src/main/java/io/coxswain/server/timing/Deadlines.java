@@ -44,6 +44,7 @@ public final class Deadlines {
   private static final Duration SNAPSHOT_SILENCE_MIN = Duration.ofSeconds(30);
   private static final Duration SLOW_READ_MIN = Duration.ofMillis(500);
   private static final Duration REVOCATION_RETRY_MIN = Duration.ofSeconds(3);
+  private static final Duration PROGRESS_MARGIN = Duration.ofMillis(500);
   private static final Duration LINGER_MIN = Duration.ofSeconds(1);
 
   /// With [#DRAIN_MIN], a stop on a LAN takes less than the 1.5 s that tools which start etcd allow.
@@ -101,6 +102,18 @@ public final class Deadlines {
   /// The leader proposes the revocation of an expired lease again after this time.
   public Duration revocationRetry() {
     return max(REVOCATION_RETRY_MIN, election).plus(usualRequest());
+  }
+
+  /// A link that delivers nothing for this long is broken, and a member that makes no progress for this long while the others do is sick.
+  public Duration progress() {
+    return max(max(election, usualRequest()), PROGRESS_MARGIN).plus(PROGRESS_MARGIN);
+  }
+
+  /// A request that fills several packets.
+  ///
+  /// @param small how long a small request has just taken on the same connection
+  public Duration fullSizeProbe(Duration small) {
+    return progress().plus(small).multipliedBy(2);
   }
 
   /// The TCP handshake.

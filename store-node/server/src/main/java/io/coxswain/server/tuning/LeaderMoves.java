@@ -1,6 +1,7 @@
 package io.coxswain.server.tuning;
 
 import io.coxswain.api.telemetry.Assessment;
+import io.coxswain.api.telemetry.Health;
 import io.coxswain.diagnosis.ClusterTelemetry;
 import io.coxswain.diagnosis.Fitness;
 import io.coxswain.diagnosis.LeaderPlacement;
@@ -12,6 +13,7 @@ import io.coxswain.server.lane.Mailbox;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,12 +25,14 @@ final class LeaderMoves {
   private static final long NANOS_PER_MILLI = 1_000_000;
 
   private final Mailbox<ConsensusEvent> consensus;
+  private final Supplier<Health> health;
   private long allowedFromNanos;
   private long commitBefore;
   private long tieBreakerTerm;
 
-  LeaderMoves(Mailbox<ConsensusEvent> consensus, long nowNanos) {
+  LeaderMoves(Mailbox<ConsensusEvent> consensus, Supplier<Health> health, long nowNanos) {
     this.consensus = consensus;
+    this.health = health;
     this.allowedFromNanos = nowNanos;
   }
 
@@ -47,7 +51,7 @@ final class LeaderMoves {
       allowedFromNanos = nowNanos;
     }
     // A tie-breaker cannot wait a round to see who keeps up.
-    List<Long> caughtUp = votersAt(status, tieBreaker ? status.commit() : commitBefore);
+    List<Long> caughtUp = tieBreaker ? votersAt(status, status.commit()) : wellConnected(votersAt(status, commitBefore));
     commitBefore = status.commit();
     if (nowNanos - allowedFromNanos < 0 || status.transferee() != MemberId.NONE) {
       return;
@@ -61,6 +65,12 @@ final class LeaderMoves {
       allowedFromNanos = nowNanos + Fitness.HAND_OVER_MILLIS_MIN * NANOS_PER_MILLI;
       consensus.offerUrgent(new ConsensusEvent.Feed(new Input.TransferLeadership(id)));
     });
+  }
+
+  /// A transfer must not undo the move to the best-connected voter.
+  private List<Long> wellConnected(List<Long> voters) {
+    List<Long> ineligible = health.get().getIneligibleIdsList();
+    return voters.stream().filter(id -> !ineligible.contains(id)).toList();
   }
 
   private static Optional<Long> fullVoter(

@@ -6,7 +6,7 @@ import io.coxswain.diagnosis.ClusterTelemetry;
 import io.coxswain.raft.RaftStatus;
 import io.coxswain.raft.RoleKind;
 import io.coxswain.server.contract.Membership.Member;
-import java.util.Collections;
+import io.coxswain.server.health.MemberNames;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -53,17 +53,8 @@ final class PeerTelemetry {
         status.id(),
         status.role() == RoleKind.LEADER,
         status.conf().voters(),
-        names(members),
+        MemberNames.of(members),
         sites,
         all);
-  }
-
-  /// etcd lets members share a name; those are known by their ids.
-  private static Map<Long, String> names(List<Member> members) {
-    List<String> all = members.stream().map(Member::name).toList();
-    return members.stream()
-        .filter(
-            member -> !member.name().isEmpty() && Collections.frequency(all, member.name()) == 1)
-        .collect(Collectors.toMap(Member::id, Member::name));
   }
 }

@@ -3,6 +3,7 @@ package io.coxswain.server.tuning;
 import com.google.protobuf.UnknownFieldSet;
 import io.coxswain.api.error.WireError;
 import io.coxswain.api.telemetry.Assessment;
+import io.coxswain.api.telemetry.Health;
 import io.coxswain.api.telemetry.LinkTelemetry;
 import io.coxswain.api.telemetry.Telemetry;
 import io.coxswain.api.telemetry.TimingPolicy;
@@ -19,6 +20,7 @@ import io.coxswain.server.consensus.ConsensusView;
 import io.coxswain.server.contract.Membership;
 import io.coxswain.server.contract.RequestFailed;
 import io.coxswain.server.forward.PeerCalls;
+import io.coxswain.server.health.FindingLog;
 import io.coxswain.server.lane.Lane;
 import io.coxswain.server.lane.Mailbox;
 import io.coxswain.server.timing.Deadlines;
@@ -74,6 +76,7 @@ public final class Tuner implements Lane<Tuner.Event> {
       Supplier<ConsensusView> view,
       Supplier<List<Membership.Member>> members,
       BooleanSupplier hasLeases,
+      Supplier<Health> health,
       OwnTelemetry measured,
       PeerCalls peers,
       Deadlines deadlines,
@@ -87,7 +90,7 @@ public final class Tuner implements Lane<Tuner.Event> {
     this.lookAtNanos = roundNanos + ROUND_NANOS;
     this.history = new TuningHistory(member.measured().meters(), clock);
     this.actions = new Actions(member.consensus());
-    this.moves = new LeaderMoves(member.consensus(), roundNanos);
+    this.moves = new LeaderMoves(member.consensus(), member.health(), roundNanos);
     this.assessment = Assessment.newBuilder().setPolicy(member.configured()).build();
   }
 

@@ -22,6 +22,7 @@ import io.coxswain.api.admin.WatchLeaderRequest;
 import io.coxswain.api.admin.WatchLeaderResponse;
 import io.coxswain.api.site.CoordinationRecord;
 import io.coxswain.api.telemetry.Assessment;
+import io.coxswain.api.telemetry.Health;
 import io.coxswain.api.telemetry.Telemetry;
 import io.coxswain.api.telemetry.TimingPolicy;
 import io.coxswain.diagnosis.Assessor;
@@ -273,6 +274,7 @@ class AdminServiceTest {
           return CompletableFuture.runAsync(() -> {}, Runnable::run);
         },
         new FakeTimings(),
+        Health::getDefaultInstance,
         leaders,
         new FakeSpace(),
         new TenantAdmin(

@@ -19,6 +19,7 @@ import io.coxswain.api.etcd.PutResponse;
 import io.coxswain.api.etcd.RangeResponse;
 import io.coxswain.api.etcd.TxnResponse;
 import io.coxswain.api.mvcc.KeyValue;
+import io.coxswain.api.telemetry.Health;
 import io.coxswain.api.walpb.Snapshot;
 import io.coxswain.server.api.backend.ApiBackend;
 import io.coxswain.server.auth.AuthReads;
@@ -99,6 +100,7 @@ public final class FakeMember
 
   public volatile long leaderId = MEMBER_ID;
   public volatile boolean learner;
+  public volatile Health health = Health.newBuilder().setLeaderWorks(true).build();
   public volatile boolean tieBreaker;
   public volatile ClusterRole role = ClusterRole.PRIMARY;
   volatile FeatureLevel level = FeatureLevel.HIGHEST;
@@ -408,6 +410,11 @@ public final class FakeMember
   @Override
   public boolean isTieBreaker() {
     return tieBreaker;
+  }
+
+  @Override
+  public Health health() {
+    return health;
   }
 
   @Override

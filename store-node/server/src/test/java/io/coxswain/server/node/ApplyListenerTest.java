@@ -13,6 +13,7 @@ import io.coxswain.server.forward.PeerCalls;
 import io.coxswain.server.lane.RecordedMailbox;
 import io.coxswain.server.membership.MemberList;
 import io.coxswain.server.monitor.LeadershipNotifier;
+import io.coxswain.server.peer.HealthLinks;
 import io.coxswain.server.peer.LinkFigures;
 import io.coxswain.server.state.StateFlusher;
 import io.coxswain.server.timing.Deadlines;
@@ -98,6 +99,11 @@ class ApplyListenerTest {
     @Override
     public Set<Long> longConnected() {
       return Set.of();
+    }
+
+    @Override
+    public HealthLinks health() {
+      throw new UnsupportedOperationException();
     }
 
     @Override

@@ -25,6 +25,7 @@ public final class SimulatedNetwork {
   private final TreeMap<Direction, Long> slow = new TreeMap<>();
   private final TreeMap<Direction, List<Parcel>> held = new TreeMap<>();
   private final TreeMap<Direction, Set<Runnable>> connected = new TreeMap<>();
+  private final PathMtu mtu;
   private double loss;
   private double doubled;
 
@@ -48,6 +49,11 @@ public final class SimulatedNetwork {
   public SimulatedNetwork(SimulatedWorld world) {
     this.world = world;
     this.random = world.split();
+    this.mtu = new PathMtu(world);
+  }
+
+  public PathMtu mtu() {
+    return mtu;
   }
 
   /// How much goes wrong without anybody doing anything.
@@ -173,6 +179,7 @@ public final class SimulatedNetwork {
 
   /// Ends all cuts and slowness.
   public void heal() {
+    mtu.heal();
     TreeSet<Direction> troubled = new TreeSet<>(cut);
     troubled.addAll(slow.keySet());
     troubled.addAll(swallowed);

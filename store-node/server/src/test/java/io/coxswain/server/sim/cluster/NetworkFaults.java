@@ -122,6 +122,18 @@ final class NetworkFaults {
     }
   }
 
+  /// Most paths from and to a host drop full-size packets.
+  void dropLargePackets(SimulatedHost host) {
+    for (SimulatedHost other : others(host)) {
+      if (random.chance(0.8)) {
+        network.mtu().dropLargePackets(host.name(), other.name());
+      }
+      if (random.chance(0.8)) {
+        network.mtu().dropLargePackets(other.name(), host.name());
+      }
+    }
+  }
+
   /// All connections of a host are reset, and whoever made one hears of it.
   void reset(SimulatedHost host) {
     for (SimulatedHost other : others(host)) {

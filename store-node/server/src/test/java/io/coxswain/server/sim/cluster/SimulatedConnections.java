@@ -4,6 +4,7 @@ import io.coxswain.server.peer.LinkFigures;
 import io.coxswain.server.peer.LinkMeter;
 import io.coxswain.server.peer.LinkObserver;
 import io.coxswain.server.peer.PeerIdentity;
+import io.coxswain.server.peer.Reception;
 import io.coxswain.server.sim.SeededRandomness;
 import io.coxswain.server.sim.SimulatedNetwork;
 import java.net.URI;
@@ -11,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -119,6 +121,14 @@ final class SimulatedConnections {
     Map<Long, LinkFigures> figures = new TreeMap<>();
     List.copyOf(addresses.keySet()).forEach(id -> figures.put(id, meter(id).figures()));
     return figures;
+  }
+
+  Set<Long> members() {
+    return addresses.keySet();
+  }
+
+  Reception reception(long id) {
+    return meter(id).reception();
   }
 
   boolean isSettling() {

@@ -45,6 +45,7 @@ public final class SimulatedFaults {
     RESET("connections reset"),
     STRIKE_SNAPSHOTS("snapshots meant to be struck on their way", true),
     SLOW("slow links"),
+    WRONG_MTU("paths that drop large packets"),
     HEAL("healed networks", true),
     RETIME("timings asked for", true),
     TRANSFER("transfers asked for");
@@ -136,6 +137,7 @@ public final class SimulatedFaults {
       case RESET -> network.reset(host);
       case STRIKE_SNAPSHOTS -> network.strikeSnapshots();
       case SLOW -> network.slowDown(host);
+      case WRONG_MTU -> network.dropLargePackets(host);
       case HEAL -> cluster.network().heal();
       case RETIME -> operations.retime(cluster.anyHost());
       case TRANSFER -> operations.transfer(host);

@@ -116,6 +116,8 @@ public final class SimulatedLife {
       if (lane.equals("consensus")) {
         timing.takes(event);
         core().ifPresent(member -> tuning.takes(event, member));
+      } else if (lane.equals("health")) {
+        core().ifPresent(tuning::beforeHealthCheck);
       }
     }
   }

@@ -5,13 +5,17 @@ import io.coxswain.api.peer.ForwardRequest;
 import io.coxswain.api.peer.RecallReply;
 import io.coxswain.api.peer.RecallRequest;
 import io.coxswain.api.peer.Route;
+import io.coxswain.api.telemetry.HealthReport;
+import io.coxswain.raft.Entry;
 import io.coxswain.raft.Message;
+import io.coxswain.raft.Payload;
 import io.coxswain.server.disk.DataLayout;
 import io.coxswain.server.peer.AddressBook;
 import io.coxswain.server.peer.LinkFigures;
 import io.coxswain.server.peer.MemberNetwork;
 import io.coxswain.server.peer.MessagePurpose;
 import io.coxswain.server.peer.PeerIdentity;
+import io.coxswain.server.peer.Reception;
 import io.coxswain.server.sim.SeededRandomness;
 import io.coxswain.server.version.FeatureLevel;
 import io.coxswain.server.world.Network.Purpose;
@@ -21,6 +25,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
@@ -84,27 +89,71 @@ final class SimulatedLinks implements MemberNetwork {
     }
     host.witness().sent(message);
     sender.get().timing.sends(message, () -> cluster.timings(host));
-    Optional<String> to = connections.address(message.to());
     Optional<Purpose> purpose = MessagePurpose.of(message);
-    if (to.isEmpty()
-        || purpose.isEmpty()
-        || connections.lifeOf(message.to()).isEmpty()
-        || !connections.takes(message.to())) {
+    return purpose.isPresent()
+        && carry(
+            message.to(),
+            purpose.get(),
+            payloadBytes(message),
+            message instanceof Message.ProposeForward,
+            other -> other.inbox.onMessage(purpose.get(), message));
+  }
+
+  private static int payloadBytes(Message message) {
+    if (message instanceof Message.Append append) {
+      return append.entries().stream().mapToInt(Entry::sizeBytes).sum();
+    }
+    return message instanceof Message.ProposeForward forward
+        ? forward.payloads().stream().mapToInt(Payload::sizeBytes).sum()
+        : 0;
+  }
+
+  /// Returns false if the link is known to be down.
+  private boolean carry(
+      long id, Purpose purpose, int bytes, boolean once, Consumer<SimulatedLife> delivery) {
+    Optional<String> to = connections.address(id);
+    if (to.isEmpty() || connections.lifeOf(id).isEmpty() || !connections.takes(id)) {
       return false;
     }
-    cluster
-        .network()
-        .send(
-            host.name(),
-            to.get(),
-            purpose.get().name(),
-            message instanceof Message.ProposeForward,
-            () ->
-                toLife(
-                    to.get(),
-                    message.to(),
-                    other -> other.inbox.onMessage(purpose.get(), message)));
+    if (purpose == Purpose.CONTROL || cluster.network().mtu().passes(host.name(), to.get(), bytes)) {
+      Consumer<SimulatedLife> noted = other -> receptionAt(other).arrived(purpose);
+      cluster
+          .network()
+          .send(host.name(), to.get(), purpose.name(), once, () -> toLife(to.get(), id, noted.andThen(delivery)));
+    }
     return true;
+  }
+
+  private Reception receptionAt(SimulatedLife other) {
+    return other.links.connections.reception(self.memberId());
+  }
+
+  @Override
+  public void broadcast(HealthReport report) {
+    Optional<SimulatedLife> sender = host.life().filter(life -> life.links == this);
+    if (sender.isEmpty()) {
+      return;
+    }
+    long applied = sender.get().inbox.appliedIndex();
+    for (long id : connections.members()) {
+      carry(id, Purpose.APPEND, 0, true, _ -> {});
+      carry(
+          id,
+          Purpose.CONTROL,
+          0,
+          true,
+          other -> {
+            receptionAt(other).applied(applied);
+            receptionAt(other).reported(report);
+          });
+    }
+  }
+
+  @Override
+  public Map<Long, Reception.Signs> takeSigns() {
+    Map<Long, Reception.Signs> signs = new TreeMap<>();
+    connections.members().forEach(id -> signs.put(id, connections.reception(id).take()));
+    return signs;
   }
 
   /// The real transport's checks of a route.
@@ -152,6 +201,7 @@ final class SimulatedLinks implements MemberNetwork {
     Optional<SimulatedLife> other = connections.lifeOf(message.to());
     if (name.isEmpty()
         || other.isEmpty()
+        || !cluster.network().mtu().fits(host.name(), name.get(), Integer.MAX_VALUE)
         || other.get().identity.clusterId() != self.clusterId()
         || other.get().inbox.isRemoved(self.memberId())) {
       return CompletableFuture.failedFuture(new IOException("it can't be reached"));
@@ -196,7 +246,11 @@ final class SimulatedLinks implements MemberNetwork {
             name,
             "QUESTION",
             true,
-            () -> toLife(name, to, other -> question(asking, name, other, addressed, answer)));
+            () -> {
+              if (cluster.network().mtu().fits(host.name(), name, addressed.getSerializedSize())) {
+                toLife(name, to, other -> question(asking, name, other, addressed, answer));
+              }
+            });
     cluster
         .world()
         .after(

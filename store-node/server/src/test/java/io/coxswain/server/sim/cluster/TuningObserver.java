@@ -2,6 +2,7 @@ package io.coxswain.server.sim.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coxswain.api.telemetry.Health;
 import io.coxswain.api.telemetry.PlannerMemory;
 import io.coxswain.api.telemetry.Telemetry;
 import io.coxswain.api.telemetry.TimingPolicy;
@@ -18,6 +19,18 @@ import java.util.List;
 final class TuningObserver {
   private long handedOverMillis = -30_000;
   private long handedOverTerm;
+
+  /// The last term in which the member led while it was sick or knew of a broken link.
+  private long unhealthyTerm;
+
+  /// A move for health is wanted in two checks in a row, so its reason is published before the second one.
+  void beforeHealthCheck(MemberCore.Running member) {
+    Health health = member.health().health();
+    if (member.consensus().leads()
+        && (health.getSickness() != Health.Sickness.NONE || health.getBrokenLinksCount() > 0)) {
+      unhealthyTerm = member.consensus().view().term();
+    }
+  }
 
   void takes(Object event, MemberCore.Running member) {
     Telemetry own = member.tuner().telemetry();
@@ -74,7 +87,7 @@ final class TuningObserver {
 
   /// Whether a hand-over that it has begun may still be under way.
   boolean handsOver(MemberCore.Running member) {
-    return handedOverMillis >= 0
-        && member.tuner().telemetry().getUptimeMillis() - handedOverMillis < 60_000;
+    return unhealthyTerm == member.consensus().view().term() || (handedOverMillis >= 0
+        && member.tuner().telemetry().getUptimeMillis() - handedOverMillis < 60_000);
   }
 }

@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// What readiness rests on: a linearizable read at a member that its leader doesn't reach, or that doesn't
-/// reach its leader, ends with the time-out of a request, which the operator's probe waits for.
+/// What readiness rests on: a linearizable read at a member that the others don't reach, or that doesn't
+/// reach them, ends with the time-out of a request, which the operator's probe waits for.
 class CutOffMemberTest {
   /// 5 s and two election timeouts of 1 s; time-outs are looked for twice a second.
   private static final Duration READ_MAX = Duration.ofMillis(7500);
@@ -77,14 +77,15 @@ class CutOffMemberTest {
   @CsvSource({"true, true", "true, false", "false, true"})
   void aReadWithoutTheLeaderTimesOutAndSucceedsAgainWhenTheNetworkHeals(
       boolean deaf, boolean mute) {
-    SimulatedHost leader = cluster.leader().orElseThrow();
     SimulatedHost follower = follower();
     MemberCore.Running member = follower.core().orElseThrow();
-    if (deaf) {
-      cluster.network().cut(leader.name(), follower.name());
-    }
-    if (mute) {
-      cluster.network().cut(follower.name(), leader.name());
+    for (SimulatedHost other : cluster.hosts()) {
+      if (deaf) {
+        cluster.network().cut(other.name(), follower.name());
+      }
+      if (mute) {
+        cluster.network().cut(follower.name(), other.name());
+      }
     }
 
     CompletableFuture<Void> cutOff = member.requests().linearizable();

@@ -1,4 +1,4 @@
-package io.coxswain.server.tuning;
+package io.coxswain.server.health;
 
 import io.coxswain.api.telemetry.Finding;
 import java.util.List;
@@ -6,16 +6,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Logs when a finding begins and when it ends, for each member and link.
-final class FindingLog {
+public final class FindingLog {
   private static final Logger LOG = LoggerFactory.getLogger(FindingLog.class);
 
   private FindingLog() {}
 
-  private static boolean isSame(Finding one, Finding other) {
+  static boolean isSame(Finding one, Finding other) {
     return one.getCause().equals(other.getCause()) && one.getCulprit().equals(other.getCulprit());
   }
 
-  static void changes(List<Finding> before, List<Finding> after) {
+  /// Logs the difference between two lists.
+  public static void changes(List<Finding> before, List<Finding> after) {
     for (Finding now : after) {
       if (before.stream()
           .noneMatch(old -> isSame(old, now) && old.getHarmful() == now.getHarmful())) {

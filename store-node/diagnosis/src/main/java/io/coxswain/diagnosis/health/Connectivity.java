@@ -1,0 +1,128 @@
+package io.coxswain.diagnosis.health;
+
+import io.coxswain.api.telemetry.Health.Sickness;
+import io.coxswain.api.telemetry.HealthReport;
+import io.coxswain.api.telemetry.LinkHealth;
+import io.coxswain.api.telemetry.LinkHealth.State;
+import io.coxswain.api.telemetry.MemberPair;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/// The links between all members, as far as one member knows them.
+///
+/// @param reports by member ID: this member's own report, and the fresh reports of others
+/// @param refusing the members whose peer ports refuse connections
+public record Connectivity(
+    long self, List<Long> voters, Map<Long, HealthReport> reports, Set<Long> refusing) {
+
+  /// The default instance if the member has not reported.
+  public HealthReport report(long member) {
+    return reports.getOrDefault(member, HealthReport.getDefaultInstance());
+  }
+
+  /// One end's view of a link, which is `UNKNOWN` if the report does not list it.
+  public static LinkHealth link(HealthReport from, long to) {
+    for (LinkHealth link : from.getLinksList()) {
+      if (link.getMemberId() == to) {
+        return link;
+      }
+    }
+    return LinkHealth.getDefaultInstance();
+  }
+
+  /// The worse of the two ends' views.
+  State state(long one, long other) {
+    if (one == other) {
+      return State.VERIFIED;
+    }
+    State there = link(report(one), other).getState();
+    State back = link(report(other), one).getState();
+    return there.compareTo(back) > 0 ? there : back;
+  }
+
+  /// Whether a link is known to be in this state or a better one.
+  boolean isAtLeast(State worst, long one, long other) {
+    State state = state(one, other);
+    return state != State.UNKNOWN && state.compareTo(worst) <= 0;
+  }
+
+  boolean isBroken(long one, long other) {
+    State state = state(one, other);
+    return state == State.BLOCKED || state == State.SILENT;
+  }
+
+  /// The voters to which a member has a link in this state or a better one. A voter reaches itself.
+  List<Long> reached(long member, State worst) {
+    List<Long> reached = new ArrayList<>(voters);
+    reached.removeIf(voter -> !isAtLeast(worst, member, voter));
+    return reached;
+  }
+
+  boolean reachesQuorum(long member, State worst) {
+    return isQuorum(reached(member, worst).size());
+  }
+
+  boolean isQuorum(long count) {
+    return count > voters.size() / 2;
+  }
+
+  List<Long> otherVoters() {
+    return voters.stream().filter(voter -> voter != self).toList();
+  }
+
+  /// The leader of the latest term for which any report names one; 0 if none does.
+  long leader() {
+    HealthReport latest = HealthReport.getDefaultInstance();
+    for (HealthReport report : reports.values()) {
+      if (report.getLeaderId() != 0 && report.getTerm() > latest.getTerm()) {
+        latest = report;
+      }
+    }
+    return latest.getLeaderId();
+  }
+
+  /// Whether a leader reaches a quorum and commits.
+  ///
+  /// Late links do not count. When a leader fails, every follower therefore knows that the others have lost it too, before its own link
+  /// counts as broken. A leader of an older release sends no report, and is taken to work while this member hears it.
+  boolean leaderWorks() {
+    long leader = leader();
+    return leader != 0
+        && !report(leader).getCommitStalled()
+        && (reachesQuorum(leader, State.UP)
+            || (!reports.containsKey(leader) && isAtLeast(State.UP, self, leader)));
+  }
+
+  boolean quorumRefuses() {
+    return !refusing.isEmpty()
+        && !isQuorum(voters.stream().filter(voter -> !refusing.contains(voter)).count());
+  }
+
+  boolean isSickOrRecovering(long member) {
+    return report(member).getSickness() != Sickness.NONE || report(member).getRecovering();
+  }
+
+  /// Whether the member has just been heard, here or by a member that reports to this one.
+  boolean isRunning(long member) {
+    return reports.containsKey(member)
+        || reports.values().stream()
+            .map(report -> link(report, member).getState())
+            .anyMatch(
+                state -> state == State.VERIFIED || state == State.UP || state == State.BLOCKED);
+  }
+
+  /// A voter that nobody hears may be down, so its links do not count.
+  List<MemberPair> brokenLinks() {
+    List<MemberPair> broken = new ArrayList<>();
+    for (long one : voters) {
+      for (long other : voters) {
+        if (one < other && isBroken(one, other) && isRunning(one) && isRunning(other)) {
+          broken.add(MemberPair.newBuilder().setOneId(one).setOtherId(other).build());
+        }
+      }
+    }
+    return broken;
+  }
+}

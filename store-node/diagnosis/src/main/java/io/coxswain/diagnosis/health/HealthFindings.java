@@ -1,0 +1,120 @@
+package io.coxswain.diagnosis.health;
+
+import io.coxswain.api.telemetry.Finding;
+import io.coxswain.api.telemetry.Health;
+import io.coxswain.api.telemetry.Health.Sickness;
+import io.coxswain.api.telemetry.LinkHealth;
+import io.coxswain.api.telemetry.LinkHealth.State;
+import io.coxswain.api.telemetry.MemberPair;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongFunction;
+import java.util.stream.Stream;
+
+/// Names the members and links that do not work, for people.
+///
+/// @param health the result of [HealthRule] for `cluster`
+/// @param names gives a member's name
+public record HealthFindings(Connectivity cluster, Health health, LongFunction<String> names) {
+
+  /// Returns the findings, with links before members.
+  ///
+  /// @param writesStalled whether no leader has worked for longer than an election takes
+  public List<Finding> list(boolean writesStalled) {
+    List<Finding> found = new ArrayList<>();
+    cluster
+        .reports()
+        .forEach((from, report) -> {
+          for (LinkHealth link : report.getLinksList()) {
+            if (link.getLargePacketsLost()) {
+              found.add(wrongMtu(from, link.getMemberId()));
+            }
+          }
+        });
+    health.getBrokenLinksList().forEach(pair -> found.add(brokenLink(pair)));
+    cluster.reports().keySet().forEach(member -> sickness(member).ifPresent(found::add));
+    // An isolated member knows nothing about the others, unless their hosts refuse its connections.
+    if (health.getSickness() != Sickness.ISOLATED || health.getQuorumRefuses()) {
+      for (long voter : cluster.voters()) {
+        if (cluster.isBroken(cluster.self(), voter) && !cluster.isRunning(voter)) {
+          found.add(unreachable(voter));
+        }
+      }
+    }
+    if (writesStalled && health.getSickness() == Sickness.NONE) {
+      found.add(writesStalled());
+    }
+    return found;
+  }
+
+  private Finding wrongMtu(long from, long to) {
+    String link = names.apply(from) + " to " + names.apply(to);
+    return HealthCause.WRONG_MTU.finding(
+        link, "small packets from " + link + " arrive, and full-size packets are dropped");
+  }
+
+  private Finding brokenLink(MemberPair pair) {
+    List<String> ends =
+        Stream.of(pair.getOneId(), pair.getOtherId()).map(names::apply).sorted().toList();
+    String between = "between " + String.join(" and ", ends);
+    return HealthCause.BROKEN_LINK.finding(
+        String.join(" to ", ends),
+        cluster.state(pair.getOneId(), pair.getOtherId()) == State.BLOCKED
+            ? "heartbeats pass " + between + ", and entries do not"
+            : "messages " + between + " do not arrive, although both members are running");
+  }
+
+  private Optional<Finding> sickness(long member) {
+    Sickness sickness =
+        member == cluster.self() ? health.getSickness() : cluster.report(member).getSickness();
+    return switch (sickness) {
+      case ISOLATED ->
+          about(
+              member,
+              HealthCause.MEMBER_CUT_OFF,
+              "reaches no quorum; it is cut off, or the other voters are down");
+      case LEADER_UNREACHABLE ->
+          about(member, HealthCause.MEMBER_CUT_OFF, "does not reach the leader of the others");
+      case LOG_STALLED ->
+          about(
+              member,
+              HealthCause.REPLICATION_STALLED,
+              "exchanges heartbeats with the others, but entries do not arrive in time");
+      case DISK_STALLED ->
+          about(
+              member,
+              HealthCause.SLOW_DISK,
+              "has not completed the fsync of entries that the others have committed");
+      case APPLY_STALLED ->
+          about(
+              member,
+              HealthCause.APPLY_STALLED,
+              "has not applied entries that a quorum has applied");
+      case NONE, UNRECOGNIZED -> Optional.empty();
+    };
+  }
+
+  private Optional<Finding> about(long member, HealthCause cause, String predicate) {
+    String name = names.apply(member);
+    return Optional.of(cause.finding(name, name + " " + predicate));
+  }
+
+  private Finding unreachable(long voter) {
+    String name = names.apply(voter);
+    return HealthCause.MEMBER_UNREACHABLE.finding(
+        name,
+        cluster.refusing().contains(voter)
+            ? "the peer port of " + name + " refuses connections"
+            : "the other members do not hear " + name + "; it is down, frozen or cut off");
+  }
+
+  private Finding writesStalled() {
+    long leader = cluster.leader();
+    return HealthCause.WRITES_STALLED.finding(
+        "the cluster",
+        leader == 0
+            ? "no leader is elected"
+            : "the entries of the leader " + names.apply(leader) + " do not reach a quorum of disks");
+  }
+}

@@ -1,0 +1,19 @@
+package io.coxswain.diagnosis.health;
+
+/// Everything that one member's health is derived from.
+///
+/// @param log how far this member's commit index lags behind the cluster's
+/// @param disk how far its WAL lags behind the committed entries that it has received
+/// @param apply how far its state lags behind the entries that it holds and a quorum of others has applied
+/// @param deadlineMillis how long a member may make no progress
+public record Observation(Connectivity cluster, Lag log, Lag disk, Lag apply, long deadlineMillis) {
+
+  /// How far one stage of replication is behind. All values are 0 if it is not behind.
+  ///
+  /// @param ageMillis how long the oldest missing entry has been due
+  /// @param spanMillis the time between the oldest and the newest missing entry; it grows only while the others make progress
+  /// @param stallMillis how long the stage has been behind without any progress
+  public record Lag(long ageMillis, long spanMillis, long stallMillis) {
+    public static final Lag NONE = new Lag(0, 0, 0);
+  }
+}
