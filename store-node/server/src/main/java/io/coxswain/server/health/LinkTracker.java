@@ -13,7 +13,7 @@ final class LinkTracker {
   private static final int BROKEN_CHECKS = HealthMonitor.CHECKS_PER_DEADLINE;
   private static final int LATE_CHECKS = BROKEN_CHECKS / 2;
 
-  /// A restarted member connects to its peers some seconds apart, which must not move leadership.
+  /// After a restart or a repair, a member's links come back some seconds apart, which must not move leadership.
   private static final int STABLE_CHECKS = 4 * BROKEN_CHECKS;
 
   private final long self;
@@ -46,7 +46,7 @@ final class LinkTracker {
     appendSilence = signs.append() ? 0 : appendSilence + 1;
     reportAge = signs.report().isPresent() ? 0 : reportAge + 1;
     report = reportAge < LATE_CHECKS ? signs.report().or(() -> report) : Optional.empty();
-    stableChecks = isLate() || paused ? 0 : stableChecks + 1;
+    stableChecks = isLate() || probe.isFailing() || paused ? 0 : stableChecks + 1;
 
     boolean wasSuspect = suspect;
     State theirs = stateAtPeer();

@@ -40,7 +40,7 @@ public final class LinkMeter {
     this.roundTrips = new RoundTrips(clock);
   }
 
-  public Reception reception() {
+  Reception reception() {
     return reception;
   }
 

@@ -32,6 +32,7 @@ final class SimulatedConnections {
   private final TreeMap<Long, Connection> standing = new TreeMap<>();
   private final TreeMap<Long, Long> boots = new TreeMap<>();
   private final TreeMap<Long, LinkMeter> meters = new TreeMap<>();
+  private final TreeMap<Long, Reception> receptions = new TreeMap<>();
   private @Nullable SimulatedLife life;
   private boolean settling = true;
 
@@ -128,7 +129,7 @@ final class SimulatedConnections {
   }
 
   Reception reception(long id) {
-    return meter(id).reception();
+    return receptions.computeIfAbsent(id, _ -> new Reception());
   }
 
   boolean isSettling() {
