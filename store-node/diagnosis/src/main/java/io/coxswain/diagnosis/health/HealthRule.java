@@ -2,6 +2,7 @@ package io.coxswain.diagnosis.health;
 
 import io.coxswain.api.telemetry.Health;
 import io.coxswain.api.telemetry.Health.Sickness;
+import io.coxswain.api.telemetry.HealthReport;
 import io.coxswain.api.telemetry.LinkHealth.State;
 
 /// Decides whether a member is sick: a quorum can commit, and the member does not hear the leader, receive the log, persist it or apply it.
@@ -60,14 +61,23 @@ public final class HealthRule {
     if (seen.apply().stallMillis() >= deadline || seen.apply().ageMillis() >= lagMax) {
       return Sickness.APPLY_STALLED;
     }
+    return ofLog(seen, leaderWorks, lagMax);
+  }
+
+  private static Sickness ofLog(Observation seen, boolean leaderWorks, long lagMax) {
+    Connectivity cluster = seen.cluster();
+    HealthReport own = cluster.report(cluster.self());
+    long leader = own.getLeaderId();
+    Sickness cause = leader == 0 ? Sickness.LEADER_UNREACHABLE : Sickness.LOG_STALLED;
+    // A member learns what it has missed only when its links are back, and may need a snapshot.
+    if (own.getSickness() != Sickness.NONE && seen.log().stuck() && leader != cluster.self()) {
+      return cause;
+    }
     // Members of an older release report no links. Their progress shows that they have a leader.
-    long leader = cluster.report(cluster.self()).getLeaderId();
-    if (leader == 0) {
-      return seen.log().spanMillis() >= deadline ? Sickness.LEADER_UNREACHABLE : Sickness.NONE;
+    if (leader == 0 || cluster.isBroken(cluster.self(), leader)) {
+      return seen.log().spanMillis() >= seen.deadlineMillis() ? cause : Sickness.NONE;
     }
     long lag = leaderWorks ? seen.log().ageMillis() : seen.log().spanMillis();
-    return lag >= (cluster.isBroken(cluster.self(), leader) ? deadline : lagMax)
-        ? Sickness.LOG_STALLED
-        : Sickness.NONE;
+    return lag >= lagMax ? cause : Sickness.NONE;
   }
 }

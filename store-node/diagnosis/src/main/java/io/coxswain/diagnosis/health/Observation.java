@@ -8,12 +8,13 @@ package io.coxswain.diagnosis.health;
 /// @param deadlineMillis how long a member may make no progress
 public record Observation(Connectivity cluster, Lag log, Lag disk, Lag apply, long deadlineMillis) {
 
-  /// How far one stage of replication is behind. All values are 0 if it is not behind.
+  /// How far one stage of replication is behind. 
   ///
   /// @param ageMillis how long the oldest missing entry has been due
   /// @param spanMillis the time between the oldest and the newest missing entry; it grows only while the others make progress
   /// @param stallMillis how long the stage has been behind without any progress
-  public record Lag(long ageMillis, long spanMillis, long stallMillis) {
-    public static final Lag NONE = new Lag(0, 0, 0);
+  /// @param stuck whether it is behind and has made no progress since the previous check
+  public record Lag(long ageMillis, long spanMillis, long stallMillis, boolean stuck) {
+    public static final Lag NONE = new Lag(0, 0, 0, false);
   }
 }

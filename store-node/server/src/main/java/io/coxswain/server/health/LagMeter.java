@@ -16,7 +16,8 @@ final class LagMeter {
   private long progressMillis;
 
   Lag update(long target, long reached, long nowMillis) {
-    if (reached != lastReached || missing.isEmpty()) {
+    boolean stuck = reached == lastReached;
+    if (!stuck || missing.isEmpty()) {
       lastReached = reached;
       progressMillis = nowMillis;
     }
@@ -33,6 +34,6 @@ final class LagMeter {
     }
     long oldest = missing.getFirst().dueMillis();
     return new Lag(
-        nowMillis - oldest, missing.getLast().dueMillis() - oldest, nowMillis - progressMillis);
+        nowMillis - oldest, missing.getLast().dueMillis() - oldest, nowMillis - progressMillis, stuck);
   }
 }

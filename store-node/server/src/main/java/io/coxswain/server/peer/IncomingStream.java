@@ -109,8 +109,8 @@ final class IncomingStream implements StreamObserver<Envelope> {
 
   /// Subscribes each time, because this member's own link to the peer can be created after the stream.
   private void noteSigns(Reception reception, Envelope envelope) {
-    reception.arrived(purpose);
     service.reads().subscribe(origin, () -> reception.arrived(purpose));
+    reception.arrived(purpose);
     if (purpose == Purpose.CONTROL && envelope.hasProbe()) {
       reception.applied(envelope.getProbe().getAppliedIndex());
     }
