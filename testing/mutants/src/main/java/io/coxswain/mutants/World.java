@@ -18,6 +18,9 @@ enum World {
   /// A WAL batch that begins a term, cut off at every byte.
   WAL("io.coxswain.server.wal.TornTailTest$Door"),
 
+  /// Whole members of which one, or one link, fails in part.
+  HEALTH("io.coxswain.server.sim.worlds.PartialFailureTest$Door"),
+
   /// Whole members with their clients.
   MEMBER("io.coxswain.server.sim.worlds.HostileMembers"),
   /// Whole members that tune their timing, with one that is far, pauses or stalls.

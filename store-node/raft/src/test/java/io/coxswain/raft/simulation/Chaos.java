@@ -199,7 +199,9 @@ final class Chaos {
   }
 
   private void transfer() {
-    target().feed(new Input.TransferLeadership(cluster.any().id));
+    SimulatedMember at = target();
+    long to = cluster.any().id;
+    at.feed(random.below(4) == 0 ? new Input.StepDown(to) : new Input.TransferLeadership(to));
   }
 
   private void retime() {
