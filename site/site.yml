@@ -46,6 +46,7 @@ nav:
   - Troubleshoot:
       - By symptom: docs/troubleshooting.md
       - Diagnosis: docs/diagnosis.md
+      - Sick members: docs/sick-members.md
       - Error codes: docs/errors.md
       - Runbooks:
           - docs/runbooks/quorum-lost.md
