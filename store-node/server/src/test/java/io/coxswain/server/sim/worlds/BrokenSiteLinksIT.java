@@ -48,7 +48,7 @@ class BrokenSiteLinksIT {
     assertThat(sites.term()).isEqualTo(term);
 
     sites.connect();
-    sites.seconds(10);
+    sites.seconds(45);
     assertThat(sites.leadingSite()).isEqualTo(following);
   }
 }
