@@ -47,7 +47,7 @@ public final class CoxswainStore {
     }
     try {
       NodeConfig config = NodeConfig.read(given, System.getenv(), new ThisMachine());
-      LogSetup.apply(config.logging());
+      LogSetup.applyQueued(config.logging());
       run(config);
     } catch (ConfigRefused refused) {
       printLast(refused);
@@ -123,7 +123,7 @@ public final class CoxswainStore {
                   warmUp.cancel();
                   member.stop(REMOVED.get());
                   warmUp.deleteFiles();
-                  Runtime.getRuntime().halt(0);
+                  haltAfterLogging();
                 },
                 "stop"));
     stoppable.set(true);
@@ -161,14 +161,19 @@ public final class CoxswainStore {
       // The lane that says so has yet to answer them, and an exit waits for the hook.
       new Thread(() -> System.exit(0), "removed").start();
     } else {
-      Runtime.getRuntime().halt(0);
+      haltAfterLogging();
     }
+  }
+
+  private static void haltAfterLogging() {
+    var _ = LogSetup.stop();
+    Runtime.getRuntime().halt(0);
   }
 
   /// Ends the output with this message, because a pod's status shows only the end. Some flags are rejected while other threads already log.
   /// The lock keeps [#fatal] from halting the process in between.
   private static synchronized void printLast(ConfigRefused refused) {
-    LogSetup.stop();
+    var _ = LogSetup.stop();
     System.err.println(refused.getMessage());
   }
 
@@ -184,6 +189,12 @@ public final class CoxswainStore {
       log.error(fault.getMessage());
     } else {
       log.error("{}: {}", where, failure.toString(), failure);
+    }
+    if (!LogSetup.stop()) {
+      LogSetup.printOnStderr(
+          failure instanceof StoreFault
+              ? String.valueOf(failure.getMessage())
+              : where + ": " + failure);
     }
     Runtime.getRuntime().halt(EXIT_FAILED);
   }

@@ -5,10 +5,13 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.Configurator;
 import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.classic.spi.LoggingEvent;
+import ch.qos.logback.core.Appender;
 import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.ContextBase;
 import ch.qos.logback.core.FileAppender;
 import ch.qos.logback.core.Layout;
+import ch.qos.logback.core.LayoutBase;
 import ch.qos.logback.core.OutputStreamAppender;
 import ch.qos.logback.core.encoder.Encoder;
 import ch.qos.logback.core.encoder.LayoutWrappingEncoder;
@@ -18,13 +21,21 @@ import ch.qos.logback.core.rolling.SizeAndTimeBasedRollingPolicy;
 import ch.qos.logback.core.spi.ContextAwareBase;
 import ch.qos.logback.core.spi.FilterReply;
 import ch.qos.logback.core.util.FileSize;
+import com.google.common.util.concurrent.Uninterruptibles;
 import io.coxswain.server.config.ConfigRefused;
 import io.coxswain.server.config.LogRotation;
 import io.coxswain.server.config.NodeConfig;
 import io.coxswain.server.fault.FileFailures;
 import io.coxswain.server.platform.MutedThreads;
 import io.coxswain.server.platform.PassingThreads;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.slf4j.LoggerFactory;
 
 /// Logging without a configuration file: etcd's levels, one line per event, on stderr unless told
@@ -38,6 +49,9 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
   private static final java.util.logging.Logger GRPC =
       java.util.logging.Logger.getLogger("io.grpc");
 
+  /// An exit waits this long for a blocked log output.
+  private static final long FLUSH_SECONDS_MAX = 2;
+
   @Override
   public ExecutionStatus configure(LoggerContext context) {
     install(
@@ -48,23 +62,63 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
 
   /// Switches to what the configuration asks for.
   static void apply(NodeConfig.Logging logging) {
+    apply(logging, false);
+  }
+
+  /// The same for a member, whose threads must not wait for a log output. Call [#stop] before the process exits.
+  static void applyQueued(NodeConfig.Logging logging) {
+    apply(logging, true);
+  }
+
+  private static void apply(NodeConfig.Logging logging, boolean queued) {
     GRPC.setLevel(java.util.logging.Level.SEVERE);
-    for (var handler : java.util.logging.Logger.getLogger("").getHandlers()) {
-      handler.setFilter(_ -> !MutedThreads.includeCurrent());
-    }
+    JulBridge.install();
     if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
-      install(context, logging);
+      install(context, logging, queued);
     }
   }
 
-  /// Waits for the records that are being written, and drops all later ones.
-  static void stop() {
+  /// Drops all later records, and waits for the earlier ones.
+  ///
+  /// @return false if an output is blocked
+  static boolean stop() {
+    List<CompletableFuture<Void>> flushes = new ArrayList<>();
     if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
-      context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME).detachAndStopAllAppenders();
+      context
+          .getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME)
+          .iteratorForAppenders()
+          .forEachRemaining(appender -> {
+            appender.stop();
+            if (appender instanceof QueuedAppender queued) {
+              flushes.add(queued.flush());
+            }
+          });
+    }
+    return await(CompletableFuture.allOf(flushes.toArray(CompletableFuture[]::new)));
+  }
+
+  /// Prints a line on stderr, unless that stays blocked.
+  static void printOnStderr(String line) {
+    var _ =
+        await(
+            CompletableFuture.runAsync(
+                () -> System.err.println(line), PassingThreads.dedicated("stderr")));
+  }
+
+  private static boolean await(CompletableFuture<Void> written) {
+    try {
+      Uninterruptibles.getUninterruptibly(written, FLUSH_SECONDS_MAX, TimeUnit.SECONDS);
+      return true;
+    } catch (ExecutionException | TimeoutException blocked) {
+      return false;
     }
   }
 
   static void install(LoggerContext context, NodeConfig.Logging logging) {
+    install(context, logging, false);
+  }
+
+  private static void install(LoggerContext context, NodeConfig.Logging logging, boolean queued) {
     Logger root = context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
     root.detachAndStopAllAppenders();
     for (String output : logging.outputs()) {
@@ -75,18 +129,43 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
               .map(rotation -> rolling(output, rotation))
               .orElseGet(() -> appender(output));
       appender.setContext(context);
-      appender.addFilter(new MuteFilter());
-      appender.setEncoder(encoder(context, logging.format()));
+      Layout<ILoggingEvent> layout = layout(context, logging.format());
+      appender.setEncoder(encoder(context, queued ? new Preformatted() : layout));
       appender.start();
       if (!appender.isStarted()) {
         throw new ConfigRefused(
             "--log-outputs: the file %s cannot be written (%s); use another file or stderr."
                 .formatted(output, lastFailure(context)));
       }
-      root.addAppender(appender);
+      Appender<ILoggingEvent> first = queued ? queueBefore(appender, layout) : appender;
+      first.addFilter(new MuteFilter());
+      root.addAppender(first);
     }
     root.setLevel(Level.WARN);
     context.getLogger("io.coxswain").setLevel(level(logging.level()));
+  }
+
+  private static Appender<ILoggingEvent> queueBefore(
+      Appender<ILoggingEvent> output, Layout<ILoggingEvent> layout) {
+    QueuedAppender queue =
+        new QueuedAppender(
+            layout,
+            line -> {
+              LoggingEvent formatted = new LoggingEvent();
+              formatted.setMessage(line);
+              formatted.setMDCPropertyMap(Map.of());
+              output.doAppend(formatted);
+            });
+    queue.setContext(output.getContext());
+    queue.start();
+    return queue;
+  }
+
+  private static final class Preformatted extends LayoutBase<ILoggingEvent> {
+    @Override
+    public String doLayout(ILoggingEvent event) {
+      return event.getMessage();
+    }
   }
 
   /// Logback reports failures to its status list instead of throwing them.
@@ -150,7 +229,7 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
     }
   }
 
-  private static Encoder<ILoggingEvent> encoder(
+  private static Layout<ILoggingEvent> layout(
       LoggerContext context, NodeConfig.Logging.Format format) {
     Layout<ILoggingEvent> layout =
         switch (format) {
@@ -159,6 +238,11 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
         };
     layout.setContext(context);
     layout.start();
+    return layout;
+  }
+
+  private static Encoder<ILoggingEvent> encoder(
+      LoggerContext context, Layout<ILoggingEvent> layout) {
     LayoutWrappingEncoder<ILoggingEvent> encoder = new LayoutWrappingEncoder<>();
     encoder.setContext(context);
     encoder.setLayout(layout);

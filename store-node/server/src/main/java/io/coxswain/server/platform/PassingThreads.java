@@ -11,6 +11,12 @@ public final class PassingThreads implements Executor {
     return Executors.newSingleThreadExecutor(Thread.ofVirtual().name("passing").factory());
   }
 
+  /// Runs tasks in order on a platform thread, for file I/O that may hang. That would occupy a carrier of the virtual threads.
+  public static Executor dedicated(String name) {
+    return Executors.newSingleThreadExecutor(
+        Thread.ofPlatform().name(name).daemon().inheritInheritableThreadLocals(false).factory());
+  }
+
   @Override
   public void execute(Runnable task) {
     Thread.ofVirtual().name("passing").start(task);
