@@ -1,8 +1,8 @@
 package io.coxswain.server.forward;
 
 import com.google.protobuf.ByteString;
-import io.coxswain.api.error.WireError;
-import io.coxswain.server.contract.RequestFailed;
+import io.coxswain.server.contract.LeaderFeed;
+import io.coxswain.server.contract.Reads;
 import io.coxswain.server.lease.LeaseReads;
 import io.coxswain.server.lease.LeaseStore;
 import io.coxswain.server.lease.Lessor;
@@ -10,42 +10,38 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.LongSupplier;
 
 /// Questions about leases. Those about time go to whoever keeps it: this member's lessor if it leads, else the
 /// leader's. Which leases there are, and what they hold, is replicated: this member knows. Thread-safe.
 public final class LeaseForwarding implements LeaseReads {
   private final long memberId;
-  private final LongSupplier leader;
+  private final LeaderCalls leader;
   private final Lessor lessor;
   private final LeaseStore book;
   private final PeerCalls peers;
 
   public LeaseForwarding(
-      long memberId, LongSupplier leader, Lessor lessor, LeaseStore book, PeerCalls peers) {
+      long memberId,
+      LeaderFeed leaders,
+      Reads reads,
+      Lessor lessor,
+      LeaseStore book,
+      PeerCalls peers) {
     this.book = book;
     this.memberId = memberId;
-    this.leader = leader;
+    this.leader = new LeaderCalls(leaders, reads);
     this.lessor = lessor;
     this.peers = peers;
   }
 
   @Override
   public CompletableFuture<Long> keepAlive(long leaseId) {
-    long now = leader.getAsLong();
-    if (now == memberId) {
-      return lessor.renew(leaseId);
-    }
-    return now == 0 ? noLeader() : peers.renew(now, leaseId);
+    return leader.call(id -> id == memberId ? lessor.renew(leaseId) : peers.renew(id, leaseId));
   }
 
   @Override
   public CompletableFuture<Optional<TimeToLive>> timeToLive(long leaseId) {
-    long now = leader.getAsLong();
-    if (now == memberId) {
-      return lessor.inspect(leaseId);
-    }
-    return now == 0 ? noLeader() : peers.inspect(now, leaseId);
+    return leader.call(id -> id == memberId ? lessor.inspect(leaseId) : peers.inspect(id, leaseId));
   }
 
   @Override
@@ -66,9 +62,5 @@ public final class LeaseForwarding implements LeaseReads {
   @Override
   public List<Long> list() {
     return lessor.list();
-  }
-
-  private static <T> CompletableFuture<T> noLeader() {
-    return CompletableFuture.failedFuture(new RequestFailed(WireError.NO_LEADER));
   }
 }

@@ -10,6 +10,7 @@ import io.coxswain.server.consensus.MembershipProposer;
 import io.coxswain.server.consensus.RequestProposer;
 import io.coxswain.server.consensus.StateReports;
 import io.coxswain.server.contract.Hashes;
+import io.coxswain.server.contract.LeaderFeed;
 import io.coxswain.server.contract.Membership;
 import io.coxswain.server.fairness.WriteScheduler;
 import io.coxswain.server.forward.LeaseForwarding;
@@ -105,13 +106,9 @@ final class LaneFactory {
         pacer);
   }
 
-  LeaseForwarding leaseDesk(Lessor lessor) {
+  LeaseForwarding leaseDesk(Lessor lessor, LeaderFeed leaders) {
     return new LeaseForwarding(
-        found.memberId(),
-        () -> views.view().leader(),
-        lessor,
-        found.leases(),
-        outside.peers().asked());
+        found.memberId(), leaders, requests, lessor, found.leases(), outside.peers().asked());
   }
 
   WatchLane watchLane(Pacer pacer) {

@@ -140,7 +140,7 @@ public final class MemberCore {
             parts.requests(),
             new LeadershipRequests(lanes.consensus()),
             parts.membershipDesk(),
-            parts.leaseDesk(lessor),
+            parts.leaseDesk(lessor, leaders),
             lessor,
             leaders,
             new AppliedLog(found.state(), lanes.log(), parts.requests()),
