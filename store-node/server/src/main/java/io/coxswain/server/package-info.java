@@ -16,14 +16,15 @@
 /// | `bootstrap` | bootstrap, join, restart, quorum recovery and restore | backup state apply auth membership peer contract timing wal mvcc version disk config memory fault world |
 /// | `backup` | export and import of etcd's snapshot file | state apply lease auth membership contract watch wal mvcc tenant bbolt version lane memory fault wire world |
 /// | `state` | the applied state: apply lane, flushes, sending and installing snapshots | apply lease auth membership peer contract watch timing wal mvcc tenant version disk lane memory fault wire world |
-/// | `gateway` | one port for gRPC, HTTP/1.1 and JSON | gateway.health gateway.json gateway.http gateway.limits concurrency api api.access api.response api.backend auth contract pacing tls grpc platform config memory metrics world |
+/// | `gateway` | one port for gRPC, HTTP/1.1 and JSON | gateway.health gateway.json gateway.http gateway.limits concurrency api api.redirect api.access api.response api.backend auth contract pacing tls grpc platform config memory metrics world |
 /// | `gateway.health` | health probes and status pages | gateway.json gateway.http api.response contract mvcc memory metrics |
 /// | `gateway.json` | the JSON form of the gRPC services | gateway.http api.access api.response memory |
 /// | `gateway.http` | HTTP/1.1, HTTP/2 and WebSocket | gateway.limits contract config memory world |
 /// | `gateway.limits` | memory limits for connections and incoming requests | pacing memory world |
 /// | `concurrency` | etcd's Lock and Election services | api.access api.response contract memory |
-/// | `api` | etcd's gRPC services | api.watch api.access api.metrics api.response api.backend fairness txn validation lease auth contract usage watch pacing mvcc tenant version memory metrics world |
-/// | `api.watch` | gRPC watch streams | api.access api.metrics api.response api.backend contract watch mvcc tenant memory world |
+/// | `api` | etcd's gRPC services | api.watch api.redirect api.access api.metrics api.response api.backend fairness txn validation lease auth contract usage watch pacing mvcc tenant version memory metrics world |
+/// | `api.watch` | gRPC watch streams | api.redirect api.access api.metrics api.response api.backend contract watch mvcc tenant memory world |
+/// | `api.redirect` | sends the clients of a sick member elsewhere | api.access api.response api.backend txn contract watch memory metrics world |
 /// | `api.access` | authentication, authorization and other checks before a call | api.metrics api.backend lease auth contract tls grpc memory metrics |
 /// | `api.metrics` | counts and durations of calls | api.response api.backend txn usage watch mvcc metrics world |
 /// | `api.response` | responses within a memory budget | api.backend txn lease contract mvcc memory world |

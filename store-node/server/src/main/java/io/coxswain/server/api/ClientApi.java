@@ -5,6 +5,8 @@ import io.coxswain.api.etcd.KVGrpc;
 import io.coxswain.api.etcd.LeaseGrpc;
 import io.coxswain.api.etcd.MaintenanceGrpc;
 import io.coxswain.api.etcd.WatchGrpc;
+import io.coxswain.api.telemetry.Health;
+import io.coxswain.api.telemetry.Health.Sickness;
 import io.coxswain.server.api.access.Access;
 import io.coxswain.server.api.access.AuthInterceptor;
 import io.coxswain.server.api.access.CallGate;
@@ -18,6 +20,7 @@ import io.coxswain.server.api.metrics.CallCounts;
 import io.coxswain.server.api.metrics.RequestTimes;
 import io.coxswain.server.api.metrics.StreamFailures;
 import io.coxswain.server.api.metrics.TimedBackend;
+import io.coxswain.server.api.redirect.Redirects;
 import io.coxswain.server.api.response.AnswerBudget;
 import io.coxswain.server.api.response.ChunkedResponses;
 import io.coxswain.server.api.response.Headers;
@@ -26,6 +29,7 @@ import io.coxswain.server.api.response.ResponsePermit;
 import io.coxswain.server.api.response.TxnAnswers;
 import io.coxswain.server.api.response.WholeAnswers;
 import io.coxswain.server.api.watch.WatchCall;
+import io.coxswain.server.contract.MemberFacts;
 import io.coxswain.server.memory.Holder;
 import io.coxswain.server.metrics.Metric;
 import io.coxswain.server.metrics.Metrics;
@@ -37,6 +41,7 @@ import io.grpc.MethodDescriptor;
 import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.ServerStreamTracer;
+import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.protobuf.services.HealthStatusManager;
 import java.util.List;
 import java.util.Optional;
@@ -56,6 +61,9 @@ public final class ClientApi {
   private final AuthInterceptor callers;
   private final CatchUpInterceptor start;
   private final UsageService usage;
+  private final MemberFacts facts;
+  private final Redirects redirects;
+  private final HealthStatusManager grpcHealth = new HealthStatusManager();
 
   /// What is measured of the clients' calls.
   ///
@@ -65,12 +73,14 @@ public final class ClientApi {
   /// @param loops where answers are built and sent
   /// @param randomness of lease ids
   /// @param measuring what is counted and timed
+  /// @param redirect whether clients are sent to other members while this one is sick
   public ClientApi(
       ApiBackend untimed,
       ApiLimits limits,
       CallerLoop loops,
       Randomness randomness,
-      Measuring measuring) {
+      Measuring measuring,
+      boolean redirect) {
     this.limits = limits;
     Metrics metrics = measuring.metrics();
     ApiBackend backend = TimedBackend.of(untimed, metrics, measuring.clock());
@@ -110,7 +120,7 @@ public final class ClientApi {
                     replies,
                     new WholeAnswers(answers, loops),
                     measuring),
-                new HealthStatusManager().getHealthService())
+                grpcHealth.getHealthService())
             .map(BindableService::bindService)
             .toList();
     Metrics.Count sentBytes = metrics.count(Metric.CLIENT_SENT_BYTES);
@@ -124,11 +134,14 @@ public final class ClientApi {
     start = new CatchUpInterceptor(backend.facts().caughtUp(), loops);
     callers = new AuthInterceptor(access, backend, loops);
     usage = new UsageService(backend, access, replies, measuring.clock());
+    facts = backend.facts();
+    redirects = new Redirects(redirect, facts, loops, metrics, measuring.clock());
     // The last one named runs first: refused calls are counted, too.
     services =
         plain.stream()
             .map(service ->
-                ServerInterceptors.intercept(service, usage, callers, gate, counts, start))
+                ServerInterceptors.intercept(
+                    service, usage, callers, gate, counts, start, redirects))
             .map(service -> withChunkedResponses(service, loops, sentBytes::add))
             .toList();
   }
@@ -140,6 +153,11 @@ public final class ClientApi {
   /// `coxswain.admin.v1.Usage`, which tells of the calls to [#services()]; to be guarded.
   public ServerServiceDefinition usage() {
     return usage.bindService();
+  }
+
+  /// Already intercepts [#services()].
+  public Redirects redirects() {
+    return redirects;
   }
 
   /// Guards another service as etcd's are: what needs no more than a name is answered at once, everything else when this member has caught up, and
@@ -192,6 +210,11 @@ public final class ClientApi {
     access.tick();
     var _ = leaderRequired.hasLeader();
     usage.tick();
+    Health health = facts.health();
+    boolean serving = health.getSickness() == Sickness.NONE && !health.getRecovering();
+    grpcHealth.setStatus(
+        HealthStatusManager.SERVICE_NAME_ALL_SERVICES,
+        serving ? ServingStatus.SERVING : ServingStatus.NOT_SERVING);
   }
 
   /// Lets the writes of paced users proceed as far as their allowances go.

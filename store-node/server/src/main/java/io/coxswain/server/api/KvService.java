@@ -180,7 +180,7 @@ final class KvService extends KVGrpc.KVImplBase {
   public void compact(CompactionRequest request, StreamObserver<CompactionResponse> client) {
     replies.reply(
         client,
-        writes.propose(CallerIdentity.current(), RequestKind.COMPACTION, request),
+        writes.proposeCurrent(RequestKind.COMPACTION, request),
         result ->
             ((CompactionResponse) result.response())
                 .toBuilder().setHeader(headers.of(result)).build());

@@ -81,7 +81,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
   public void leaseRevoke(LeaseRevokeRequest request, StreamObserver<LeaseRevokeResponse> client) {
     replies.reply(
         client,
-        writes.propose(CallerIdentity.current(), RequestKind.LEASE_REVOKE, request),
+        writes.proposeCurrent(RequestKind.LEASE_REVOKE, request),
         result ->
             ((LeaseRevokeResponse) result.response())
                 .toBuilder().setHeader(headers.of(result)).build());

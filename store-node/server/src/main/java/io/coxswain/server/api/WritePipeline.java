@@ -117,7 +117,9 @@ final class WritePipeline {
         scheduled.inTurn(
             write.request,
             write.call,
-            () -> writes.proposeAuthorized(write.caller, write.kind, write.request));
+            () ->
+                writes.proposeAuthorized(
+                    write.caller, write.kind, write.request, write.call.claim()));
     ResponsePermit permit = write.permit;
     // From here on the client must read its response, or it loses the permit.
     return permit == null ? applied : applied.whenComplete((_, _) -> permit.step(0));

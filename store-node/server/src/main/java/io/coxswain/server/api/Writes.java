@@ -5,12 +5,14 @@ import io.coxswain.api.error.WireError;
 import io.coxswain.server.api.access.Access;
 import io.coxswain.server.api.access.CallerIdentity;
 import io.coxswain.server.api.metrics.RequestTimes;
+import io.coxswain.server.api.response.ChunkedResponses;
 import io.coxswain.server.contract.Causes;
 import io.coxswain.server.contract.ClusterRole;
 import io.coxswain.server.contract.Proposals;
 import io.coxswain.server.contract.Proposals.Applied;
 import io.coxswain.server.contract.RequestFailed;
 import io.coxswain.server.contract.RequestKind;
+import io.coxswain.server.contract.WriteClaim;
 import io.coxswain.server.validation.RequestChecks;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -43,9 +45,19 @@ final class Writes {
 
   /// Checks the size of a request, authorizes it and proposes it.
   CompletableFuture<Applied> propose(CallerIdentity caller, RequestKind kind, MessageLite request) {
+    return propose(caller, kind, request, new WriteClaim());
+  }
+
+  /// The same for the request of the current call, which a redirect can withdraw.
+  CompletableFuture<Applied> proposeCurrent(RequestKind kind, MessageLite request) {
+    return propose(CallerIdentity.current(), kind, request, ChunkedResponses.current().claim());
+  }
+
+  private CompletableFuture<Applied> propose(
+      CallerIdentity caller, RequestKind kind, MessageLite request, WriteClaim claim) {
     return RequestFailed.attempt(() -> {
       RequestChecks.size(request, maxRequestBytes);
-      return access.ifAllowed(caller, request, () -> timed(caller, kind, request));
+      return access.ifAllowed(caller, request, () -> timed(caller, kind, request, claim));
     });
   }
 
@@ -53,17 +65,18 @@ final class Writes {
   ///
   /// @throws RequestFailed if the request is too large, or the caller's token has become invalid
   CompletableFuture<Applied> proposeAuthorized(
-      CallerIdentity caller, RequestKind kind, MessageLite request) {
+      CallerIdentity caller, RequestKind kind, MessageLite request, WriteClaim claim) {
     RequestChecks.size(request, maxRequestBytes);
-    return timed(caller, kind, request);
+    return timed(caller, kind, request, claim);
   }
 
   private CompletableFuture<Applied> timed(
-      CallerIdentity caller, RequestKind kind, MessageLite request) {
+      CallerIdentity caller, RequestKind kind, MessageLite request, WriteClaim claim) {
     CompletableFuture<Applied> result =
         times.of(
             kind.etcdName(),
-            () -> access.proposing(caller, known -> proposals.propose(known, kind, request)));
+            () ->
+                access.proposing(caller, known -> proposals.propose(known, kind, request, claim)));
     return role.get().isPrimary() ? result : result.exceptionallyCompose(this::explain);
   }
 

@@ -65,7 +65,7 @@ final class Contest {
     void play(Contender mine) throws InterruptedException, StatusException;
   }
 
-  /// Takes part, and leaves no key behind unless that ends well.
+  /// Takes part, and leaves no key behind unless that ends well or the client is redirected.
   void join(long lease, ByteString value, Part part) throws InterruptedException, StatusException {
     Contender mine = enter(lease, value);
     boolean played = false;
@@ -76,7 +76,7 @@ final class Contest {
       part.play(mine);
       played = true;
     } finally {
-      if (!played) {
+      if (!played && services.mayCleanUp()) {
         leaveQuietly(mine);
       }
     }

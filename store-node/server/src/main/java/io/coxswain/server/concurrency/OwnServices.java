@@ -12,6 +12,7 @@ import io.coxswain.api.etcd.WatchGrpc;
 import io.coxswain.api.etcd.WatchRequest;
 import io.coxswain.api.etcd.WatchResponse;
 import io.coxswain.server.api.access.CallerIdentity;
+import io.coxswain.server.contract.WriteClaim;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.Status;
@@ -22,11 +23,20 @@ import java.util.concurrent.ExecutionException;
 /// This member's services, for one caller. They block.
 final class OwnServices {
   private final Channel channel;
+  private final WriteClaim cleanup;
 
   /// @param services reaches them in the same process
   /// @param caller under whose name they are asked
-  OwnServices(Channel services, CallerIdentity caller) {
+  /// @param cleanup is withdrawn when the caller is redirected
+  OwnServices(Channel services, CallerIdentity caller, WriteClaim cleanup) {
+    this.cleanup = cleanup;
     this.channel = caller.on(services);
+  }
+
+  /// Whether a failed call may delete its key. A redirected client continues with the same key on another member, and a late deletion
+  /// would take the lock from it unnoticed.
+  boolean mayCleanUp() {
+    return cleanup.take();
   }
 
   KVGrpc.KVBlockingStub kv() {

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import io.coxswain.server.api.access.CallerIdentity;
 import io.coxswain.server.api.response.AnswerBudget;
+import io.coxswain.server.api.response.ChunkedResponses;
 import io.coxswain.server.memory.FairPool;
 import io.grpc.Channel;
 import io.grpc.StatusException;
@@ -49,6 +50,9 @@ public record WaitingCalls(
   private <R extends MessageLite> void start(
       FairPool pool, long bytes, StreamObserver<R> client, Work<R> work) {
     new BlockingCall<>((ServerCallStreamObserver<R>) client, pool, bytes, answers)
-        .start(threads, new OwnServices(services, CallerIdentity.current()), work);
+        .start(
+            threads,
+            new OwnServices(services, CallerIdentity.current(), ChunkedResponses.current().claim()),
+            work);
   }
 }

@@ -200,7 +200,8 @@ final class ConfigParser {
         WarmUpMode.valueOf(
             settings
                 .oneOf(Flag.WARM_UP, List.of("idle", "off", "training"))
-                .toUpperCase(Locale.ROOT)));
+                .toUpperCase(Locale.ROOT)),
+        settings.isTrue(Flag.REDIRECT_CLIENTS));
   }
 
   private CompactionMode compaction() {

@@ -328,6 +328,12 @@ enum Flag {
       "full",
       "Role of this member in a cluster with sites: 'full', 'preferred' (leads while it is"
           + " healthy) or 'tie-breaker' (votes and stores all data, but serves no clients)."),
+  REDIRECT_CLIENTS(
+      Group.COXSWAIN,
+      Kind.BOOLEAN,
+      "true",
+      "While this member is sick, reject requests, end streams and close connections so that"
+          + " clients use other members."),
   WARM_UP(
       Group.COXSWAIN,
       Kind.TEXT,

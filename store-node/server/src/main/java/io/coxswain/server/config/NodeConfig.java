@@ -204,6 +204,7 @@ public record NodeConfig(
   ///
   /// @param json whether the API is served as JSON, too
   /// @param leaseCheckpoints whether a new leader goes by what was left of a lease
+  /// @param redirectClients whether a sick member sends its clients to other members
   public record Features(
       Duration watchProgressNotifyInterval,
       Duration warningApplyDuration,
@@ -213,7 +214,8 @@ public record NodeConfig(
       CompactionMode compaction,
       BrowserAccess browsers,
       boolean leaseCheckpoints,
-      WarmUpMode warmUp) {
+      WarmUpMode warmUp,
+      boolean redirectClients) {
 
     /// Whether a feature gate of etcd has an effect now.
     public boolean isOn(FeatureGate gate) {

@@ -43,7 +43,9 @@ final class ClientRequests {
     this.core = core;
     this.applier = applier;
     this.pending = pending;
-    this.proposals = new ProposalQueue(pending.requests()::isWaiting);
+    this.proposals =
+        new ProposalQueue(
+            pending.requests()::isWaiting, id -> pending.requests().fail(id, WireError.CANCELED));
     this.inFlight = new InFlightProposals(pending.requests()::isWaiting);
     this.reads = reads;
   }

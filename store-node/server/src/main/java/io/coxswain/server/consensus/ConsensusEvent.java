@@ -4,6 +4,7 @@ import io.coxswain.raft.Input;
 import io.coxswain.raft.Message;
 import io.coxswain.raft.Payload;
 import io.coxswain.raft.RaftStatus;
+import io.coxswain.server.contract.WriteClaim;
 import io.coxswain.server.membership.ReconfigCheck;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -33,7 +34,12 @@ public sealed interface ConsensusEvent {
   record TermApplied(long term) implements ConsensusEvent {}
 
   /// A request to append.
-  record Propose(long requestId, Payload payload) implements ConsensusEvent {}
+  record Propose(long requestId, Payload payload, WriteClaim claim) implements ConsensusEvent {
+    /// A request that nobody withdraws.
+    public Propose(long requestId, Payload payload) {
+      this(requestId, payload, new WriteClaim());
+    }
+  }
 
   /// Requests of the leader itself: dropped unless this member leads `term`, never passed on.
   record ProposeAsLeader(long term, List<Payload> payloads) implements ConsensusEvent {

@@ -6,6 +6,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.function.LongConsumer;
 import java.util.function.LongPredicate;
 
 /// Requests on their way into the log: batched for the core, held back while nobody leads, handed in
@@ -20,10 +21,13 @@ final class ProposalQueue {
 
   private final ArrayDeque<ConsensusEvent.Propose> waiting = new ArrayDeque<>();
   private final LongPredicate wanted;
+  private final LongConsumer withdrawn;
   private boolean held;
 
   /// @param wanted whether anybody still waits for a request id
-  ProposalQueue(LongPredicate wanted) {
+  /// @param withdrawn receives the ID of each request that is dropped because its client was redirected
+  ProposalQueue(LongPredicate wanted, LongConsumer withdrawn) {
+    this.withdrawn = withdrawn;
     this.wanted = wanted;
   }
 
@@ -63,6 +67,10 @@ final class ProposalQueue {
       if (!batch.isEmpty() && (alone || bytes > BATCH_BYTES_MAX)) {
         break;
       }
+      if (!next.claim().take()) {
+        withdrawn.accept(waiting.removeFirst().requestId());
+        continue;
+      }
       batch.add(waiting.removeFirst());
       if (alone) {
         break;
@@ -79,6 +87,7 @@ final class ProposalQueue {
       ProposalResult.Reason reason,
       BiConsumer<ConsensusEvent.Propose, ProposalResult.Reason> refused) {
     if (passes(reason)) {
+      batch.forEach(request -> request.claim().release());
       addFirst(batch);
       held = true;
     } else {

@@ -13,6 +13,7 @@ import io.coxswain.server.contract.Proposals;
 import io.coxswain.server.contract.Reads;
 import io.coxswain.server.contract.RequestFailed;
 import io.coxswain.server.contract.RequestKind;
+import io.coxswain.server.contract.WriteClaim;
 import io.coxswain.server.lane.Mailbox;
 import io.coxswain.server.version.FeatureLevel;
 import io.coxswain.server.world.Clock;
@@ -61,6 +62,12 @@ public final class RequestProposer implements Proposals, Reads {
 
   @Override
   public CompletableFuture<Applied> propose(Caller caller, RequestKind kind, MessageLite request) {
+    return propose(caller, kind, request, new WriteClaim());
+  }
+
+  @Override
+  public CompletableFuture<Applied> propose(
+      Caller caller, RequestKind kind, MessageLite request, WriteClaim claim) {
     if (closed) {
       return failed(WireError.STOPPED);
     }
@@ -85,7 +92,7 @@ public final class RequestProposer implements Proposals, Reads {
         && kind != RequestKind.COORDINATION) {
       return failed(WireError.REQUEST_TOO_LARGE);
     }
-    return hand(id, new Payload.Command(bytes));
+    return hand(id, new Payload.Command(bytes), claim);
   }
 
   /// A request of the leader itself, for which nobody waits.
@@ -98,12 +105,16 @@ public final class RequestProposer implements Proposals, Reads {
 
   /// Proposes a payload that the caller has built under an id of [RequestIds].
   CompletableFuture<Applied> hand(long id, Payload payload) {
+    return hand(id, payload, new WriteClaim());
+  }
+
+  private CompletableFuture<Applied> hand(long id, Payload payload, WriteClaim claim) {
     Optional<CompletableFuture<Applied>> waiting =
         pending.requests().register(id, payload.sizeBytes(), clock.nanoTime());
     if (waiting.isEmpty()) {
       return failed(WireError.TOO_MANY_REQUESTS);
     }
-    if (!consensus.offer(new ConsensusEvent.Propose(id, payload))) {
+    if (!consensus.offer(new ConsensusEvent.Propose(id, payload, claim))) {
       pending.requests().fail(id, closed ? WireError.STOPPED : WireError.TOO_MANY_REQUESTS);
     }
     return waiting.get();

@@ -1,6 +1,7 @@
 package io.coxswain.server.contract;
 
 import com.google.protobuf.MessageLite;
+import io.coxswain.api.error.WireError;
 import java.util.concurrent.CompletableFuture;
 
 /// The way of a write into the replicated log and back.
@@ -16,6 +17,14 @@ public interface Proposals {
   /// @param kind which field of `InternalRaftRequest` the request is
   /// @param request the etcd request, already validated
   CompletableFuture<Applied> propose(Caller caller, RequestKind kind, MessageLite request);
+
+  /// The same for a write that can be withdrawn until it reaches Raft. It fails with `CANCELED` then.
+  default CompletableFuture<Applied> propose(
+      Caller caller, RequestKind kind, MessageLite request, WriteClaim claim) {
+    return claim.take()
+        ? propose(caller, kind, request)
+        : CompletableFuture.failedFuture(new RequestFailed(WireError.CANCELED));
+  }
 
   /// Proposes what this member wants itself, not one of its clients.
   default CompletableFuture<Applied> propose(RequestKind kind, MessageLite request) {

@@ -34,6 +34,7 @@ import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
 import io.grpc.Server;
 import io.grpc.ServerCredentials;
+import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.inprocess.InProcessServerBuilder;
@@ -89,6 +90,7 @@ public final class ClientGateway {
     this.services = new ArrayList<>(api.services());
     this.services.addAll(more.stream().map(api::guard).toList());
     this.services.add(api.guard(api.usage()));
+    this.services.add(api.guard(api.redirects().service()));
     this.limits = limits;
     String name = InProcessServerBuilder.generateName();
     toServices = channelTo(name);
@@ -107,23 +109,28 @@ public final class ClientGateway {
     WaitingCalls calls =
         new WaitingCalls(toServices, waiting, open.streams(), open.waitingCalls(), api.answers());
     Stream.of(new LockService(calls), new ElectionService(calls))
-        .map(service -> ChunkedResponses.in(api.guard(service.bindService()), _ -> {}))
+        .map(service ->
+            ServerInterceptors.intercept(api.guard(service.bindService()), api.redirects()))
+        .map(service -> ChunkedResponses.in(service, _ -> {}))
         .forEach(services::add);
     inProcess =
         InProcessServerBuilder.forName(name).directExecutor().addServices(services).build().start();
     var _ = toServices.getState(true); // connects
 
+    MemberHealth health = new MemberHealth(backend.facts(), backend.reads(), backend.kv());
     Runnable tick =
         () -> {
           api.tick();
           inbound.tick();
+          health.tick();
+          api.redirects().tick(() -> inbound.connections().all().forEach(ConnectionDrain::start));
         };
     ticks =
         loops
             .group()
             .next()
             .scheduleWithFixedDelay(tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
-    Map<String, Handler> pages = pages(api::responsePermit, backend, metrics);
+    Map<String, Handler> pages = pages(api::responsePermit, health, metrics);
     Handler json = e -> e.answer(HttpReply.notFound());
     figures = new HttpRouter(withoutData(pages), json, clock, inbound, BrowserAccess.ANY);
     if (limits.json()) {
@@ -280,9 +287,8 @@ public final class ClientGateway {
   }
 
   private static Map<String, Handler> pages(
-      LongPage.Permits permits, ApiBackend backend, Metrics metrics) {
+      LongPage.Permits permits, MemberHealth health, Metrics metrics) {
     Map<String, Handler> pages = new HashMap<>();
-    MemberHealth health = new MemberHealth(backend.facts(), backend.reads(), backend.kv());
     pages.put("/health", new GetOnly(new HealthHandler(health, metrics)));
     ProbeHandler.livez(health, metrics).addTo(pages);
     ProbeHandler.readyz(health, metrics).addTo(pages);

@@ -256,6 +256,13 @@ final class GrpcStreams extends Http2FrameListenerDecorator {
       return context.channel().isWritable();
     }
 
+    @Override
+    public void refuseStream() {
+      context
+          .executor()
+          .execute(() -> StreamResets.reset(h2, context, streamId, Http2Error.REFUSED_STREAM));
+    }
+
     /// Clients take this error as one that passes: they resume their watches.
     @Override
     public void reset() {

@@ -9,6 +9,7 @@ import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.internal.ThreadExecutorMap;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.Executor;
@@ -46,6 +47,16 @@ public final class NettyLoops implements CallerLoop, AutoCloseable {
   public Executor background(Holder holder) {
     BackgroundSteps steps = background.get(ThreadExecutorMap.currentExecutor());
     return steps == null ? current() : task -> steps.submit(holder, task);
+  }
+
+  @Override
+  public Executor after(Duration delay) {
+    EventExecutor here = ThreadExecutorMap.currentExecutor();
+    return here == null
+        ? current()
+        : task -> {
+          var _ = here.schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
+        };
   }
 
   /// Runs `task` on the calling thread when it has read from all its sockets, if it is the thread of any event

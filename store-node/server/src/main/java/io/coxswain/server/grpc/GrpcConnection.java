@@ -2,9 +2,11 @@ package io.coxswain.server.grpc;
 
 import io.grpc.ServerCredentials;
 import io.grpc.netty.GrpcHttp2ConnectionHandler;
+import io.grpc.netty.InternalGracefulServerCloseCommand;
 import io.grpc.netty.InternalNettyServerCredentials;
 import io.grpc.netty.InternalProtocolNegotiator;
 import io.grpc.netty.InternalProtocolNegotiators;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.netty.util.AsciiString;
@@ -26,6 +28,13 @@ public final class GrpcConnection {
   public static ServerCredentials negotiatedBy(
       Function<GrpcConnection, ChannelHandler> firstHandler) {
     return InternalNettyServerCredentials.create(new Negotiator(firstHandler));
+  }
+
+  /// Sends `GOAWAY` in two steps, so that requests on their way are still accepted. Does nothing unless gRPC serves the connection.
+  public static void goAway(Channel connection, String reason) {
+    if (connection.pipeline().get(GrpcHttp2ConnectionHandler.class) != null) {
+      var _ = connection.writeAndFlush(InternalGracefulServerCloseCommand.create(reason));
+    }
   }
 
   /// gRPC's HTTP/2 codec for this connection.

@@ -5,7 +5,7 @@ import static io.coxswain.server.metrics.MetricType.GAUGE;
 
 import java.util.List;
 
-/// The metric families of tenant limits and fair sharing.
+/// The metric families of tenant limits, fair sharing and redirected clients.
 public enum LimitMetric implements MetricFamily {
   CLIENT_POOL_BYTES(
       GAUGE,
@@ -20,6 +20,17 @@ public enum LimitMetric implements MetricFamily {
       "coxswain_client_pool_rejected_total",
       "Calls that were rejected or evicted because a pool that clients share was full.",
       "pool"),
+  CLIENT_REDIRECTS(
+      COUNTER,
+      "coxswain_client_redirects_total",
+      "Calls that this member rejected or ended because it was sick. The client is go, java,"
+          + " patroni or other.",
+      "client",
+      "cause"),
+  CLIENT_DRAINS(
+      COUNTER,
+      "coxswain_client_drains_total",
+      "Times that this member closed its client connections because it was sick."),
   WRITE_QUEUE_LENGTH(
       GAUGE,
       "coxswain_write_queue_length",

@@ -48,7 +48,8 @@ final class ClientServer {
             limits,
             loops,
             randomness,
-            new ClientApi.Measuring(metrics, clock, config.features().extensiveMetrics()));
+            new ClientApi.Measuring(metrics, clock, config.features().extensiveMetrics()),
+            config.features().redirectClients());
     NodeConfig.Grpc grpc = config.grpc();
     PortLimits portLimits =
         new PortLimits(

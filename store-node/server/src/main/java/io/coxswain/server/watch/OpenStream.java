@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -90,6 +91,17 @@ final class OpenStream implements WatchStream {
   }
 
   @Override
+  public CompletableFuture<Boolean> finish(boolean onlyIfSynced) {
+    CompletableFuture<Boolean> finished = new CompletableFuture<>();
+    try {
+      ask(new WatchCommand.Finish(onlyIfSynced, finished));
+    } catch (TooManyWatchCommands full) {
+      finished.complete(false);
+    }
+    return finished;
+  }
+
+  @Override
   public void onReady() {
     call();
   }
@@ -131,6 +143,11 @@ final class OpenStream implements WatchStream {
       one.reservation().release();
     });
     return ask.map(Pending::command);
+  }
+
+  boolean isSynced() {
+    return watchers.values().stream()
+        .allMatch(watcher -> watcher.place() instanceof WatcherState.Synced);
   }
 
   boolean isClosed() {

@@ -93,6 +93,19 @@ final class ProgressNotices {
     }
   }
 
+  /// Tells each watcher up to which revision it has all its events. A watcher that has not passed its start revision gets nothing, because
+  /// its client would resume too early.
+  static void sendLast(OpenStream stream, long current) {
+    for (Watcher watcher : stream.watchers().values()) {
+      long sent = watcher.place().next() - 1;
+      long through =
+          watcher.place() instanceof WatcherState.Synced ? Math.max(sent, current) : sent;
+      if (through >= watcher.spec().startRevision()) {
+        stream.send(new WatchOutlet.Notice.Progress(watcher.id(), through));
+      }
+    }
+  }
+
   private void schedule(OpenStream stream) {
     long spread = intervalNanos / 10 / SPREAD * (stream.number() % SPREAD);
     stream.setProgressDueNanos(clock.nanoTime() + intervalNanos + spread);

@@ -1,6 +1,9 @@
 package io.coxswain.server.watch;
 
+import java.util.concurrent.CompletableFuture;
+
 /// A client's request on its watch stream.
+
 sealed interface WatchCommand {
 
   /// Bytes that it holds while it waits, as far as the client chooses them.
@@ -21,4 +24,7 @@ sealed interface WatchCommand {
   record Cancel(long watchId) implements WatchCommand {}
 
   record Progress() implements WatchCommand {}
+
+  /// See [WatchStream#finish].
+  record Finish(boolean onlyIfSynced, CompletableFuture<Boolean> closed) implements WatchCommand {}
 }

@@ -313,6 +313,14 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
           create(stream, watchId, spec);
       case WatchCommand.Cancel(long watchId) -> cancel(stream, watchId, "");
       case WatchCommand.Progress _ -> progress.ask(stream);
+      case WatchCommand.Finish(boolean onlyIfSynced, var closed) -> {
+        if (!onlyIfSynced || stream.isSynced()) {
+          ProgressNotices.sendLast(stream, current);
+          stream.close();
+          attend(stream); // No event may follow in this turn.
+        }
+        closed.complete(stream.isClosed());
+      }
     }
   }
 

@@ -1,6 +1,7 @@
 package io.coxswain.server.watch;
 
 import com.google.protobuf.ByteString;
+import java.util.concurrent.CompletableFuture;
 
 /// One client stream: watchers created, cancelled and asked for progress. Called by one thread at a time.
 public interface WatchStream extends AutoCloseable {
@@ -17,6 +18,13 @@ public interface WatchStream extends AutoCloseable {
 
   /// Asks for one progress notification for all watchers of the stream; sent only when all are synced.
   void requestProgress();
+
+  /// Sends each watcher a progress notification, from which its client can resume on another member, and closes this stream. It waits
+  /// until the client reads, and until the last fragment of a response is sent.
+  ///
+  /// @param onlyIfSynced do nothing if a watcher is catching up
+  /// @return whether the stream was closed
+  CompletableFuture<Boolean> finish(boolean onlyIfSynced);
 
   /// The outlet can take more.
   void onReady();

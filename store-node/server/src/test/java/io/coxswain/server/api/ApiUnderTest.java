@@ -42,7 +42,8 @@ public final class ApiUnderTest implements AutoCloseable {
             limits,
             () -> loop::add,
             () -> nextRandom++,
-            new ClientApi.Measuring(metrics, clock, true));
+            new ClientApi.Measuring(metrics, clock, true),
+            true);
     String name = InProcessServerBuilder.generateName();
     try {
       server =

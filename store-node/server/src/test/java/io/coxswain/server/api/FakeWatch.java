@@ -17,6 +17,9 @@ public final class FakeWatch implements WatchStream {
   public final AtomicInteger readies = new AtomicInteger();
   public final CompletableFuture<Void> closed = new CompletableFuture<>();
 
+  /// Whether [#finish] never completes.
+  public volatile boolean stuck;
+
   FakeWatch(WatchOutlet outlet) {
     this.outlet = outlet;
   }
@@ -37,6 +40,15 @@ public final class FakeWatch implements WatchStream {
   public void requestProgress() {
     progressRequests.incrementAndGet();
     outlet.send(new WatchOutlet.Notice.Progress(-1, 1));
+  }
+
+  @Override
+  public CompletableFuture<Boolean> finish(boolean onlyIfSynced) {
+    if (stuck) {
+      return new CompletableFuture<>();
+    }
+    outlet.send(new WatchOutlet.Notice.Progress(0, 1));
+    return CompletableFuture.completedFuture(true);
   }
 
   @Override

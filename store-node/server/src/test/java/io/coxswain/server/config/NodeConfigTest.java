@@ -78,7 +78,8 @@ class NodeConfigTest {
                     CompactionMode.OFF,
                     BrowserAccess.ANY,
                     false,
-                    WarmUpMode.IDLE),
+                    WarmUpMode.IDLE,
+                    true),
                 new NodeConfig.Tls(NO_TLS, NO_TLS),
                 new NodeConfig.Auth(new TokenSettings.Simple(Duration.ofMinutes(5)), 10, false),
                 new NodeConfig.Logging(
@@ -163,6 +164,7 @@ class NodeConfigTest {
       case SITE -> "east";
       case SITE_ROLE -> "preferred";
       case WARM_UP -> "off";
+      case REDIRECT_CLIENTS -> "false";
       case SNAPSHOT_BYTES_PER_SECOND -> "2000000";
       case RECOVER_QUORUM -> "false"; // excludes the other way
       case QUORUM_SURVIVORS -> "f2cb1557076fcb4d=n2,7=n1";
@@ -223,7 +225,8 @@ class NodeConfigTest {
               new CompactionMode.Revisions(1000),
               new BrowserAccess(List.of("https://a.example"), List.of("a", "b")),
               true,
-              WarmUpMode.OFF),
+              WarmUpMode.OFF,
+              false),
           new NodeConfig.Tls(
               otherTls(List.of("a.example", "b.example"), List.of()),
               otherTls(List.of(), List.of("n1", "n2"))),

@@ -83,7 +83,7 @@ class CallsInFlightTest {
 
   @Test
   void proposalsTravelInBatchesOfBoundedSizeAndTimingAlone() {
-    ProposalQueue queue = new ProposalQueue(_ -> true);
+    ProposalQueue queue = new ProposalQueue(_ -> true, _ -> {});
     queue.add(request(1, 600_000));
     queue.add(request(2, 600_000));
     queue.add(
@@ -103,7 +103,7 @@ class CallsInFlightTest {
   @Test
   void whatTheCoreCannotTakeYetWaitsAndWhatItRefusesIsTold() {
     Set<Long> wanted = new HashSet<>(Set.of(1L, 2L));
-    ProposalQueue queue = new ProposalQueue(wanted::contains);
+    ProposalQueue queue = new ProposalQueue(wanted::contains, _ -> {});
     List<Long> refused = new ArrayList<>();
     queue.add(request(1, 5));
     queue.add(request(2, 5));

@@ -70,6 +70,10 @@ public final class GatewayUnderTest implements AutoCloseable {
   }
 
   public GatewayUnderTest(ApiLimits limits, MemoryPlan plan) throws IOException {
+    this(limits, plan, true);
+  }
+
+  GatewayUnderTest(ApiLimits limits, MemoryPlan plan, boolean redirect) throws IOException {
     member.memory = new Ledger(plan);
     Random random = new Random(1);
     ClientApi api =
@@ -78,7 +82,8 @@ public final class GatewayUnderTest implements AutoCloseable {
             limits,
             loops,
             random::nextLong,
-            new ClientApi.Measuring(metrics, new ToldClock(), false));
+            new ClientApi.Measuring(metrics, new ToldClock(), false),
+            redirect);
     gateway =
         new ClientGateway(
             loops,

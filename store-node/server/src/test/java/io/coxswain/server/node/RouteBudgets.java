@@ -102,6 +102,7 @@ final class RouteBudgets {
     rootOnly(admin, "DescribeAuth RaiseFeatureLevel PutTenant DeleteTenant ListTenants");
     rootOnly(admin, "ReadCoordination UpdateCoordination");
     rootOnly("coxswain.admin.v1.Usage/", "SampleTraffic MeasureKeys");
+    rootOnly("coxswain.admin.v1.Redirect/", "DrainClients");
     rootOnly(LogGrpc.SERVICE_NAME + "/", "Read");
     rootOnly(ImportGrpc.SERVICE_NAME + "/", "Apply");
     rootOnly(StandbyGrpc.SERVICE_NAME + "/", "Describe Change");

@@ -25,11 +25,12 @@ import org.jspecify.annotations.Nullable;
 /// Stands before every etcd call: what a learner or a tie-breaker serves, what a client demands of the cluster, what it says of itself. The order is
 /// etcd's (`v3rpc/interceptor.go`).
 public final class CallGate implements ServerInterceptor {
-  static final Metadata.Key<String> REQUIRE_LEADER =
+  public static final Metadata.Key<String> REQUIRE_LEADER =
       Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER);
 
   /// Raw bytes: whether they are UTF-8 is checked here, with etcd's error.
-  static final Metadata.Key<byte[]> CLIENT_API_VERSION = RawHeader.named("client-api-version");
+  public static final Metadata.Key<byte[]> CLIENT_API_VERSION =
+      RawHeader.named("client-api-version");
 
   /// A serializable range is served, too; its contents decide, so `KvService` does.
   private static final Set<String> SERVED_BY_LEARNER =

@@ -3,6 +3,7 @@ package io.coxswain.server.api.access;
 import io.coxswain.api.error.ClosedOnce;
 import io.coxswain.api.error.WireError;
 import io.coxswain.server.contract.MemberFacts;
+import io.grpc.Context;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
@@ -10,10 +11,15 @@ import io.grpc.ServerCallHandler;
 import io.grpc.Status;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 
 /// The open streams whose clients want them to end when the cluster has lost its leader: a watch that hears nothing can't tell quiet
 /// from cut off.
 public final class LeaderRequired {
+  /// Returns true while a stream is exempt from [#endAll], because its client may yet be redirected.
+  public static final Context.Key<BooleanSupplier> EXEMPT =
+      Context.keyWithDefault("exempt from no leader", () -> false);
+
   private final Set<Guarded<?, ?>> open = ConcurrentHashMap.newKeySet();
   private final MemberFacts facts;
   private volatile boolean hadLeader;
@@ -57,14 +63,18 @@ public final class LeaderRequired {
     };
   }
 
-  /// Ends all of them. Thread-safe.
+  /// Ends all that are not exempt. Thread-safe.
   public void endAll() {
     Status refusal = refusal();
-    open.forEach(call -> call.close(refusal, new Metadata()));
+    open.stream()
+        .filter(call -> !call.exempt.getAsBoolean())
+        .forEach(call -> call.close(refusal, new Metadata()));
   }
 
   /// Closed by its handler or from here. The handler hears of it as of any closed call.
   private static final class Guarded<Q, R> extends ClosedOnce<Q, R> {
+    private final BooleanSupplier exempt = EXEMPT.get();
+
     Guarded(ServerCall<Q, R> call) {
       super(call);
     }

@@ -1,6 +1,7 @@
 package io.coxswain.server.api.backend;
 
 import io.coxswain.server.memory.Holder;
+import java.time.Duration;
 import java.util.concurrent.Executor;
 
 /// The event loop that the present call came in on; its answer is built and written there.
@@ -13,6 +14,11 @@ public interface CallerLoop {
 
   /// The same loop, for the steps of long work such as a large range. They yield to other calls, and holders take turns.
   default Executor background(Holder holder) {
+    return current();
+  }
+
+  /// The same loop, which runs each task after a delay. A loop without timers does not wait.
+  default Executor after(Duration delay) {
     return current();
   }
 }

@@ -2,6 +2,7 @@ package io.coxswain.server.api.response;
 
 import com.google.protobuf.ByteString;
 import io.coxswain.server.memory.CallOrigin;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// The stream of one gRPC call, below gRPC: that would take a message whole, and keep all of it until the client has read it.
@@ -43,6 +44,16 @@ public interface ChunkSink {
 
   /// Ends the stream at once, whatever still waits on it. Any thread.
   void reset();
+
+  /// Ends the stream so that the client's transport may repeat the request, which must have had no effect. Any thread.
+  default void refuseStream() {
+    reset();
+  }
+
+  /// The `User-Agent` of a JSON request, which may be the empty string. Empty for gRPC.
+  default Optional<String> jsonUserAgent() {
+    return Optional.empty();
+  }
 
   /// Whether the connection itself takes more: then what has not left waits for the window of its client. Any thread.
   default boolean takesMore() {

@@ -1,5 +1,6 @@
 package io.coxswain.server.api.response;
 
+import io.coxswain.server.contract.WriteClaim;
 import io.coxswain.server.memory.CallOrigin;
 import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
@@ -19,6 +20,7 @@ public final class ChunkedCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
   private final LongConsumer sentBytes;
   private final CallOrigin origin = ChunkSink.openingOrigin();
   private final List<Runnable> whenEnded = new ArrayList<>();
+  private final WriteClaim claim = new WriteClaim();
   private @Nullable Pieces pieces;
   private volatile boolean ended;
 
@@ -69,6 +71,11 @@ public final class ChunkedCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
 
   public CallOrigin origin() {
     return origin;
+  }
+
+  /// The claim on this call's write.
+  public WriteClaim claim() {
+    return claim;
   }
 
   private void end() {

@@ -11,6 +11,7 @@ import io.coxswain.api.etcd.WatchRequest;
 import io.coxswain.api.etcd.WatchResponse;
 import io.coxswain.server.api.access.Access;
 import io.coxswain.server.api.access.CallerIdentity;
+import io.coxswain.server.api.redirect.Redirects;
 import io.coxswain.server.contract.RequestFailed;
 import io.coxswain.server.mvcc.KvReads;
 import io.coxswain.server.watch.WatchHub;
@@ -45,6 +46,7 @@ public final class WatchConversation implements StreamObserver<WatchRequest> {
     this.keyBytesMax = keyBytesMax;
     this.outlet = outlet;
     this.stream = hub.open(outlet);
+    Redirects.onWatchOpened(stream);
     client.setOnReadyHandler(this::ready);
     client.setOnCancelHandler(this::close);
     client.setOnCloseHandler(this::close);

@@ -3,6 +3,8 @@ package io.coxswain.server.gateway.health;
 import com.google.protobuf.ByteString;
 import io.coxswain.api.etcd.AlarmMember;
 import io.coxswain.api.etcd.AlarmType;
+import io.coxswain.api.telemetry.Health;
+import io.coxswain.api.telemetry.Health.Sickness;
 import io.coxswain.server.contract.Faults;
 import io.coxswain.server.contract.MemberFacts;
 import io.coxswain.server.contract.Reads;
@@ -60,17 +62,45 @@ public final class MemberHealth {
   /// Whether the cluster can agree on a read; ends with the time-out of a request at the latest. A member that
   /// is cut off is probed more often than that, so all who ask meanwhile share one read. A read that
   /// outlasts the timeout of one probe, as at a round trip of seconds, thus answers the next probe.
+  ///
+  /// It fails at once while the member is sick or recovering.
   public CompletableFuture<Optional<String>> linearizableRead() {
+    Optional<String> sickness = sickness();
+    if (sickness.isPresent()) {
+      return CompletableFuture.completedFuture(sickness);
+    }
     CompletableFuture<Optional<String>> answer = new CompletableFuture<>();
     CompletableFuture<Optional<String>> underWay = asking.compareAndExchange(null, answer);
     if (underWay != null) {
       return underWay;
     }
-    return reasonOf(reads.linearizable())
-        .whenComplete((reason, _) -> {
-          asking.set(null);
-          answer.complete(reason);
-        });
+    var _ =
+        reasonOf(reads.linearizable())
+            .whenComplete((reason, _) -> {
+              asking.compareAndSet(answer, null);
+              answer.complete(reason);
+            });
+    return answer;
+  }
+
+  /// Fails the probes that wait for a read, once the member is sick. Call it several times a second.
+  public void tick() {
+    Optional<String> sickness = sickness();
+    CompletableFuture<Optional<String>> waiting =
+        sickness.isPresent() ? asking.getAndSet(null) : null;
+    if (waiting != null) {
+      waiting.complete(sickness);
+    }
+  }
+
+  private Optional<String> sickness() {
+    Health health = facts.health();
+    if (health.getSickness() != Sickness.NONE) {
+      return Optional.of("this member is sick (%s)".formatted(health.getSickness()));
+    }
+    return health.getRecovering()
+        ? Optional.of("this member was sick a few seconds ago")
+        : Optional.empty();
   }
 
   private CompletableFuture<Optional<String>> reasonOf(CompletableFuture<Void> readable) {

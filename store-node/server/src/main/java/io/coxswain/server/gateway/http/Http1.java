@@ -78,6 +78,14 @@ public final class Http1 {
     };
   }
 
+  /// Closes an HTTP/1.1 connection between two requests, and ignores any other connection. Call it on the connection's event loop.
+  public static void drain(Channel connection) {
+    Http1Handler handler = connection.pipeline().get(Http1Handler.class);
+    if (handler != null) {
+      handler.drain(connection);
+    }
+  }
+
   private List<ChannelHandler> handlers(Channel connection) {
     UndecodedBytes undecoded = new UndecodedBytes(surface.inbound(), connection);
     return List.of(

@@ -9,6 +9,7 @@ import io.coxswain.server.gateway.limits.InboundBudget;
 import io.coxswain.server.memory.Holder;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.socket.DuplexChannel;
@@ -55,6 +56,9 @@ final class Http1Handler extends SimpleChannelInboundHandler<HttpObject> {
 
   /// The body of the request that is being answered.
   private @Nullable ArrivingBody served;
+
+  private boolean hasResponded;
+  private boolean draining;
 
   private static final Duration LINGER = Duration.ofSeconds(1);
 
@@ -163,6 +167,14 @@ final class Http1Handler extends SimpleChannelInboundHandler<HttpObject> {
           var _ = channel.close();
         };
     var _ = context.executor().schedule(close, LINGER.toMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  /// A new connection, such as that of a probe, still gets its first response.
+  void drain(Channel connection) {
+    draining = true;
+    if (hasResponded && present == null && arriving == null) {
+      var _ = connection.close();
+    }
   }
 
   private void passOverTheRest() {
@@ -324,7 +336,7 @@ final class Http1Handler extends SimpleChannelInboundHandler<HttpObject> {
       surface.commonHeaders(call()).forEach(all::set);
       all.set("date", surface.date());
       headers.forEach(all::set);
-      if (surface.inbound().connections().isGuest(context.channel())) {
+      if (draining || surface.inbound().connections().isGuest(context.channel())) {
         all.set("connection", "close");
       }
     }
@@ -336,6 +348,10 @@ final class Http1Handler extends SimpleChannelInboundHandler<HttpObject> {
       }
       present = null;
       isServed();
+      hasResponded = true;
+      if (draining) {
+        drain(context.channel());
+      }
       context.channel().config().setAutoRead(true);
     }
   }

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.Optional;
 
 /// A large answer to `kv/range`, printed piece by piece as it is read. The text is what [Json#print] makes of the whole message.
 final class JsonRange implements ChunkSink {
@@ -101,5 +102,10 @@ final class JsonRange implements ChunkSink {
   @Override
   public void reset() {
     exchange.cut();
+  }
+
+  @Override
+  public Optional<String> jsonUserAgent() {
+    return Optional.of(exchange.call().header("user-agent").orElse(""));
   }
 }

@@ -21,6 +21,7 @@ import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import java.lang.management.ManagementFactory;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -157,6 +158,11 @@ public final class ConnectionLimit {
       return false;
     }
     return true;
+  }
+
+  /// The open connections, without guests.
+  public List<Channel> all() {
+    return open.all();
   }
 
   /// Breaks every connection; done when they are closed.
