@@ -41,6 +41,7 @@ import io.coxswain.server.contract.Proposals.Applied;
 import io.coxswain.server.contract.Reads;
 import io.coxswain.server.contract.RequestFailed;
 import io.coxswain.server.contract.RequestKind;
+import io.coxswain.server.contract.WriteClaim;
 import io.coxswain.server.fairness.WriteScheduler;
 import io.coxswain.server.lease.LeaseReads;
 import io.coxswain.server.lease.LeaseReads.TimeToLive;
@@ -132,6 +133,7 @@ public final class FakeMember
   public volatile List<Long> leaseIds = List.of(11L, 12L);
   public final AtomicInteger timesListed = new AtomicInteger();
   public volatile CompletableFuture<Void> readable = CompletableFuture.completedFuture(null);
+  public volatile CompletableFuture<Void> raftAccepts = CompletableFuture.completedFuture(null);
   public volatile CompletableFuture<Void> transferred = CompletableFuture.completedFuture(null);
   public volatile Function<Long, CompletableFuture<Long>> renewing =
       _ -> CompletableFuture.completedFuture(0L);
@@ -193,6 +195,12 @@ public final class FakeMember
       return CompletableFuture.failedFuture(new RequestFailed(WireError.COMPACTED));
     }
     return applying.apply(now);
+  }
+
+  @Override
+  public CompletableFuture<Applied> propose(
+      Caller caller, RequestKind kind, MessageLite request, WriteClaim claim) {
+    return raftAccepts.thenCompose(_ -> Proposals.super.propose(caller, kind, request, claim));
   }
 
   /// What an applier would answer.

@@ -180,4 +180,24 @@ class CallsInFlightTest {
     assertThat(rounds.size()).isZero();
     assertThat(rounds.close(530)).isEmpty();
   }
+
+  @Test
+  void aWriteCanBeWithdrawnOnlyWhileRaftDoesNotHaveIt() {
+    List<Long> dropped = new ArrayList<>();
+    ProposalQueue queue = new ProposalQueue(_ -> true, dropped::add);
+    var early = request(1, 5);
+    var late = request(2, 5);
+    queue.add(early);
+    queue.add(late);
+
+    assertThat(early.claim().withdraw()).isTrue();
+    assertThat(queue.nextBatch()).containsExactly(late);
+    assertThat(late.claim().withdraw()).isFalse();
+
+    queue.refused(List.of(late), ProposalResult.Reason.TRANSFERRING, (_, _) -> {});
+    assertThat(late.claim().withdraw()).isTrue();
+    queue.release();
+    assertThat(queue.nextBatch()).isEmpty();
+    assertThat(dropped).containsExactly(1L, 2L);
+  }
 }

@@ -42,6 +42,25 @@ class LargeRevisionsTest {
   }
 
   @Test
+  void aStreamFinishesOnlyAfterTheLastFragment() {
+    client.takeOnly(5);
+    stream.create(1, range("k", "l", 3));
+    world.settle();
+    var finished = stream.finish(false);
+    world.settle();
+    assertThat(finished).isNotDone();
+
+    client.takeOnly(Integer.MAX_VALUE);
+    stream.onReady();
+    world.settle();
+
+    assertThat(finished).isCompletedWithValue(true);
+    assertThat(responsesAtTheLargeRevision()).hasSize(KEYS.size());
+    assertThat(client.heard().getLast()).isInstanceOf(Notice.Progress.class);
+    assertThat(client.eventsOf(1).getLast()).startsWith(client.heard().getLast().revision() + " ");
+  }
+
+  @Test
   void aPartThatFitsIsNotSplit() {
     stream.create(1, range("k20", "k25", 2));
     stream.create(2, key("other", 2));
