@@ -7,7 +7,7 @@ import io.grpc.Deadline;
 /// @param source the connection, or the host of a client that reconnects
 /// @param requestHash 0 if the request does not identify the attempt
 /// @param deadlineSlot retries keep their deadline, whereas an application that repeats a request
-// sets a new one
+// sets a new one; 0 if there is none
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -43,6 +43,10 @@ record Attempt(
               : 0;
       return new Attempt(client, kind.with(request), requiresLeader, source, hash, slot);
     }
+  }
+
+  boolean hasDeadline() {
+    return deadlineSlot != 0;
   }
 
   /// The login that the Go client sends before it opens this stream again.

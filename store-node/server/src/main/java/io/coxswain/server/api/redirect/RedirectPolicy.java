@@ -97,8 +97,10 @@ final class RedirectPolicy {
     boolean leaderWorks = facts.health().getLeaderWorks();
     Duration age = retries.age(attempt, nowNanos).orElse(Duration.ZERO);
     boolean persistent = age.compareTo(leaderWorks ? PATIENCE_WITH_LEADER : PATIENCE) >= 0;
+    // Without a deadline, an application that polls looks like one request that is retried.
+    boolean stranded = attempt.hasDeadline() || facts.health().getQuorumRefuses();
     Duration delay =
-        persistent && kind == CallKind.READ && !leaderWorks
+        persistent && stranded && kind == CallKind.READ && !leaderWorks
             ? Comparators.min(age.dividedBy(8), READ_DELAY_MAX)
             : DELAY;
     Duration retry = kind == CallKind.KEEP_ALIVE ? GO_KEEP_ALIVE_RETRY : GO_RETRY;

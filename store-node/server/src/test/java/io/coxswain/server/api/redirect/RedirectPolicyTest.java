@@ -64,13 +64,15 @@ class RedirectPolicyTest {
   }
 
   @Test
+  void anApplicationThatPollsIsNotSlowedDown() {
+    assertThat(repeat(_ -> go(CallKind.READ, false, 1))).containsOnly(REJECT);
+  }
+
+  @Test
   void theHundredAttemptsOfAReadLastMoreThanAMinute() {
+    Attempt read = new Attempt(ClientKind.GO, CallKind.READ, false, "client", 1, 1234);
     for (int i = 0; i < 100; i++) {
-      now +=
-          ((Verdict.Reject) policy.onArrival(go(CallKind.READ, false, 1), now))
-              .delay()
-              .plusMillis(25)
-              .toNanos();
+      now += ((Verdict.Reject) policy.onArrival(read, now)).delay().plusMillis(25).toNanos();
     }
     assertThat(Duration.ofNanos(now)).isGreaterThan(Duration.ofMinutes(1));
   }
