@@ -15,6 +15,8 @@ import java.util.stream.Stream;
 public final class StoreFlags {
   private static final String CORRUPT_CHECK_TIME = "--corrupt-check-time=";
   private static final String DEFAULT_CHECK_INTERVAL = "1h";
+  private static final String NO_REDIRECT = "--redirect-clients=false";
+  private static final Release FIRST_WITH_REDIRECT = new Release(0, 4);
 
   private StoreFlags() {}
 
@@ -27,7 +29,8 @@ public final class StoreFlags {
             store.map(StoreSpec::maxTxnOps).map(operations -> "--max-txn-ops=" + operations),
             store
                 .map(StoreSpec::watchProgressNotifyInterval)
-                .map("--watch-progress-notify-interval="::concat))
+                .map("--watch-progress-notify-interval="::concat),
+            store.map(StoreSpec::redirectClients).filter(on -> !on).map(_ -> NO_REDIRECT))
         .flatMap(Optional::stream)
         .toList();
   }
@@ -35,6 +38,9 @@ public final class StoreFlags {
   /// The requested flags, and the defaults in which a StoreCluster differs from a plain member.
   public static List<String> of(ClusterView view) {
     List<String> flags = new ArrayList<>(requested(view.spec()));
+    if (release(view).filter(release -> release.isBefore(FIRST_WITH_REDIRECT)).isPresent()) {
+      flags.remove(NO_REDIRECT); // The member would exit on an unknown flag.
+    }
     flags.addAll(site(view));
     if (checksCorruptionByDefault(view)
         && flags.stream().noneMatch(flag -> flag.startsWith(CORRUPT_CHECK_TIME))) {
@@ -59,11 +65,13 @@ public final class StoreFlags {
   }
 
   private static boolean lacksSites(ClusterView view) {
+    return release(view).filter(release -> release.lacks(SiteRecord.FEATURE_LEVEL)).isPresent();
+  }
+
+  private static Optional<Release> release(ClusterView view) {
     return Optional.ofNullable(view.status().version())
         .map(WantedVersion::inImage)
-        .flatMap(Release::parse)
-        .filter(release -> release.lacks(SiteRecord.FEATURE_LEVEL))
-        .isPresent();
+        .flatMap(Release::parse);
   }
 
   /// True only for clusters that were created with the check: the CORRUPT alarm stops a cluster, which no upgrade may cause.

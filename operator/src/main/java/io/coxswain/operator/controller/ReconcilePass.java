@@ -158,6 +158,7 @@ final class ReconcilePass {
       return lookAnew(names);
     }
     memories.note(view);
+    runner.drainClients(view);
     KubernetesWriter.Applied applied = kubernetes.apply(view, desired);
     Decision decision = planner.decide(view, applied.refused());
     if (remembered && decision instanceof Decision.Act) {

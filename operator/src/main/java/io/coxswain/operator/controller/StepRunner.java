@@ -1,6 +1,7 @@
 package io.coxswain.operator.controller;
 
 import io.coxswain.crd.v1alpha1.VersionStatus;
+import io.coxswain.operator.assess.ClientDrain;
 import io.coxswain.operator.assess.Encryption;
 import io.coxswain.operator.backup.AuxiliaryAccess;
 import io.coxswain.operator.decision.Step;
@@ -38,6 +39,12 @@ final class StepRunner {
   StepRunner(KubernetesWriter kubernetes, StoreAdmin store) {
     this.kubernetes = kubernetes;
     this.store = store;
+  }
+
+  /// This is not a step, because it changes no state and must not wait for one.
+  void drainClients(ClusterView view) {
+    ClientDrain.pods(view)
+        .forEach(pod -> view.access().endpoint(pod).ifPresent(store(view)::drainClients));
   }
 
   /// What came of it. A refusal is an outcome, not an exception: the next look decides anew.

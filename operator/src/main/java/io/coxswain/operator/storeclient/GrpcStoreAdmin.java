@@ -5,10 +5,12 @@ import io.coxswain.api.admin.AdminGrpc;
 import io.coxswain.api.admin.DeleteTenantRequest;
 import io.coxswain.api.admin.DescribeAuthRequest;
 import io.coxswain.api.admin.DescribeRequest;
+import io.coxswain.api.admin.DrainClientsRequest;
 import io.coxswain.api.admin.ListTenantsRequest;
 import io.coxswain.api.admin.RaiseFeatureLevelRequest;
 import io.coxswain.api.admin.ReadCoordinationRequest;
 import io.coxswain.api.admin.ReadCoordinationResponse;
+import io.coxswain.api.admin.RedirectGrpc;
 import io.coxswain.api.admin.TransferLeadershipRequest;
 import io.coxswain.api.admin.UpdateCoordinationRequest;
 import io.coxswain.api.etcd.KVGrpc;
@@ -213,6 +215,15 @@ public final class GrpcStoreAdmin implements StoreAdmin {
       var _ = once(member, AuthWire.call(change));
       return change;
     });
+  }
+
+  @Override
+  public void drainClients(Endpoint member) {
+    var _ =
+        ask(() ->
+            RedirectGrpc.newFutureStub(channels.to(member))
+                .withDeadlineAfter(deadlines.query())
+                .drainClients(DrainClientsRequest.getDefaultInstance()));
   }
 
   @Override

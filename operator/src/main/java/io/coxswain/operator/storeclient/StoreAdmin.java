@@ -57,6 +57,10 @@ public interface StoreAdmin extends AutoCloseable {
   /// Raises the cluster's feature level, which cannot be undone. Returns the level in force afterwards.
   Answer<Integer> raiseFeatureLevel(Endpoint member, int level);
 
+  /// Tells a member that the others have a working leader, so that it closes its client connections if it is sick. It does not block, and
+  /// ignores failures: older members lack the call, and the next reconcile repeats it.
+  void drainClients(Endpoint member);
+
   /// All users and roles.
   Answer<AuthState> auth(Endpoint member);
 

@@ -191,6 +191,10 @@ record SiteAdmin(ModelSite site) implements StoreAdmin {
     throw new AssertionError("a reconcile opens no watch");
   }
 
+  /// The model has no clients.
+  @Override
+  public void drainClients(Endpoint member) {}
+
   @Override
   public void close() {}
 }

@@ -224,6 +224,11 @@ class MemberPollTest {
     }
 
     @Override
+    public void drainClients(Endpoint member) {
+      throw new UnsupportedOperationException();
+    }
+
+    @Override
     public void close() {}
   }
 }

@@ -39,6 +39,7 @@ class ReleasedFlagsTest {
             .corruptionCheckInterval("12h")
             .maxRequestBytes(4_194_304)
             .maxTxnOps(1024)
+            .redirectClients(false)
             .watchProgressNotifyInterval("5s")
             .build();
     BackupStorageSpec.S3 s3 =

@@ -79,4 +79,18 @@ class StoreFlagsTest {
         .as("after its ConfigMap was deleted")
         .noneMatch(flag -> flag.contains("corrupt"));
   }
+
+  @Test
+  void onlyTurningTheRedirectOffChangesThePods() {
+    cluster.version = "0.4.0";
+    assertThat(new ModelWorld(cluster).settle()).isTrue();
+    String before = revision();
+    cluster.store = StoreSpecBuilder.builder().redirectClients(true).build();
+    assertThat(revision()).isEqualTo(before);
+    assertThat(flags()).noneMatch(flag -> flag.contains("redirect"));
+
+    cluster.store = StoreSpecBuilder.builder().redirectClients(false).build();
+    assertThat(revision()).isNotEqualTo(before);
+    assertThat(flags()).contains("--redirect-clients=false");
+  }
 }
