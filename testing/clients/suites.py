@@ -1,5 +1,6 @@
 """The suites of `run`. `prepare` may use the network and is cheap when repeated; `play` has loopback alone, and raises if the suite fails."""
 
+import contextlib
 import json
 import os
 import pathlib
@@ -8,7 +9,7 @@ import subprocess
 import sys
 import tarfile
 
-from servers import ROOT, Cluster, binary, tool
+from servers import ROOT, Cluster, binary, free_port, tool
 
 HERE = pathlib.Path(__file__).resolve().parent
 CACHE = pathlib.Path(os.environ.get("XDG_CACHE_HOME") or pathlib.Path.home() / ".cache") / "coxswain/clients"
@@ -54,6 +55,25 @@ class ClientV3(Suite):
 
     def command(self):
         return [self.home / "tests", "-test.v"]
+
+
+class Redirect(Suite):
+    """The tests run the members' peer relays, so the cluster forms only after they have started."""
+
+    def prepare(self) -> None:
+        run("go", "test", "-c", "-vet=off", "-o", self.home / "tests", cwd=HERE / "clientv3/redirect", **GO)
+
+    def play(self, system: str, folder: pathlib.Path) -> None:
+        cluster = Cluster(system, 3, folder, tls=True)
+        for member in cluster.members:
+            member.relay_port = free_port()
+            member.arguments = ["--bcrypt-cost=4"]
+        with contextlib.ExitStack() as cleanup:
+            cleanup.push(cluster)
+            for member in cluster.members:
+                cluster.start(member)
+            members = (f"{m.process.pid},{m.host}:{m.client_port},{m.host}:{m.peer_port},{m.host}:{m.relay_port}" for m in cluster.members)
+            run(self.home / "tests", "-test.v", "-test.timeout=6m", MEMBERS=" ".join(members), CA_FILE=str(cluster.tls[0]))
 
 
 class Jetcd(Suite):
@@ -165,4 +185,6 @@ class Python(Suite):
                     PATH=f"{folder}:{os.environ['PATH']}", PYTHONPATH=str(source / "etcd3"), TEST_ETCD_VERSION="v3.7.3")
 
 
-SUITES = {"clientv3": ClientV3, "jetcd": Jetcd, "node": Node, "apisix": Apisix, "coredns": CoreDns, "vitess": Vitess, "rust": Rust, "python": Python}
+SUITES = {
+    "clientv3": ClientV3, "redirect": Redirect, "jetcd": Jetcd, "node": Node, "apisix": Apisix,
+    "coredns": CoreDns, "vitess": Vitess, "rust": Rust, "python": Python}
