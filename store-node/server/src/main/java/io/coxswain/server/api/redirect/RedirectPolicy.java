@@ -15,7 +15,7 @@ final class RedirectPolicy {
   /// The delay of a repeated read grows to this, so that its attempts outlast a loss of quorum of minutes.
   private static final Duration READ_DELAY_MAX = Duration.ofSeconds(2);
 
-  /// A Go client that repeats a call for this long has found no healthy member.
+  /// A client that repeats a call for this long has found no healthy member.
   private static final Duration PATIENCE = Duration.ofSeconds(3);
 
   /// The same if a leader works. It covers the time until a client behind a Service has a new connection.
@@ -25,9 +25,7 @@ final class RedirectPolicy {
   private static final int OTHER_MEMBERS = 5;
 
   private static final Duration GO_RETRY = Duration.ofSeconds(1);
-  private static final Duration GO_KEEP_ALIVE_RETRY = Duration.ofSeconds(3);
-  private static final Duration JAVA_RETRY = Duration.ofMillis(250);
-  private static final Duration PATRONI_RETRY = Duration.ofSeconds(2);
+  private static final Duration STREAM_RETRY = Duration.ofSeconds(3);
   private static final Duration LOGIN_AFTER_WATCH = Duration.ofSeconds(30);
 
   /// A watch that came back is ended again after this time, because other members may have recovered.
@@ -38,6 +36,7 @@ final class RedirectPolicy {
 
   private final MemberFacts facts;
   private final Retries retries = new Retries();
+  private final SingleRetries singleRetries = new SingleRetries();
 
   /// The treatment of a new call.
   sealed interface Verdict {
@@ -80,16 +79,24 @@ final class RedirectPolicy {
         || !helps(attempt.client(), attempt.kind(), attempt.requiresLeader())) {
       return new Verdict.Serve(false);
     }
-    if (attempt.client() != ClientKind.GO && retries.takeOne(attempt, nowNanos)) {
+    if (attempt.client() != ClientKind.GO && singleRetries.isRetry(attempt, nowNanos)) {
       return new Verdict.Serve(true);
     }
     // The renewal of its lease is the only regular request that can move Patroni.
     if (canForward(attempt.kind()) && attempt.client() != ClientKind.PATRONI) {
       return new Verdict.Serve(false);
     }
-    return attempt.client() == ClientKind.GO
-        ? onGoArrival(attempt, nowNanos)
-        : new Verdict.Reject(Duration.ZERO);
+    if (attempt.client() == ClientKind.GO) {
+      return onGoArrival(attempt, nowNanos);
+    }
+    if (attempt.kind() == CallKind.WATCH) {
+      // jetcd reopens a watch that two members in a row have refused.
+      retries.add(attempt, STREAM_RETRY, nowNanos);
+      if (retries.age(attempt, nowNanos).orElse(Duration.ZERO).compareTo(PATIENCE) >= 0) {
+        return new Verdict.Serve(true);
+      }
+    }
+    return new Verdict.Reject(Duration.ZERO);
   }
 
   private Verdict onGoArrival(Attempt attempt, long nowNanos) {
@@ -103,7 +110,7 @@ final class RedirectPolicy {
         persistent && stranded && kind == CallKind.READ && !leaderWorks
             ? Comparators.min(age.dividedBy(8), READ_DELAY_MAX)
             : DELAY;
-    Duration retry = kind == CallKind.KEEP_ALIVE ? GO_KEEP_ALIVE_RETRY : GO_RETRY;
+    Duration retry = kind == CallKind.KEEP_ALIVE ? STREAM_RETRY : GO_RETRY;
     retries.add(attempt, retry.plus(delay.multipliedBy(OTHER_MEMBERS)), nowNanos);
 
     boolean noLeader = persistent && attempt.requiresLeader() && facts.leaderId() == 0;
@@ -152,13 +159,13 @@ final class RedirectPolicy {
         retries.add(attempt.anyLogin(), LOGIN_AFTER_WATCH, nowNanos);
       }
     } else if (retriedAtOnce) {
-      retries.add(
-          attempt, attempt.client() == ClientKind.JAVA ? JAVA_RETRY : PATRONI_RETRY, nowNanos);
+      singleRetries.onRejected(attempt, nowNanos);
     }
   }
 
   void onRecovered() {
     retries.clear();
+    singleRetries.clear();
   }
 
   /// A member with a hung disk still renews leases, on which a client with one endpoint depends.

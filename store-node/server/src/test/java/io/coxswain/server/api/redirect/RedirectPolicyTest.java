@@ -97,4 +97,26 @@ class RedirectPolicyTest {
     assertThat(policy.ends(call, call.kind(), false, Duration.ZERO, true)).isFalse();
     assertThat(policy.ends(call, call.kind(), false, Duration.ofSeconds(1), false)).isTrue();
   }
+
+  @Test
+  void aJavaWatchThatAllMembersRefuseIsServedInTheEnd() {
+    assertThat(repeat(_ -> new Attempt(ClientKind.JAVA, CallKind.WATCH, true, "client", 1, 0)))
+        .startsWith(new Verdict.Reject(Duration.ZERO))
+        .endsWith(READMIT);
+  }
+
+  @Test
+  void anEqualJavaReadIsARetryUntilOneHasGoneElsewhere() {
+    Attempt read = new Attempt(ClientKind.JAVA, CallKind.READ, false, "client", 1, 0);
+    for (int i = 0; i < 3; i++) {
+      now += Duration.ofSeconds(1).toNanos();
+      policy.onRejected(read, true, now);
+      assertThat(policy.onArrival(read, now)).isEqualTo(READMIT);
+    }
+
+    policy.onRejected(read, true, now);
+    now += Duration.ofSeconds(1).toNanos();
+    policy.onRejected(read, true, now);
+    assertThat(policy.onArrival(read, now)).isInstanceOf(Verdict.Reject.class);
+  }
 }
