@@ -5,7 +5,6 @@ import io.coxswain.operator.view.PodView;
 import java.util.List;
 
 /// Finds the members that may close their client connections. An isolated member cannot tell by itself whether the others have a leader.
-
 public final class ClientDrain {
   private ClientDrain() {}
 

@@ -2,9 +2,7 @@ package io.coxswain.server.forward;
 
 import io.coxswain.api.error.WireError;
 import io.coxswain.server.contract.Causes;
-/// Sends idempotent requests to the leader, and repeats those that still wait when another member
 // leads. A leader that is cut off never
-/// responds, and a short lease would expire before the request times out. Thread-safe.
 import io.coxswain.server.contract.LeaderFeed;
 import io.coxswain.server.contract.Reads;
 import io.coxswain.server.contract.RequestFailed;
@@ -14,6 +12,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongFunction;
 
+/// Sends idempotent requests to the leader, and repeats those that still wait when another member leads. A leader that is cut off never
+/// responds, and a short lease would expire before the request times out. Thread-safe.
 final class LeaderCalls {
   /// A new leader rejects requests until it has applied its first entry.
   private static final int RETRIES_MAX = 3;

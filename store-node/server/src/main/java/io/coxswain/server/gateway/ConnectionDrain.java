@@ -5,7 +5,6 @@ import io.coxswain.server.grpc.GrpcConnection;
 import io.netty.channel.Channel;
 
 /// Closes a client's connection without failing a request.
-
 final class ConnectionDrain {
   private ConnectionDrain() {}
 

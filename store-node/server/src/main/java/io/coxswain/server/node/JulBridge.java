@@ -5,11 +5,11 @@ import java.util.logging.Handler;
 import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import java.util.logging.SimpleFormatter;
-/// Passes the records of `java.util.logging`, which gRPC uses, to the member's log. Its own handler
 // would block on stderr.
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+/// Passes the records of `java.util.logging`, which gRPC uses, to the member's log. Its own handler would block on stderr.
 final class JulBridge extends Handler {
   private final SimpleFormatter formatter = new SimpleFormatter();
 

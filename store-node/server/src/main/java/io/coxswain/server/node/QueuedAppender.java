@@ -5,9 +5,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.LoggingEvent;
 import ch.qos.logback.core.Layout;
 import ch.qos.logback.core.UnsynchronizedAppenderBase;
-/// Writes the records of one log output on a thread of its own, so that a hung disk or a full pipe
 // blocks no lane or event loop.
-/// It drops records while its queue is full, and reports their number afterwards.
 import io.coxswain.server.platform.PassingThreads;
 import io.coxswain.server.platform.SystemClock;
 import java.util.concurrent.CompletableFuture;
@@ -15,6 +13,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
+/// Writes the records of one log output on a thread of its own, so that a hung disk or a full pipe blocks no lane or event loop.
+/// It drops records while its queue is full, and reports their number afterwards.
 final class QueuedAppender extends UnsynchronizedAppenderBase<ILoggingEvent> {
   /// Errors may use twice as much, so that a fatal one finds room.
   static final int QUEUE_CHARS_MAX = 1 << 20;

@@ -14,7 +14,6 @@ import io.coxswain.api.etcd.MaintenanceGrpc;
 import io.coxswain.api.etcd.PutRequest;
 import io.coxswain.api.etcd.RangeRequest;
 import io.coxswain.api.etcd.StatusRequest;
-/// What each kind of client receives from a sick member, over a real port.
 import io.coxswain.api.etcd.TxnResponse;
 import io.coxswain.api.etcd.WatchCreateRequest;
 import io.coxswain.api.etcd.WatchGrpc;
@@ -56,6 +55,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
+/// What each kind of client receives from a sick member, over a real port.
 @Timeout(120)
 class SickMemberIT {
   private static final String NOT_SENT = "UNAVAILABLE: there is no connection available";

@@ -1,13 +1,13 @@
 package io.coxswain.server.watch;
 
 import static io.coxswain.server.watch.WatchWorld.key;
-/// The last responses of a watch stream whose client is sent to another member.
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.coxswain.server.watch.WatchOutlet.Notice;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
+/// The last responses of a watch stream whose client is sent to another member.
 class FinishedStreamTest {
   private final WatchWorld world = new WatchWorld(1 << 20);
   private final RecordingOutlet client = new RecordingOutlet();

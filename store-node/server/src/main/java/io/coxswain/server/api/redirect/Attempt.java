@@ -2,17 +2,17 @@ package io.coxswain.server.api.redirect;
 
 import io.coxswain.server.memory.CallOrigin;
 import io.grpc.Deadline;
-/// One attempt at a request. Equal attempts are probably retries of the same request.
-///
-/// @param source the connection, or the host of a client that reconnects
-/// @param requestHash 0 if the request does not identify the attempt
-/// @param deadlineSlot retries keep their deadline, whereas an application that repeats a request
 // sets a new one; 0 if there is none
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
+/// One attempt at a request. Equal attempts are probably retries of the same request.
+///
+/// @param source the connection, or the host of a client that reconnects
+/// @param requestHash 0 if the request does not identify the attempt
+/// @param deadlineSlot retries keep their deadline, whereas an application that repeats a request sets a new one
 record Attempt(
     ClientKind client,
     CallKind kind,

@@ -5,13 +5,13 @@ import io.coxswain.api.etcd.AuthGrpc;
 import io.coxswain.api.etcd.LeaseTimeToLiveRequest;
 import io.coxswain.api.etcd.MemberListRequest;
 import io.coxswain.api.etcd.RangeRequest;
-/// Calls, by what they need from the cluster and by when they can be rejected safely.
 import io.coxswain.api.etcd.TxnRequest;
 import io.coxswain.api.lock.LockGrpc;
 import io.coxswain.server.txn.ReadOnlyTxn;
 import io.grpc.MethodDescriptor;
 import org.jspecify.annotations.Nullable;
 
+/// Calls, by what they need from the cluster and by when they can be rejected safely.
 enum CallKind {
   /// Status and repair calls, which are meant for this member.
   EXEMPT,

@@ -1,12 +1,12 @@
 package io.coxswain.server.api.redirect;
 
 import io.coxswain.server.api.access.CallGate;
-/// Client libraries, by the signal that makes them try another member.
 import io.coxswain.server.api.response.ChunkSink;
 import io.grpc.Metadata;
 import java.util.Objects;
 import java.util.Optional;
 
+/// Client libraries, by the signal that makes them try another member.
 enum ClientKind {
   /// etcd's Go client repeats any request, up to 100 times, after one particular error text.
   GO,

@@ -13,7 +13,6 @@ import org.jspecify.annotations.Nullable;
 /// sees a cancellation.
 ///
 /// A handler may send on any thread. Everything else happens on the client's event loop.
-
 abstract class DeferredCall<Q, R> extends ClosedOnce<Q, R> {
   private ServerCall.@Nullable Listener<Q> handler;
   private @Nullable Supplier<ServerCall.Listener<Q>> deferred;

@@ -2,13 +2,13 @@ package io.coxswain.server.api.redirect;
 
 import io.coxswain.api.telemetry.Health;
 import io.coxswain.api.telemetry.Health.Sickness;
-/// Decides when a sick member closes its client connections. Thread-safe.
-///
-/// A member cannot see the endpoints of its Service. So it waits until it has probably left them,
 // and repeats at growing intervals for
-/// clients that reconnected too early.
 import java.time.Duration;
 
+/// Decides when a sick member closes its client connections. Thread-safe.
+///
+/// A member cannot see the endpoints of its Service. So it waits until it has probably left them, and repeats at growing intervals for
+/// clients that reconnected too early.
 final class DrainSchedule {
   /// Two readiness probes 2 s apart, and a second for kube-proxy.
   private static final long FIRST_NANOS = Duration.ofSeconds(5).toNanos();

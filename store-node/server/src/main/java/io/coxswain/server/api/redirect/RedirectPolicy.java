@@ -1,13 +1,13 @@
 package io.coxswain.server.api.redirect;
 
 import com.google.common.collect.Comparators;
-/// Decides which calls a sick member rejects. A client that keeps coming back has no better member,
 // and is served as far as possible.
-/// Thread-safe.
 import io.coxswain.api.telemetry.Health.Sickness;
 import io.coxswain.server.contract.MemberFacts;
 import java.time.Duration;
 
+/// Decides which calls a sick member rejects. A client that keeps coming back has no better member, and is served as far as possible.
+/// Thread-safe.
 final class RedirectPolicy {
   /// Spreads the Go client's 100 attempts over more than a request timeout, and keeps `KeepAliveOnce` from spinning.
   static final Duration DELAY = Duration.ofMillis(70);

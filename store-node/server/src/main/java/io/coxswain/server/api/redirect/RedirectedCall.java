@@ -7,7 +7,6 @@ import io.coxswain.server.api.access.CallGate;
 import io.coxswain.server.api.access.LeaderRequired;
 import io.coxswain.server.api.backend.CallerLoop;
 import io.coxswain.server.api.redirect.RedirectPolicy.Verdict;
-/// Carries out the decisions of the [RedirectPolicy] for one call, if that is safe. Confined to the
 // client's event loop unless noted.
 import io.coxswain.server.api.response.ChunkSink;
 import io.coxswain.server.api.response.ChunkedCall;
@@ -29,6 +28,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
+/// Carries out the decisions of the [RedirectPolicy] for one call, if that is safe. Confined to the client's event loop unless noted.
 final class RedirectedCall<Q, R> extends DeferredCall<Q, R> {
   static final Context.Key<Consumer<WatchStream>> WATCH_OPENED =
       Context.keyWithDefault("watch opened", _ -> {});

@@ -6,10 +6,7 @@ import io.coxswain.api.admin.RedirectGrpc;
 import io.coxswain.api.telemetry.Health;
 import io.coxswain.api.telemetry.Health.Sickness;
 import io.coxswain.server.api.backend.CallerLoop;
-/// Tracks the calls of clients, and sends them to other members while this member is sick.
 // Thread-safe.
-///
-/// It must run before every interceptor that can hold a call, and after those that attach the
 // call's stream.
 import io.coxswain.server.api.response.ChunkSink;
 import io.coxswain.server.contract.MemberFacts;
@@ -29,6 +26,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+/// Tracks the calls of clients, and sends them to other members while this member is sick. Thread-safe.
+///
+/// It must run before every interceptor that can hold a call, and after those that attach the call's stream.
 public final class Redirects implements ServerInterceptor {
   /// The trailer that names the member's sickness.
   public static final Metadata.Key<String> CAUSE =

@@ -3,9 +3,9 @@ package io.coxswain.server.api.redirect;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Optional;
-/// Remembers rejected attempts, to recognize a client that finds no other member. Thread-safe.
 import java.util.SequencedMap;
 
+/// Remembers rejected attempts, to recognize a client that finds no other member. Thread-safe.
 final class Retries {
   /// About 1 MB. The client of a forgotten attempt is rejected like a new one.
   private static final int ENTRIES_MAX = 4096;

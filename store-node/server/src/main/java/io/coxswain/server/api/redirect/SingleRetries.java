@@ -1,11 +1,11 @@
 package io.coxswain.server.api.redirect;
 
 import java.time.Duration;
-/// Recognizes the retry of a client that retries once after a rejection. Rejecting that retry would
 // fail the request. Thread-safe.
 import java.util.HashMap;
 import java.util.Map;
 
+/// Recognizes the retry of a client that retries once after a rejection. Rejecting that retry would fail the request. Thread-safe.
 final class SingleRetries {
   private static final Duration JAVA_RETRY = Duration.ofMillis(250);
   private static final Duration PATRONI_RETRY = Duration.ofSeconds(2);

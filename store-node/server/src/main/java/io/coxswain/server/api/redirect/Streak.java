@@ -3,7 +3,6 @@ package io.coxswain.server.api.redirect;
 import java.time.Duration;
 
 /// Measures how long a condition has held, given that it is observed at least twice a second while it does. Not thread-safe.
-
 final class Streak {
   private static final long GAP_NANOS_MAX = Duration.ofSeconds(2).toNanos();
 
