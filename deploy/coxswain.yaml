@@ -1298,6 +1298,12 @@ spec:
                       \ of storage.size. Changes apply without a restart. Default:\
                       \ 40 % of storage.size, up to 8Gi."
                     x-kubernetes-int-or-string: true
+                  redirectClients:
+                    description: "Whether a sick member sends its clients to other\
+                      \ members (--redirect-clients). A change causes a rolling update.\
+                      \ Members before version 0.4 never redirect. See docs/sick-members.md.\
+                      \ Default: true."
+                    type: "boolean"
                   watchProgressNotifyInterval:
                     description: "Interval between progress notifications to an idle\
                       \ watch that requests them, such as 500ms, 5s or 1m30s (--watch-progress-notify-interval).\
