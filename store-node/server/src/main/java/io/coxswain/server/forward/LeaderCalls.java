@@ -95,7 +95,9 @@ final class LeaderCalls {
     /// Returns false if another attempt has replaced this one.
     private boolean end(int attempt) {
       synchronized (LeaderCalls.this) {
-        return attempt == attempts - 1 && waiting.remove(this);
+        boolean latest = attempt == attempts - 1;
+if (latest) { waiting.remove(this); }
+return latest;
       }
     }
 

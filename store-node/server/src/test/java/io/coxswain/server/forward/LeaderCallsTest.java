@@ -12,8 +12,9 @@ import org.junit.jupiter.api.Test;
 
 class LeaderCallsTest {
   private final LeaderFeed leaders = new LeaderFeed();
-  private final LeaderCalls calls =
-      new LeaderCalls(leaders, () -> CompletableFuture.completedFuture(null));
+  private CompletableFuture<Void> read = CompletableFuture.completedFuture(null);
+private final LeaderCalls calls =
+      new LeaderCalls(leaders, () -> read);
   private final List<Long> targets = new ArrayList<>();
   private final List<CompletableFuture<String>> responses = new ArrayList<>();
 
@@ -60,4 +61,13 @@ class LeaderCallsTest {
     elect(1);
     assertThat(targets).isEmpty();
   }
+
+@Test
+void aRequestStillTimesOutOnAMemberThatCannotRead() {
+ read = new CompletableFuture<>();
+ var result = callLeader(1);
+ elect(2);
+ responses.getFirst().completeExceptionally(new RequestFailed(WireError.NO_LEADER));
+ assertThat(result).isCompletedExceptionally();
+}
 }
