@@ -178,13 +178,9 @@ public final class FakeMember
 
   /// Stores a key as the log would.
   public synchronized Applied put(String key, String value) {
-    return apply(
-        new Proposed(
-            RequestKind.PUT,
-            PutRequest.newBuilder()
-                .setKey(ByteString.copyFromUtf8(key))
-                .setValue(ByteString.copyFromUtf8(value))
-                .build()));
+    PutRequest.Builder put = PutRequest.newBuilder().setKey(ByteString.copyFromUtf8(key));
+    put.setValue(ByteString.copyFromUtf8(value));
+    return apply(new Proposed(RequestKind.PUT, put.build()));
   }
 
   @Override

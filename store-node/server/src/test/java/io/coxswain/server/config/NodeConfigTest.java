@@ -130,7 +130,7 @@ class NodeConfigTest {
       case CORRUPT_CHECK_TIME -> "1h";
       case COMPACT_HASH_CHECK_TIME -> "5m";
       case FEATURE_GATES -> "InitialCorruptCheck=true,CompactHashCheck=true,LeaseCheckpoint=true";
-      case ENABLE_GRPC_GATEWAY -> "false";
+      case ENABLE_GRPC_GATEWAY, REDIRECT_CLIENTS -> "false";
       case CERT_FILE, PEER_CERT_FILE -> "/t/own.crt";
       case KEY_FILE, PEER_KEY_FILE -> "/t/own.key";
       case CLIENT_CERT_FILE, PEER_CLIENT_CERT_FILE -> "/t/calls.crt";
@@ -164,7 +164,6 @@ class NodeConfigTest {
       case SITE -> "east";
       case SITE_ROLE -> "preferred";
       case WARM_UP -> "off";
-      case REDIRECT_CLIENTS -> "false";
       case SNAPSHOT_BYTES_PER_SECOND -> "2000000";
       case RECOVER_QUORUM -> "false"; // excludes the other way
       case QUORUM_SURVIVORS -> "f2cb1557076fcb4d=n2,7=n1";

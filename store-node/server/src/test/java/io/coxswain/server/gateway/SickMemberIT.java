@@ -23,6 +23,7 @@ import io.coxswain.api.lock.LockGrpc;
 import io.coxswain.api.lock.LockRequest;
 import io.coxswain.api.telemetry.Health;
 import io.coxswain.api.telemetry.Health.Sickness;
+import io.coxswain.harness.Poller;
 import io.coxswain.server.api.FakeMember;
 import io.coxswain.server.api.redirect.Redirects;
 import io.coxswain.server.contract.Proposals;
@@ -49,7 +50,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -92,10 +92,8 @@ class SickMemberIT {
     member.health = Health.newBuilder().setSickness(Sickness.ISOLATED).build();
   }
 
-  private static void await(BooleanSupplier condition) throws InterruptedException {
-    while (!condition.getAsBoolean()) {
-      Thread.sleep(10);
-    }
+  private static void await(Poller.Condition condition) throws InterruptedException {
+    new Poller(List.of()).until("the expected state of the member", condition);
   }
 
   private static void assertRedirected(Future<?> call) {

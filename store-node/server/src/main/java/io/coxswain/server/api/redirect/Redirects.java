@@ -89,7 +89,7 @@ public final class Redirects implements ServerInterceptor {
       long calls = redirected.getAndSet(0);
       if (calls > 0) {
         shared.policy().onRecovered();
-        LOG.atInfo().addKeyValue("calls", calls).log("stopped redirecting clients");
+        LOG.atInfo().addKeyValue("requests", calls).log("stopped redirecting clients");
       }
       return;
     }
