@@ -78,7 +78,8 @@ class NodeConfigTest {
                     CompactionMode.OFF,
                     BrowserAccess.ANY,
                     false,
-                    WarmUpMode.IDLE),
+                    WarmUpMode.IDLE,
+                    true),
                 new NodeConfig.Tls(NO_TLS, NO_TLS),
                 new NodeConfig.Auth(new TokenSettings.Simple(Duration.ofMinutes(5)), 10, false),
                 new NodeConfig.Logging(
@@ -129,7 +130,7 @@ class NodeConfigTest {
       case CORRUPT_CHECK_TIME -> "1h";
       case COMPACT_HASH_CHECK_TIME -> "5m";
       case FEATURE_GATES -> "InitialCorruptCheck=true,CompactHashCheck=true,LeaseCheckpoint=true";
-      case ENABLE_GRPC_GATEWAY -> "false";
+      case ENABLE_GRPC_GATEWAY, REDIRECT_CLIENTS -> "false";
       case CERT_FILE, PEER_CERT_FILE -> "/t/own.crt";
       case KEY_FILE, PEER_KEY_FILE -> "/t/own.key";
       case CLIENT_CERT_FILE, PEER_CLIENT_CERT_FILE -> "/t/calls.crt";
@@ -223,7 +224,8 @@ class NodeConfigTest {
               new CompactionMode.Revisions(1000),
               new BrowserAccess(List.of("https://a.example"), List.of("a", "b")),
               true,
-              WarmUpMode.OFF),
+              WarmUpMode.OFF,
+              false),
           new NodeConfig.Tls(
               otherTls(List.of("a.example", "b.example"), List.of()),
               otherTls(List.of(), List.of("n1", "n2"))),

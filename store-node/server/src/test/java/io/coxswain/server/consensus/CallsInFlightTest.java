@@ -83,7 +83,7 @@ class CallsInFlightTest {
 
   @Test
   void proposalsTravelInBatchesOfBoundedSizeAndTimingAlone() {
-    ProposalQueue queue = new ProposalQueue(_ -> true);
+    ProposalQueue queue = new ProposalQueue(_ -> true, _ -> {});
     queue.add(request(1, 600_000));
     queue.add(request(2, 600_000));
     queue.add(
@@ -103,7 +103,7 @@ class CallsInFlightTest {
   @Test
   void whatTheCoreCannotTakeYetWaitsAndWhatItRefusesIsTold() {
     Set<Long> wanted = new HashSet<>(Set.of(1L, 2L));
-    ProposalQueue queue = new ProposalQueue(wanted::contains);
+    ProposalQueue queue = new ProposalQueue(wanted::contains, _ -> {});
     List<Long> refused = new ArrayList<>();
     queue.add(request(1, 5));
     queue.add(request(2, 5));
@@ -179,5 +179,25 @@ class CallsInFlightTest {
     assertThat(error(b.reader())).isEqualTo(WireError.TIMEOUT);
     assertThat(rounds.size()).isZero();
     assertThat(rounds.close(530)).isEmpty();
+  }
+
+  @Test
+  void aWriteCanBeWithdrawnOnlyWhileRaftDoesNotHaveIt() {
+    List<Long> dropped = new ArrayList<>();
+    ProposalQueue queue = new ProposalQueue(_ -> true, dropped::add);
+    var early = request(1, 5);
+    var late = request(2, 5);
+    queue.add(early);
+    queue.add(late);
+
+    assertThat(early.claim().withdraw()).isTrue();
+    assertThat(queue.nextBatch()).containsExactly(late);
+    assertThat(late.claim().withdraw()).isFalse();
+
+    queue.refused(List.of(late), ProposalResult.Reason.TRANSFERRING, (_, _) -> {});
+    assertThat(late.claim().withdraw()).isTrue();
+    queue.release();
+    assertThat(queue.nextBatch()).isEmpty();
+    assertThat(dropped).containsExactly(1L, 2L);
   }
 }
