@@ -77,17 +77,17 @@ class DelayLine:
 
 
 @contextlib.contextmanager
-def delay_line(victim: Victim) -> Iterator[DelayLine]:
-    host = victim.member.host
+def delay_line(member: Member, peers: list[Member]) -> Iterator[DelayLine]:
+    host = member.host
     name = f"t{host}"
     with open("/dev/net/tun", "r+b", buffering=0) as device, socket.socket(socket.AF_INET, socket.SOCK_RAW, socket.IPPROTO_RAW) as onward:
         fcntl.ioctl(device, TUNSETIFF, struct.pack("16sH22x", name.encode(), IFF_TUN | IFF_NO_PI))
         ip(f"link set {name} netns {host}")
         ip(f"-n {host} link set {name} up")
-        victim.run("sysctl -q net.ipv4.conf.all.rp_filter=0 net.ipv4.conf.eth0.rp_filter=0")  # Responses arrive by another device.
+        ip(f"netns exec {host} sysctl -q net.ipv4.conf.all.rp_filter=0 net.ipv4.conf.eth0.rp_filter=0")  # Responses arrive by another device.
         line = DelayLine(device.fileno(), onward)
         with repeated(lambda _: line.carry()):
-            for peer in victim.peers:
+            for peer in peers:
                 ip(f"-n {host} route add {peer.host} dev {name} src {host}")
             yield line
             # The queue drains first, so that removing the line neither drops nor reorders packets.
@@ -100,7 +100,7 @@ def delay_line(victim: Victim) -> Iterator[DelayLine]:
 @contextlib.contextmanager
 def delay(victim: Victim, draw: random.Random) -> Iterator[str]:
     millis = draw.randint(120, 500)
-    with delay_line(victim) as line:
+    with delay_line(victim.member, victim.peers) as line:
         line.seconds = millis / 1000
         yield f"{millis} ms"
 
@@ -115,7 +115,7 @@ def jitter(victim: Victim, draw: random.Random) -> Iterator[str]:
         line.seconds = 0
         over.wait(draw.uniform(1, 3.5))
 
-    with delay_line(victim) as line, repeated(spike):
+    with delay_line(victim.member, victim.peers) as line, repeated(spike):
         yield f"spikes of {millis} ms"
 
 

@@ -27,9 +27,9 @@ PUT = ["put", "--key-size=32", "--val-size=256", "--key-space-size=100000"]
 
 
 @functools.cache
-def tool(family):
+def tool(family, *options):
     """Directory of a family of test tools, built from Go modules when it is not in the cache yet."""
-    built = subprocess.run([ROOT / "e2e-tests/tools/build", family], stdout=subprocess.PIPE, text=True, check=True)
+    built = subprocess.run([ROOT / "e2e-tests/tools/build", *options, family], stdout=subprocess.PIPE, text=True, check=True)
     return pathlib.Path(built.stdout.split()[-1])
 
 
