@@ -55,6 +55,7 @@ nav:
           - docs/runbooks/everything-lost.md
           - docs/runbooks/restore-elsewhere.md
           - docs/runbooks/more-memory.md
+          - docs/runbooks/sick-member.md
   - Reference:
       - docs/reference/storecluster.md
       - docs/reference/storetask.md

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 /// but not the leader is not healthy.
 ///
 /// @param voters the ids that vote
-/// @param healthy those of them that the leader heard of lately and that keep up with its log
+/// @param healthy those of them that the leader heard of lately, that keep up with its log, and that are not sick
 public record Health(Set<MemberId> voters, Set<MemberId> healthy) {
   /// A voter further behind than this could not help to commit soon.
   public static final long LAG_ENTRIES_MAX = 5000;
@@ -31,10 +31,10 @@ public record Health(Set<MemberId> voters, Set<MemberId> healthy) {
 
   /// Health as the confirmed leader sees it; empty: unknown.
   public static Optional<Health> of(ClusterView view) {
-    return view.confirmedLeader().map(Health::asSeenBy);
+    return view.confirmedLeader().map(leader -> asSeenBy(leader, SickMembers.followers(view)));
   }
 
-  private static Health asSeenBy(LeaderView leader) {
+  private static Health asSeenBy(LeaderView leader, Set<MemberId> sick) {
     MemberReport report = leader.report();
     Set<MemberId> voters =
         report.membership().members().stream()
@@ -48,6 +48,7 @@ public record Health(Set<MemberId> voters, Set<MemberId> healthy) {
         .filter(peer -> report.raft().lastIndex() - peer.matchIndex() <= LAG_ENTRIES_MAX)
         .map(MemberReport.Progress::memberId)
         .forEach(healthy::add);
+    healthy.removeAll(sick);
     healthy.retainAll(voters);
     return new Health(voters, healthy);
   }

@@ -18,7 +18,7 @@ public final class SiteBudget {
   public static int minAvailable(ClusterView view) {
     return Health.of(view)
         .filter(_ -> Sites.hasOpenTurn(view))
-        .map(health -> open(view, health))
+        .map(health -> Math.max(open(view, health), ConnectedQuorum.minAvailable(view)))
         .orElseGet(() -> closed(view));
   }
 

@@ -1,6 +1,7 @@
 package io.coxswain.operator.operation;
 
 import io.coxswain.crd.v1alpha1.LeadershipSpec;
+import io.coxswain.operator.assess.SickMembers;
 import io.coxswain.operator.decision.Situation;
 import io.coxswain.operator.storeclient.MemberId;
 import io.coxswain.operator.storeclient.Tuning;
@@ -11,6 +12,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// Which member should rather not lead, and why.
 public final class LeaderChoice {
@@ -60,7 +62,7 @@ public final class LeaderChoice {
             .flatMap(leader -> leader.report().tuning())
             .map(Tuning::unfit)
             .orElse(List.of());
-    if (unfit.stream().map(situation::podOf).anyMatch(pod::equals)) {
+    if (Stream.concat(unfit.stream(), SickMembers.ineligible(view).stream()).map(situation::podOf).anyMatch(pod::equals)) {
       found.add(Objection.UNFIT);
     }
     if (node.filter(NodeView::cordoned).isPresent()) {

@@ -1,6 +1,7 @@
 package io.coxswain.operator.operation;
 
 import io.coxswain.crd.v1alpha1.OperationStatus;
+import io.coxswain.operator.assess.SickMembers;
 import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.decision.Situation;
 import io.coxswain.operator.decision.Step;
@@ -44,20 +45,21 @@ public final class LeaderTransfer {
   }
 
   /// The follower with the least objections ([LeaderChoice]). Of several, it is the warmest, and then the one with the longest log. Members
-  /// that run elsewhere are left out. So is a member that is about to be removed, because its removal would transfer leadership back.
+  /// that run elsewhere or are ineligible are left out. So is a member that is about to be removed, because its removal would transfer leadership back.
   public static Optional<MemberId> heir(Situation situation) {
     return heir(situation, _ -> true);
   }
 
   /// The same among those that fit.
   public static Optional<MemberId> heir(Situation situation, Predicate<MemberId> fits) {
+    Set<MemberId> ineligible = SickMembers.ineligible(situation.view());
     return situation
         .health()
         .flatMap(health ->
             health.furthest(
                 situation.view().confirmedLeader().orElseThrow(),
                 other ->
-                    situation.isOurs(other) && !isLeaving(situation, other) && fits.test(other),
+                    situation.isOurs(other) && !isLeaving(situation, other) && !ineligible.contains(other) && fits.test(other),
                 preference(situation)));
   }
 
@@ -67,6 +69,7 @@ public final class LeaderTransfer {
         view.membersElsewhere().stream()
             .filter(MemberReport.Listed::canLead)
             .map(MemberReport.Listed::memberId)
+            .filter(Predicate.not(SickMembers.ineligible(view)::contains))
             .filter(id -> view.sites().report(id).isPresent())
             .collect(Collectors.toSet());
     return situation

@@ -1,6 +1,7 @@
 package io.coxswain.operator.operation;
 
 import io.coxswain.operator.assess.BrokenLink;
+import io.coxswain.operator.assess.ConnectedQuorum;
 import io.coxswain.operator.assess.Health;
 import io.coxswain.operator.assess.MaintenanceWindow;
 import io.coxswain.operator.decision.Situation;
@@ -64,9 +65,25 @@ public final class StabilityGate {
         situation.health().orElseThrow().healthy().stream()
             .filter(voter -> !situation.podOf(voter).equals(pod))
             .collect(Collectors.toSet());
-    return BrokenLink.among(situation.view(), staying)
+    return awaitedLink(situation, staying, pod, how);
+  }
+
+  /// The same before an eviction. The member's own links count too while they close the PodDisruptionBudget, which cannot tell pods apart.
+  static Optional<String> linksBeforeEviction(Situation situation, String pod) {
+    ClusterView view = situation.view();
+    Health health = situation.health().orElseThrow();
+    boolean closed =
+        ConnectedQuorum.minAvailable(view) >= health.healthyCount() - health.healthyElsewhere(view);
+    return linksWithout(situation, pod, "restarts")
+        .or(() -> awaitedLink(situation, health.healthy(), pod, "restarts").filter(_ -> closed));
+  }
+
+  private static Optional<String> awaitedLink(
+      Situation situation, Set<MemberId> voters, String pod, String how) {
+    return BrokenLink.among(situation.view(), voters).stream()
+        .findFirst()
         .map(link ->
-            "%s %s when %s can connect to %s; if this lasts, check DNS and port 2380 between them, or restart one of the two"
+            "%s %s when %s can connect to %s; if this lasts, check DNS and port 2380 between them, or delete the pod of one of the two"
                 .formatted(pod, how, situation.podOf(link.from()), situation.podOf(link.to())));
   }
 

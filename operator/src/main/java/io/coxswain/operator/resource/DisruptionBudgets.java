@@ -1,5 +1,6 @@
 package io.coxswain.operator.resource;
 
+import io.coxswain.operator.assess.ConnectedQuorum;
 import io.coxswain.operator.assess.MemoryUpdate;
 import io.coxswain.operator.assess.QuorumMath;
 import io.coxswain.operator.assess.SiteBudget;
@@ -35,7 +36,10 @@ final class DisruptionBudgets {
     if (voters <= 1) {
       return Optional.empty();
     }
-    return Optional.of(budget(view, QuorumMath.quorum(voters)));
+    // The links of a learner that is about to vote are unknown, so its pod replaces no other.
+    int connected =
+        ConnectedQuorum.minAvailable(view) + (MemoryUpdate.caughtUp(view).isPresent() ? 1 : 0);
+    return Optional.of(budget(view, Math.max(QuorumMath.quorum(voters), connected)));
   }
 
   /// For one of several sites.

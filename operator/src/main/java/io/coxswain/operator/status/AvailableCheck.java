@@ -92,6 +92,13 @@ final class AvailableCheck implements ConditionCheck {
       if (full.isPresent()) {
         return Finding.no(Reason.SPACE_EXCEEDED, full.get());
       }
+      PartialFailures failures = new PartialFailures(view);
+      if (failures.has(Reason.WRITES_STALLED)) {
+        return Finding.no(
+            Reason.WRITES_STALLED,
+            "%s is the leader, but writes do not commit; see docs/runbooks/sick-member.md%s"
+                .formatted(leader.get().pod(), failures.causes()));
+      }
       Health health = input.health().orElseThrow();
       if (hasClientsButNoMember(view, health)) {
         return Finding.no(
@@ -212,10 +219,11 @@ final class AvailableCheck implements ConditionCheck {
     }
     return Finding.no(
         Reason.NO_LEADER,
-        "%d of %d voters respond, but there is no confirmed leader%s"
+        "%d of %d voters respond, but there is no confirmed leader%s%s"
             .formatted(
                 answering,
                 voters,
-                SilentMembers.of(view).map(silent -> "; not responding: " + silent).orElse("")));
+                SilentMembers.of(view).map(silent -> "; not responding: " + silent).orElse(""),
+ new PartialFailures(view).causes()));
   }
 }

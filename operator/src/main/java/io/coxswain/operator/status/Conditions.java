@@ -34,6 +34,8 @@ final class Conditions {
           Reason.SITE_SPEC_DIFFERS,
           Reason.MEMBERS_STARTING,
           Reason.SPACE_RUNNING_OUT,
+          Reason.WRONG_MTU,
+          Reason.BROKEN_LINK,
           Reason.MEMBER_ELSEWHERE);
 
   private static final List<ConditionCheck> CHECKS =

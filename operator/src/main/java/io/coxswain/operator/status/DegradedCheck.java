@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// `Degraded`: does something need a person's eye, although it may still work?
 final class DegradedCheck implements ConditionCheck {
@@ -72,15 +73,16 @@ final class DegradedCheck implements ConditionCheck {
                     .map(why -> "%s (%s)".formatted(pod, why))
                     .orElse(pod))
             .collect(Collectors.joining(", "));
+    String causes = new PartialFailures(view).causes();
     return health.complete()
             || QuorumMath.survivesOneLoss(health.voterCount(), health.healthyCount())
         ? Finding.yes(
             Reason.MEMBERS_UNHEALTHY,
-            "unhealthy: %s; check the pods and their logs".formatted(names))
+            "unhealthy: %s; check the pods and their logs%s".formatted(names, causes))
         : Finding.yes(
             Reason.BELOW_QUORUM_MARGIN,
-            "%d of %d voters are healthy, and one more failure loses the quorum; bring back %s"
-                .formatted(health.healthyCount(), health.voterCount(), names));
+            "%d of %d voters are healthy, and one more failure loses the quorum; bring back %s%s"
+                .formatted(health.healthyCount(), health.voterCount(), names, causes));
   }
 
   private static Finding withoutLeader(ClusterView view) {
@@ -103,12 +105,26 @@ final class DegradedCheck implements ConditionCheck {
     return SpaceUse.exceeded(view)
         .map(full -> Finding.yes(Reason.SPACE_EXCEEDED, full))
         .or(() -> hindered(view))
+        .or(() -> partialFailure(view))
         .or(() ->
             SpaceUse.runningOut(view).map(soon -> Finding.yes(Reason.SPACE_RUNNING_OUT, soon)))
         .orElseGet(() ->
             Finding.no(
                 Reason.ALL_MEMBERS_HEALTHY,
                 "all %d voters are ready and caught up".formatted(health.voterCount())));
+  }
+
+  private static Optional<Finding> partialFailure(ClusterView view) {
+    PartialFailures failures = new PartialFailures(view);
+    return Stream.of(Reason.WRONG_MTU, Reason.BROKEN_LINK, Reason.WRITES_STALLED)
+        .filter(failures::has)
+        .findFirst()
+        .map(cause ->
+            Finding.yes(
+                cause,
+                "all voters are ready, but replication between them is impaired; see"
+                    + " docs/runbooks/sick-member.md"
+                    + failures.causes()));
   }
 
   private static List<String> notReadyVoters(ClusterView view, Health health) {

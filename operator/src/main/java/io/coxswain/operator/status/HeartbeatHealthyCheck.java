@@ -6,7 +6,6 @@ import io.coxswain.operator.storeclient.MemberReport;
 import io.coxswain.operator.storeclient.Tuning;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /// `HeartbeatHealthy`: do heartbeats come in time, and if not, who or what is to blame? The members' diagnosis says it.
 final class HeartbeatHealthyCheck implements ConditionCheck {
@@ -19,7 +18,7 @@ final class HeartbeatHealthyCheck implements ConditionCheck {
   public Finding check(StatusInput input) {
     Optional<MemberReport> source = Timings.source(input.view());
     Optional<Tuning> tuning = source.flatMap(MemberReport::tuning);
-    List<Tuning.Finding> findings = tuning.map(Tuning::findings).orElse(List.of());
+    List<Tuning.Finding> findings = new PartialFailures(input.view()).with(tuning);
     if (!findings.isEmpty() && findings.getFirst().harmful()) {
       Tuning.Finding worst = findings.getFirst();
       return Finding.no(
@@ -28,7 +27,7 @@ final class HeartbeatHealthyCheck implements ConditionCheck {
               .formatted(
                   Operations.timestamp(worst.since()),
                   worst.message(),
-                  named(". Also: ", findings.subList(1, findings.size()))));
+                  PartialFailures.named(". Also: ", findings.subList(1, findings.size()))));
     }
     if (input.view().confirmedLeader().isEmpty()) {
       return Finding.unknown(
@@ -41,16 +40,8 @@ final class HeartbeatHealthyCheck implements ConditionCheck {
             "the heartbeat interval and election timeout (%s) fit the measured latencies%s"
                 .formatted(
                     source.orElseThrow().timing().millis(),
-                    named("; see status.timing.findings for ", findings)))
+                    PartialFailures.named("; see status.timing.findings for ", findings)))
         : Finding.unknown(
             Reason.NOT_MEASURED, "not every voter has reported enough measurements yet");
-  }
-
-  private static String named(String lead, List<Tuning.Finding> findings) {
-    return findings.isEmpty()
-        ? ""
-        : findings.stream()
-            .map(finding -> "%s (%s)".formatted(finding.cause(), finding.culprit()))
-            .collect(Collectors.joining(", ", lead, ""));
   }
 }

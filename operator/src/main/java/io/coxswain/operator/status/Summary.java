@@ -37,6 +37,7 @@ final class Summary {
       Set.of(
           Reason.QUORUM_LOST,
           Reason.NO_LEADER,
+          Reason.WRITES_STALLED,
           Reason.UNREACHABLE,
           Reason.SPACE_EXCEEDED,
           Reason.CORRUPT,
@@ -59,6 +60,8 @@ final class Summary {
           Reason.PRIMARY_NOT_FENCED,
           Reason.SITE_UNREACHABLE,
           Reason.NO_OWNER_SITE,
+          Reason.WRONG_MTU,
+          Reason.BROKEN_LINK,
           Reason.SPACE_RUNNING_OUT,
           Reason.REPLICATION_FAILING,
           Reason.CERTIFICATE_EXPIRING,

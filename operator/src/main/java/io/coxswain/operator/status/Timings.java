@@ -58,6 +58,7 @@ final class Timings {
   private static TimingStatus of(StatusInput input, MemberReport source) {
     ClusterView view = input.view();
     Optional<Tuning> tuning = source.tuning();
+    List<TimingStatus.Finding> findings = findings(new PartialFailures(view).with(tuning));
     Why why = why(input, source);
     return TimingStatusBuilder.builder()
         .epoch(why.epoch())
@@ -87,7 +88,7 @@ final class Timings {
                 .orElse(null))
         .leftOut(
             tuning.map(found -> leftOut(view, found)).filter(pods -> !pods.isEmpty()).orElse(null))
-        .findings(tuning.map(Timings::findings).filter(all -> !all.isEmpty()).orElse(null))
+        .findings(findings.isEmpty() ? null : findings)
         .build();
   }
 
@@ -99,8 +100,8 @@ final class Timings {
         .collect(Collectors.joining(", "));
   }
 
-  private static List<TimingStatus.Finding> findings(Tuning tuning) {
-    return tuning.findings().stream()
+  private static List<TimingStatus.Finding> findings(List<Tuning.Finding> findings) {
+    return findings.stream()
         .map(one ->
             TimingStatusFindingBuilder.builder()
                 .reason(one.cause())

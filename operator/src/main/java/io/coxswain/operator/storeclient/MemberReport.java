@@ -47,7 +47,8 @@ public record MemberReport(
     List<String> plaintextClients,
     Optional<Duration> warmingUp,
     StandbyStatus.Role role,
-    ForSites forSites) {
+    ForSites forSites,
+    MemberHealth health) {
   public MemberReport {
     links = List.copyOf(links);
     plaintextClients = List.copyOf(plaintextClients);

@@ -23,6 +23,8 @@ public record Tuning(
     List<MemberId> leftOut,
     List<MemberId> unfit,
     boolean complete) {
+  /// The most that a status holds.
+  public static final int FINDINGS_MAX = 16;
   /// Whether and within which bounds the leader tunes; a bound of 0 is the standard one.
   public record Policy(
       boolean automatic, boolean fast, long minHeartbeatMillis, long maxElectionMillis) {}
@@ -40,5 +42,9 @@ public record Tuning(
 
   /// @param cause as a reason is spelt; a newer member may know others
   public record Finding(
-      String cause, String culprit, boolean harmful, Instant since, String message) {}
+      String cause, String culprit, boolean harmful, Instant since, String message) {
+    public static Finding of(io.coxswain.api.telemetry.Finding wire) {
+      return TuningWire.finding(wire);
+    }
+  }
 }

@@ -14,7 +14,6 @@ import java.util.stream.Stream;
 
 /// [Wire] for assessments. Everything is cut to what a status takes, which would else be refused as a whole.
 final class TuningWire {
-  private static final int FINDINGS_MAX = 16;
   private static final int WORD_MAX = 64;
   private static final int CULPRIT_MAX = 140;
   private static final int REASON_MAX = 512;
@@ -67,13 +66,13 @@ final class TuningWire {
   /// If there are too many, the worst finding of each cause is kept.
   private static List<Tuning.Finding> findings(Assessment wire) {
     return Stream.concat(wire.getFindingsList().stream(), wire.getFurtherFindingsList().stream())
-        .limit(FINDINGS_MAX)
+        .limit(Tuning.FINDINGS_MAX)
         .sorted(Comparator.comparing(finding -> !finding.getHarmful()))
         .map(TuningWire::finding)
         .toList();
   }
 
-  private static Tuning.Finding finding(Finding wire) {
+  static Tuning.Finding finding(Finding wire) {
     return new Tuning.Finding(
         Wire.cut(wire.getCause(), WORD_MAX),
         Wire.cut(wire.getCulprit(), CULPRIT_MAX),

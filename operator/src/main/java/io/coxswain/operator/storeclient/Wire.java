@@ -74,7 +74,8 @@ final class Wire {
             response.getIdentity().getBootId(),
             SiteRecord.of(
                 response.getCoordination(), new MemberId(response.getIdentity().getClusterId())),
-            response.getAssessment().getPlacement()));
+            response.getAssessment().getPlacement()),
+        MemberHealth.of(response));
   }
 
   private static MemberReport.Space space(SpaceStatus space) {

@@ -165,6 +165,16 @@ public record ClusterView(
     return membersElsewhere().stream().flatMap(member -> sites.report(member.memberId()).stream());
   }
 
+  /// The reports of all listed members that respond, here and in other sites.
+  public Stream<MemberReport> listedReports() {
+    return Stream.concat(
+        membersByPod().entrySet().stream()
+            .flatMap(member ->
+                report(member.getKey()).stream()
+                    .filter(report -> report.memberId().equals(member.getValue().memberId()))),
+        remoteReports());
+  }
+
   /// What the member in a pod says of itself; empty: it doesn't answer.
   public Optional<MemberReport> report(String pod) {
     return Optional.ofNullable(answers.get(pod)).flatMap(Answer::answer);

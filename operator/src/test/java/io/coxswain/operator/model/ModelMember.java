@@ -1,5 +1,6 @@
 package io.coxswain.operator.model;
 
+import io.coxswain.api.telemetry.Health;
 import io.coxswain.operator.storeclient.MemberId;
 import io.coxswain.operator.storeclient.SpaceSettings;
 import java.time.Duration;
@@ -41,6 +42,11 @@ public final class ModelMember {
 
   /// The pods that it cannot connect to, although they may be up.
   public final Set<String> cannotDial = new HashSet<>();
+
+  /// Its report of sick members and broken links.
+  public final Health.Builder health = Health.newBuilder();
+
+  public Duration uptime = Duration.ofHours(1);
 
   /// The diagnosis finds that it should not lead.
   public boolean unfit;

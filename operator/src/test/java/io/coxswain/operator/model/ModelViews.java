@@ -5,6 +5,7 @@ import io.coxswain.api.site.Placement;
 import io.coxswain.api.site.Site;
 import io.coxswain.operator.assess.ByteSize;
 import io.coxswain.operator.storeclient.Answer;
+import io.coxswain.operator.storeclient.MemberHealth;
 import io.coxswain.operator.storeclient.MemberId;
 import io.coxswain.operator.storeclient.MemberReport;
 import io.coxswain.operator.storeclient.SiteRecord;
@@ -201,7 +202,8 @@ public final class ModelViews {
         new MemberReport.ForSites(
             0,
             SiteRecord.of(CoordinationRecord.getDefaultInstance(), cluster.clusterId),
-            Placement.getDefaultInstance()));
+            Placement.getDefaultInstance()),
+        new MemberHealth(self.health.build(), self.uptime));
   }
 
   private static List<MemberReport.Progress> progress(ModelCluster cluster, ModelMember self) {

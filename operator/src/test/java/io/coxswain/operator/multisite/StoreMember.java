@@ -3,7 +3,9 @@ package io.coxswain.operator.multisite;
 import io.coxswain.api.site.CoordinationRecord;
 import io.coxswain.api.site.Placement;
 import io.coxswain.api.site.Site;
+import io.coxswain.api.telemetry.Health;
 import io.coxswain.crd.v1alpha1.StandbyStatus;
+import io.coxswain.operator.storeclient.MemberHealth;
 import io.coxswain.operator.storeclient.MemberId;
 import io.coxswain.operator.storeclient.MemberReport;
 import io.coxswain.operator.storeclient.SiteRecord;
@@ -127,7 +129,8 @@ final class StoreMember {
         List.of(),
         Optional.empty(),
         StandbyStatus.Role.PRIMARY,
-        new MemberReport.ForSites(bootId, appliedRecord, Placement.getDefaultInstance()));
+        new MemberReport.ForSites(bootId, appliedRecord, Placement.getDefaultInstance()),
+        new MemberHealth(Health.getDefaultInstance(), Duration.ZERO));
   }
 
   private MemberReport.Link link(StoreMember peer) {

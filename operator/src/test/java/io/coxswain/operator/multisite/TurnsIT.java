@@ -95,6 +95,22 @@ public class TurnsIT {
         });
   }
 
+  @Test
+  void theOnlySiteThatReachesBothOthersIsNotDrained() {
+    ModelSite north = world.site("north");
+    StorePod drained = north.pod(0);
+    world.store().elect(drained.member());
+    world.cut(east, west);
+    world.run(20);
+    drained.drain();
+    world.run(120);
+    assertThat(north.pod(0)).isSameAs(drained);
+
+    world.network.heal();
+    world.settle();
+    assertThat(north.pod(0)).isNotSameAs(drained);
+  }
+
   /// The leader is in the north, so that its view of this site lags.
   private void openBudget(ModelSite site) {
     world.store().elect(world.site("north").pod(0).member());

@@ -121,16 +121,16 @@ class RollByOneTest {
   }
 
   @Test
-  void theLeaderStaysWhileOneFollowerCannotReachTheOther() {
+  void noMemberRestartsWhileOneFollowerCannotReachTheOther() {
     cluster.leader = Optional.of(cluster.require("config-2").id);
     cluster.require("config-1").cannotDial.add("config-0");
     cluster.pod = memory("1Gi");
-    assertThat(acts(90))
-        .containsExactly("UpdateTemplate", "EvictPod config-1", "EvictPod config-0");
-    assertThat(says()).contains("config-2 restarts when config-1 can connect to config-0");
+    assertThat(acts(30)).containsExactly("UpdateTemplate");
+    assertThat(says()).contains("config-1 restarts when config-1 can connect to config-0");
 
     cluster.require("config-1").cannotDial.clear();
-    assertThat(acts(30)).containsExactly("MoveLeader", "EvictPod config-2");
+    assertThat(acts(90))
+        .containsExactly("EvictPod config-1", "EvictPod config-0", "MoveLeader", "EvictPod config-2");
   }
 
   /// It would hold up every write, and the lead would have to be moved once more.

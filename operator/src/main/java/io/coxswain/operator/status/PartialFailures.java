@@ -1,0 +1,117 @@
+package io.coxswain.operator.status;
+
+import io.coxswain.operator.assess.QuorumMath;
+import io.coxswain.operator.event.Reason;
+import io.coxswain.operator.storeclient.HealthFindings;
+import io.coxswain.operator.storeclient.MemberReport;
+import io.coxswain.operator.storeclient.Tuning;
+import io.coxswain.operator.view.ClusterView;
+import io.coxswain.operator.view.PodView;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The sick voters and broken links that the status shows. Members report them at once, also while a peer starts or stops, so the operator
+/// leaves out the brief ones and those that a pod's state explains.
+final class PartialFailures {
+  private static final Duration LASTING = Duration.ofSeconds(5);
+
+  /// These explain the diagnosis's findings. Other health findings may be their effects.
+  private static final Set<String> ROOT_CAUSES =
+      Set.of(HealthFindings.WRONG_MTU, HealthFindings.SLOW_DISK);
+
+  private final ClusterView view;
+  private final List<MemberReport> reports;
+  private final List<Tuning.Finding> findings;
+
+  PartialFailures(ClusterView view) {
+    this.view = view;
+    this.reports = reports(view);
+    this.findings =
+        HealthFindings.union(reports.stream().map(report -> report.health().reported())).stream()
+            .filter(this::isShown)
+            .map(Tuning.Finding::of)
+            .toList();
+  }
+
+  /// These findings together with those of the diagnosis, the most harmful first.
+  List<Tuning.Finding> with(Optional<Tuning> diagnosis) {
+    Set<List<String>> seen = new HashSet<>();
+    return Stream.of(
+            findings.stream().filter(one -> ROOT_CAUSES.contains(one.cause())).toList(),
+            diagnosis.map(Tuning::findings).orElse(List.of()),
+            findings)
+        .flatMap(List::stream)
+        .sorted(Comparator.comparing(one -> !one.harmful()))
+        .filter(one -> seen.add(List.of(one.cause(), one.culprit())))
+        .limit(Tuning.FINDINGS_MAX)
+        .toList();
+  }
+
+  /// The end of a condition's message, which names each cause and culprit. Empty without findings.
+  String causes() {
+    return named("; findings: ", findings);
+  }
+
+  boolean has(Reason cause) {
+    return findings.stream().anyMatch(one -> one.cause().equals(cause.pascalCase()));
+  }
+
+  static String named(String prefix, List<Tuning.Finding> findings) {
+    return findings.isEmpty()
+        ? ""
+        : findings.stream()
+            .map(finding -> "%s (%s)".formatted(finding.cause(), finding.culprit()))
+            .collect(Collectors.joining(", ", prefix, ""));
+  }
+
+  /// While most voters are down, the survivors would be blamed for being cut off.
+  private static List<MemberReport> reports(ClusterView view) {
+    if (!view.bootstrapped()) {
+      return List.of();
+    }
+    if (view.confirmedLeader().isPresent()) {
+      return view.listedReports().toList();
+    }
+    List<MemberReport> local =
+        view.pods().keySet().stream().flatMap(pod -> view.report(pod).stream()).toList();
+    int voters = Optional.ofNullable(view.status().votingMembers()).orElse(view.pods().size());
+    return QuorumMath.canCommit(voters, local.size()) && !CleanStarts.explainOutage(view)
+        ? local
+        : List.of();
+  }
+
+  private boolean isShown(io.coxswain.api.telemetry.Finding finding) {
+    if (finding.getPendingMillis() < LASTING.toMillis()) {
+      return false;
+    }
+    if (finding.getCause().equals(HealthFindings.WRITES_STALLED)) {
+      // Without a leader, NoLeader says the same.
+      return view.confirmedLeader()
+          .filter(leader -> !leader.report().health().reported().getLeaderWorks())
+          .isPresent();
+    }
+    // The other conditions describe a member that responds to nobody.
+    boolean needsResponse = finding.getCause().equals(HealthFindings.MEMBER_UNREACHABLE);
+    return HealthFindings.members(finding).stream()
+        .allMatch(name ->
+            isStayingVoter(name)
+                && reports.stream()
+                    .filter(report -> report.name().equals(name))
+                    .findFirst()
+                    .map(report -> !report.health().startExplains(finding))
+                    .orElse(!needsResponse));
+  }
+
+  private boolean isStayingVoter(String name) {
+    PodView pod = view.pods().get(name);
+    return (pod == null || (pod.running() && !pod.deleting()))
+        && view.membership().orElse(reports.getFirst().membership()).members().stream()
+            .anyMatch(member -> member.name().equals(name) && !member.learner());
+  }
+}

@@ -1,0 +1,71 @@
+package io.coxswain.operator.storeclient;
+
+import io.coxswain.api.telemetry.Finding;
+import io.coxswain.api.telemetry.Health;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// Combines the members' findings about sick members and broken links, for the operator and the CLI.
+public final class HealthFindings {
+  public static final String WRONG_MTU = "WrongMtu";
+  public static final String SLOW_DISK = "SlowDisk";
+  public static final String BROKEN_LINK = "BrokenLink";
+  public static final String MEMBER_CUT_OFF = "MemberCutOff";
+  public static final String REPLICATION_STALLED = "ReplicationStalled";
+  public static final String APPLY_STALLED = "ApplyStalled";
+  public static final String MEMBER_UNREACHABLE = "MemberUnreachable";
+  public static final String WRITES_STALLED = "WritesStalled";
+
+  /// The causes whose culprit is a sick member.
+  public static final Set<String> SICKNESSES =
+      Set.of(SLOW_DISK, MEMBER_CUT_OFF, REPLICATION_STALLED, APPLY_STALLED);
+
+  private static final List<String> CAUSES_BEFORE_EFFECTS =
+      List.of(
+          WRONG_MTU,
+          SLOW_DISK,
+          BROKEN_LINK,
+          MEMBER_CUT_OFF,
+          REPLICATION_STALLED,
+          APPLY_STALLED,
+          MEMBER_UNREACHABLE,
+          WRITES_STALLED);
+
+  private HealthFindings() {}
+
+  /// Returns the oldest finding for each cause and culprit, with causes before their effects.
+  public static List<Finding> union(Stream<Health> views) {
+    List<Finding> all =
+        views
+            .flatMap(HealthFindings::credible)
+            .sorted(
+                Comparator.comparing((Finding one) -> CAUSES_BEFORE_EFFECTS.indexOf(one.getCause()))
+                    .thenComparing(Finding::getCulprit)
+                    .thenComparingLong(one -> -one.getPendingMillis()))
+            .toList();
+    Set<List<String>> seen = new HashSet<>();
+    return all.stream().filter(one -> seen.add(identity(one))).toList();
+  }
+
+  /// The names of the members at fault: one, or both ends of a link.
+  public static List<String> members(Finding finding) {
+    return finding.getCause().equals(WRITES_STALLED)
+        ? List.of()
+        : List.of(finding.getCulprit().split(" to ", -1));
+  }
+
+  /// The survivor of a lost quorum is not at fault.
+  private static Stream<Finding> credible(Health view) {
+    return view.getFindingsList().stream()
+        .filter(one -> !(view.getQuorumRefuses() && one.getCause().equals(MEMBER_CUT_OFF)));
+  }
+
+  /// A member that says that it is cut off explains why the others do not hear it.
+  private static List<String> identity(Finding finding) {
+    String cause = finding.getCause();
+    return List.of(cause.equals(MEMBER_UNREACHABLE) ? MEMBER_CUT_OFF : cause, finding.getCulprit());
+  }
+}

@@ -1,0 +1,32 @@
+package io.coxswain.operator.storeclient;
+
+import io.coxswain.api.admin.DescribeResponse;
+import io.coxswain.api.telemetry.Finding;
+import io.coxswain.api.telemetry.Health;
+import java.time.Duration;
+
+/// One member's view of sick members and broken links.
+///
+/// @param reported empty for a member of release 0.3 or earlier, so a missing sickness or finding proves nothing
+public record MemberHealth(Health reported, Duration uptime) {
+  /// A finding that begins this early in a member's life belongs to its start.
+  private static final Duration START = Duration.ofSeconds(15);
+
+  /// Peers may dial the previous address of a restarted pod until its DNS record expires.
+  private static final Duration START_EFFECTS_MAX = Duration.ofMinutes(1);
+
+  public static MemberHealth of(DescribeResponse response) {
+    return new MemberHealth(
+        response.getHealth(), Duration.ofNanos(response.getIdentity().getUptimeNanos()));
+  }
+
+  public boolean isSick() {
+    return reported.getSickness() != Health.Sickness.NONE;
+  }
+
+  /// Whether a finding about this member is likely to end when it has connected and caught up.
+  public boolean startExplains(Finding finding) {
+    return uptime.compareTo(START_EFFECTS_MAX) < 0
+        && uptime.minusMillis(finding.getPendingMillis()).compareTo(START) < 0;
+  }
+}
