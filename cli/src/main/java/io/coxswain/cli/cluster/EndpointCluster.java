@@ -14,6 +14,11 @@ import java.util.Optional;
 
 /// A cluster that is known by the URLs of some members. The others are called where the member list says.
 public final class EndpointCluster implements Cluster {
+  private static final String LOGIN_NEEDS_QUORUM =
+      " A member that is sick or cut off from the quorum cannot check a password, so specify the"
+          + " endpoints of all members, or use a client certificate.";
+
+  private final boolean hasPassword;
   private final List<Address> given;
   private final Members members;
 
@@ -22,6 +27,7 @@ public final class EndpointCluster implements Cluster {
     boolean tls =
         credentials.containsKey(ClientCredentials.AUTHORITY)
             || credentials.containsKey(ClientCredentials.CERTIFICATE);
+    hasPassword = credentials.containsKey(ClientCredentials.PASSWORD);
     given = endpoints.stream().map(one -> given(one.strip(), tls)).toList();
     members = new Members(ClientCredentials.of("--cacert and --cert", credentials), null);
   }
@@ -61,8 +67,8 @@ public final class EndpointCluster implements Cluster {
       throw new UserError(
           "no member responds.%s\n"
               + "Check that each endpoint has the client port and the right scheme (http or"
-              + " https).",
-          Reply.silences(replies));
+              + " https).%s",
+          Reply.silences(replies), hasPassword ? LOGIN_NEEDS_QUORUM : "");
     }
     if (answers.stream().map(one -> one.getIdentity().getClusterId()).distinct().count() > 1) {
       throw new UserError(

@@ -59,6 +59,7 @@ public final class ClusterReports {
         .leader()
         .map(leader -> hasQuorum(leader.getRaft()))
         .or(() -> facts.informant().map(member -> member.getRaft().getLeaderId() != 0))
+        .map(hasLeader -> hasLeader && !facts.writesStall())
         .or(() ->
             facts
                 .condition("Available")

@@ -2,14 +2,18 @@ package io.coxswain.cli.report;
 
 import io.coxswain.api.admin.DescribeResponse;
 import io.coxswain.api.admin.RaftRole;
+import io.coxswain.api.telemetry.Finding;
+import io.coxswain.api.telemetry.Health;
 import io.coxswain.cli.cluster.Cluster;
 import io.coxswain.cli.cluster.KubernetesCluster;
+import io.coxswain.cli.cluster.Members;
 import io.coxswain.cli.cluster.Reply;
 import io.coxswain.crd.v1alpha1.Condition;
 import io.coxswain.crd.v1alpha1.MemberStatus;
 import io.coxswain.crd.v1alpha1.StoreCluster;
 import io.coxswain.crd.v1alpha1.StoreClusterStatus;
 import io.coxswain.crd.v1alpha1.StoreTask;
+import io.coxswain.operator.storeclient.HealthFindings;
 import io.coxswain.operator.view.ClusterNames;
 import java.time.Instant;
 import java.util.Comparator;
@@ -23,13 +27,15 @@ import java.util.stream.Stream;
 /// Everything that a [ClusterReport] is made of, as it was read.
 ///
 /// @param resource empty without Kubernetes
+/// @param stalls see [OlderMembers#stalls]
 public record Facts(
     String title,
     Instant now,
     List<Reply<DescribeResponse>> replies,
     Optional<StoreCluster> resource,
     List<StoreTask> tasks,
-    Map<String, Instant> certificateEnds) {
+    Map<String, Instant> certificateEnds,
+    List<Finding> stalls) {
 
   /// The member that knows best comes last.
   static final Comparator<DescribeResponse> BY_KNOWLEDGE =
@@ -42,13 +48,16 @@ public record Facts(
     Optional<KubernetesCluster> kubernetes =
         cluster instanceof KubernetesCluster found ? Optional.of(found) : Optional.empty();
     Optional<StoreCluster> resource = kubernetes.map(KubernetesCluster::resource);
+    CompletableFuture<List<Members.Address>> addresses =
+        CompletableFuture.supplyAsync(cluster::addresses);
     CompletableFuture<List<Reply<DescribeResponse>>> replies =
-        CompletableFuture.supplyAsync(() -> cluster.members().describe(cluster.addresses()));
+        addresses.thenApplyAsync(all -> cluster.members().describe(all));
     List<StoreTask> tasks =
         kubernetes.map(found -> KubernetesCluster.ifAllowed(found::tasks)).orElse(List.of());
     Map<String, Instant> ends = cluster.certificateEnds();
     List<Reply<DescribeResponse>> replied = replies.join();
-    return new Facts(cluster.title(), Instant.now(), replied, resource, tasks, ends);
+    List<Finding> stalls = OlderMembers.stalls(cluster.members(), addresses.join(), replied);
+    return new Facts(cluster.title(), Instant.now(), replied, resource, tasks, ends, stalls);
   }
 
   Stream<DescribeResponse> answers() {
@@ -63,6 +72,26 @@ public record Facts(
   /// The member that knows best: of the newest term the leader, else the one that has applied most.
   Optional<DescribeResponse> informant() {
     return answers().max(BY_KNOWLEDGE);
+  }
+
+  /// The sick members and broken links that any member reports, or that the leader's progress shows.
+  List<Finding> healthFindings() {
+    Health inferred =
+        Health.newBuilder()
+            .addAllFindings(OlderMembers.cutOff(this))
+            .addAllFindings(stalls)
+            .build();
+    return HealthFindings.union(
+        Stream.concat(answers().map(DescribeResponse::getHealth), Stream.of(inferred)));
+  }
+
+  /// Whether the member that knows best has a leader whose entries are not committed.
+  boolean writesStall() {
+    return stalls.stream().anyMatch(one -> one.getCause().equals(HealthFindings.WRITES_STALLED))
+        || informant()
+            .filter(member -> member.getRaft().getLeaderId() != 0)
+            .filter(member -> member.hasHealth() && !member.getHealth().getLeaderWorks())
+            .isPresent();
   }
 
   /// Whether the member is managed by the StoreCluster of another site.

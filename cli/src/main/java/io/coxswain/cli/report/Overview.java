@@ -65,7 +65,7 @@ public record Overview(String at, List<Row> clusters) {
   }
 
   private static State state(JsonNode resource, boolean current) {
-    if (List.of("QuorumLost", "NoLeader", "SpaceExceeded", "Corrupt")
+    if (List.of("QuorumLost", "NoLeader", "WritesStalled", "SpaceExceeded", "Corrupt")
         .contains(condition(resource, "Available").path("reason").asText())) {
       return State.UNAVAILABLE;
     }

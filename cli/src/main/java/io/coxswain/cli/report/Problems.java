@@ -3,7 +3,6 @@ package io.coxswain.cli.report;
 import io.coxswain.api.admin.DescribeResponse;
 import io.coxswain.api.etcd.AlarmType;
 import io.coxswain.api.telemetry.Assessment;
-import io.coxswain.api.telemetry.Finding;
 import io.coxswain.cli.report.ClusterReport.Member;
 import io.coxswain.cli.report.ClusterReport.Problem;
 import io.coxswain.crd.v1alpha1.Condition;
@@ -12,7 +11,6 @@ import io.coxswain.crd.v1alpha1.StoreCluster;
 import io.coxswain.crd.v1alpha1.TimingStatus;
 import io.coxswain.operator.event.Reason;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -83,6 +81,7 @@ final class Problems {
   static List<Problem> of(Facts facts, List<Member> members, @Nullable Boolean available) {
     Problems problems = new Problems(facts, available);
     problems.silent(members);
+    problems.found.addAll(HealthProblems.of(facts, members));
     problems.findings();
     problems.corruption();
     if (Boolean.FALSE.equals(available) && problems.isNewsToTheOperator()) {
@@ -136,7 +135,7 @@ final class Problems {
       add(
           "MemberSilent",
           member.name(),
-          member.silence() + termination,
+          member.silence() + HealthProblems.seenByPeers(facts, member.name()) + termination,
           howToLook(member.name(), termination));
     }
   }
@@ -189,7 +188,8 @@ final class Problems {
       Stream.concat(
               assessment.getFindingsList().stream(), assessment.getFurtherFindingsList().stream())
           .sorted(Comparator.comparing(finding -> !finding.getHarmful()))
-          .forEach(this::finding);
+          .map(HealthProblems::problem)
+          .forEach(this::addUnlessListed);
       return;
     }
     Stream.ofNullable(facts.status().timing())
@@ -198,16 +198,12 @@ final class Problems {
         .forEach(this::finding);
   }
 
-  private void finding(Finding finding) {
-    found.add(
-        new Problem(
-            finding.getCause(),
-            finding.getCulprit(),
-            finding.getHarmful(),
-            Instant.ofEpochSecond(finding.getSinceUnixMillis() / 1000).toString(),
-            finding.getEvidence(),
-            finding.getAction(),
-            finding.getRemedy()));
+  private void addUnlessListed(Problem problem) {
+    if (found.stream()
+        .noneMatch(one ->
+            one.reason().equals(problem.reason()) && one.culprit().equals(problem.culprit()))) {
+      found.add(problem);
+    }
   }
 
   private void finding(TimingStatus.Finding finding) {
@@ -250,6 +246,14 @@ final class Problems {
         members.stream().filter(one -> one.role().matches("leader|voter")).toList();
     long answering = voters.stream().filter(one -> one.silence() == null).count();
     Reason reason = answering * 2 > voters.size() ? Reason.NO_LEADER : Reason.QUORUM_LOST;
+    if (reason == Reason.NO_LEADER && facts.writesStall()) {
+      add(
+          Reason.WRITES_STALLED.pascalCase(),
+          "",
+          "the cluster has a leader, but its entries do not reach the disks of a quorum",
+          remedy(Reason.WRITES_STALLED));
+      return;
+    }
     add(
         reason.pascalCase(),
         "",

@@ -53,7 +53,8 @@ class StatusScreenTest {
             replies,
             Optional.of(new KubernetesSerialization().unmarshal(resource, StoreCluster.class)),
             List.of(),
-            Map.of("Secret config-server-tls", NOW.plus(Duration.ofDays(61)))));
+            Map.of("Secret config-server-tls", NOW.plus(Duration.ofDays(61))),
+            List.of()));
   }
 
   private static Finding slowDisk(String evidence) {

@@ -1,0 +1,72 @@
+package io.coxswain.cli.report;
+
+import io.coxswain.api.telemetry.Finding;
+import io.coxswain.cli.report.ClusterReport.Member;
+import io.coxswain.cli.report.ClusterReport.Problem;
+import io.coxswain.operator.storeclient.HealthFindings;
+import io.coxswain.operator.storeclient.MemberHealth;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/// The sick members and broken links among the [Problems].
+final class HealthProblems {
+  private HealthProblems() {}
+
+  /// Stalled writes and silent members are left out, because [Problems] reports them with more context.
+  static List<Problem> of(Facts facts, List<Member> members) {
+    return facts.healthFindings().stream()
+        .filter(finding -> !finding.getCause().equals(HealthFindings.WRITES_STALLED))
+        .filter(finding ->
+            members.stream()
+                .noneMatch(one -> one.silence() != null && isUnreachable(finding, one.name())))
+        .map(finding ->
+            problem(finding.toBuilder().setHarmful(!isPlanned(facts, members, finding)).build()))
+        .toList();
+  }
+
+  /// The evidence that the other members add about a member that does not respond to this program. It may be empty.
+  static String seenByPeers(Facts facts, String member) {
+    return facts.healthFindings().stream()
+        .filter(finding -> isUnreachable(finding, member))
+        .map(finding -> "; " + finding.getEvidence())
+        .collect(Collectors.joining());
+  }
+
+  static Problem problem(Finding finding) {
+    long since = finding.getSinceUnixMillis();
+    return new Problem(
+        finding.getCause(),
+        finding.getCulprit(),
+        finding.getHarmful(),
+        since == 0 ? null : Instant.ofEpochSecond(since / 1000).toString(),
+        finding.getEvidence(),
+        finding.getAction(),
+        finding.getRemedy());
+  }
+
+  private static boolean isUnreachable(Finding finding, String member) {
+    return finding.getCause().equals(HealthFindings.MEMBER_UNREACHABLE)
+        && finding.getCulprit().equals(member);
+  }
+
+  /// Whether an operator is starting or stopping a member that the finding names.
+  private static boolean isPlanned(Facts facts, List<Member> members, Finding finding) {
+    return members.stream()
+        .filter(member -> HealthFindings.members(finding).contains(member.name()))
+        .anyMatch(member ->
+            facts.isManagedElsewhere(member.name())
+                ? PlannedWork.hasTurn(facts, member.site())
+                : PlannedWork.explainsSilence(facts, member.name())
+                    || isLinkOfNewPod(facts, member.name(), finding));
+  }
+
+  private static boolean isLinkOfNewPod(Facts facts, String member, Finding finding) {
+    return facts.resource().isPresent()
+        && finding.getCause().equals(HealthFindings.BROKEN_LINK)
+        && facts
+            .answers()
+            .filter(one -> one.getIdentity().getName().equals(member))
+            .anyMatch(one -> MemberHealth.of(one).startExplains(finding));
+  }
+}
