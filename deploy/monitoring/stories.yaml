@@ -30,6 +30,9 @@ calm:
     coxswain_client_connections: 500+0x120
     coxswain_client_connections_limit: 1000+0x120
     coxswain_finding{cause="SlowDisk"}: 1+0x120
+    coxswain_sick: 0+0x120
+    coxswain_health_finding{cause="BrokenLink"}: 0+0x120
+    coxswain_health_finding{cause="WritesStalled"}: 0+0x120
     coxswain_damaged_snapshots_total: 0+0x120
     coxswain_state_damaged: 0+0x120
     coxswain_certificate_expires_timestamp_seconds{for="clients"}: 3456000+0x120
@@ -64,6 +67,8 @@ stories:
       up: 1+0x9 0 0 1+0x108
       etcd_server_has_leader: 1+0x9 stale _ 1+0x108
       etcd_server_leader_changes_seen_total: 1+0x9 stale _ 1 1 2+0x106
+      coxswain_sick: 0+0x9 stale _ 1 0+0x107
+      coxswain_health_finding{cause="BrokenLink"}: 0+0x9 stale _ 1 0 1 0 1 0+0x103
     config-1:
       up: 1+0x11 0 0 1+0x106
       etcd_server_has_leader: 1+0x11 stale _ 1+0x106
@@ -107,10 +112,40 @@ stories:
     without: [config-1, config-2]
     config-0:
       etcd_server_has_leader: 1+0x4 0+0x115
+      coxswain_sick: 0+0x4 1+0x115
+      coxswain_health_finding{cause="WritesStalled"}: 0+0x4 1+0x115
     quiet until: 5
     by: 6
     fires:
       CoxswainNoLeader: &cluster {namespace: shop, storecluster: config}
+
+  - story: The disk of a member hangs
+    members:
+      coxswain_health_finding{cause="SlowDisk"}: 0+0x4 1+0x115
+    config-1:
+      coxswain_sick: 0+0x4 1+0x115
+    quiet until: 9
+    by: 10
+    fires:
+      CoxswainMemberSick: {namespace: shop, storecluster: config, instance: config-1}
+
+  - story: The link between two members is cut
+    members:
+      coxswain_health_finding{cause="BrokenLink"}: 0+0x4 1+0x115
+    quiet until: 9
+    by: 10
+    fires:
+      CoxswainLinkBroken: {namespace: shop, storecluster: config, cause: BrokenLink}
+
+  - story: All large packets are dropped
+    members:
+      coxswain_health_finding{cause="WrongMtu"}: 0+0x4 1+0x115
+      coxswain_health_finding{cause="WritesStalled"}: 0+0x4 1+0x115
+    quiet until: 5
+    by: 10
+    fires:
+      CoxswainWritesStalled: *cluster
+      CoxswainLinkBroken: {namespace: shop, storecluster: config, cause: WrongMtu}
 
   - story: A pod finds no node
     without: [config-2]

@@ -58,6 +58,38 @@ groups:
           description: Run `kubectl coxswain diagnose {{ $labels.storecluster }} -n {{ $labels.namespace }}`, which names the member or link at fault and the fix.
           runbook: docs/monitoring.md#coxswainharmfulfinding
 
+      - alert: CoxswainMemberSick
+        # The survivors of a lost quorum are sick too, which CoxswainNoLeader covers.
+        expr: |
+          max by (namespace, storecluster, instance) (coxswain_sick) == 1
+          and on (namespace, storecluster) etcd_server_has_leader{job=~"coxswain-etcd/.+"} == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: Member {{ $labels.namespace }}/{{ $labels.instance }} is running, but cannot serve requests.
+          description: The cluster tolerates fewer failures. `kubectl coxswain diagnose {{ $labels.storecluster }} -n {{ $labels.namespace }}` names the cause.
+          runbook: docs/monitoring.md#coxswainmembersick
+
+      - alert: CoxswainLinkBroken
+        expr: max by (namespace, storecluster, cause) (coxswain_health_finding{cause=~"BrokenLink|WrongMtu"}) == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: A link between members of StoreCluster {{ $labels.namespace }}/{{ $labels.storecluster }} has the finding {{ $labels.cause }}.
+          description: Drains and rolling restarts may be blocked. `kubectl coxswain diagnose {{ $labels.storecluster }} -n {{ $labels.namespace }}` names the link.
+          runbook: docs/monitoring.md#coxswainlinkbroken
+
+      - alert: CoxswainWritesStalled
+        expr: |
+          max by (namespace, storecluster) (coxswain_health_finding{cause="WritesStalled"} == 1
+            and on (job, instance) etcd_server_has_leader{job=~"coxswain-etcd/.+"} == 1)
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: StoreCluster {{ $labels.namespace }}/{{ $labels.storecluster }} has a leader, but writes do not commit.
+          description: Check the disks and the MTU of all members with `kubectl coxswain diagnose {{ $labels.storecluster }} -n {{ $labels.namespace }}`.
+          runbook: docs/monitoring.md#coxswainwritesstalled
+
       - alert: CoxswainFrequentLeaderChanges
         expr: max by (namespace, storecluster) (increase(etcd_server_leader_changes_seen_total{job=~"coxswain-etcd/.+"}[15m])) >= 5
         for: 5m
