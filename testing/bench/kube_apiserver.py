@@ -23,7 +23,7 @@ class ApiServer:
         cert, key = certificate(self.folder)
         (self.folder / "tokens").write_text("sesame,bench,bench,system:masters\n")
         self.trust = ssl.create_default_context(cafile=cert)
-        self.command = [
+        self.command: list[str | pathlib.Path] = [
             programs / "kube-apiserver", f"--etcd-servers={cluster.urls()}", "--bind-address=127.0.0.1", f"--secure-port={self.port}",
             f"--tls-cert-file={cert}", f"--tls-private-key-file={key}", f"--token-auth-file={self.folder / 'tokens'}",
             "--service-account-issuer=bench", f"--service-account-key-file={cert}", f"--service-account-signing-key-file={key}",
