@@ -64,13 +64,15 @@ class RedirectPolicyTest {
   }
 
   @Test
+  void anApplicationThatPollsIsNotSlowedDown() {
+    assertThat(repeat(_ -> go(CallKind.READ, false, 1))).containsOnly(REJECT);
+  }
+
+  @Test
   void theHundredAttemptsOfAReadLastMoreThanAMinute() {
+    Attempt read = new Attempt(ClientKind.GO, CallKind.READ, false, "client", 1, 1234);
     for (int i = 0; i < 100; i++) {
-      now +=
-          ((Verdict.Reject) policy.onArrival(go(CallKind.READ, false, 1), now))
-              .delay()
-              .plusMillis(25)
-              .toNanos();
+      now += ((Verdict.Reject) policy.onArrival(read, now)).delay().plusMillis(25).toNanos();
     }
     assertThat(Duration.ofNanos(now)).isGreaterThan(Duration.ofMinutes(1));
   }
@@ -94,5 +96,27 @@ class RedirectPolicyTest {
     assertThat(policy.onArrival(call.attempt(null, now), now)).isEqualTo(SERVE);
     assertThat(policy.ends(call, call.kind(), false, Duration.ZERO, true)).isFalse();
     assertThat(policy.ends(call, call.kind(), false, Duration.ofSeconds(1), false)).isTrue();
+  }
+
+  @Test
+  void aJavaWatchThatAllMembersRefuseIsServedInTheEnd() {
+    assertThat(repeat(_ -> new Attempt(ClientKind.JAVA, CallKind.WATCH, true, "client", 1, 0)))
+        .startsWith(new Verdict.Reject(Duration.ZERO))
+        .endsWith(READMIT);
+  }
+
+  @Test
+  void anEqualJavaReadIsARetryUntilOneHasGoneElsewhere() {
+    Attempt read = new Attempt(ClientKind.JAVA, CallKind.READ, false, "client", 1, 0);
+    for (int i = 0; i < 3; i++) {
+      now += Duration.ofSeconds(1).toNanos();
+      policy.onRejected(read, true, now);
+      assertThat(policy.onArrival(read, now)).isEqualTo(READMIT);
+    }
+
+    policy.onRejected(read, true, now);
+    now += Duration.ofSeconds(1).toNanos();
+    policy.onRejected(read, true, now);
+    assertThat(policy.onArrival(read, now)).isInstanceOf(Verdict.Reject.class);
   }
 }
