@@ -103,7 +103,8 @@ final class OlderMembers {
     if (now.getPersistedIndex() < committed
         && now.getPersistedIndex() == before.getPersistedIndex()) {
       stuck.add(
-          finding(HealthFindings.SLOW_DISK, leader, leader + " does not persist committed entries"));
+          finding(
+              HealthFindings.SLOW_DISK, leader, leader + " does not persist committed entries"));
     }
     voters(before)
         .filter(peer -> peer.getRecentlyActive() && peer.getMatchIndex() < committed)

@@ -40,7 +40,14 @@ class ExposureTest {
                     + spec,
                 StoreCluster.class);
     Facts facts =
-        new Facts("config", Instant.EPOCH, List.of(), Optional.of(cluster), List.of(), Map.of(), List.of());
+        new Facts(
+            "config",
+            Instant.EPOCH,
+            List.of(),
+            Optional.of(cluster),
+            List.of(),
+            Map.of(),
+            List.of());
     assertThat(Problems.of(facts, List.of(), null))
         .filteredOn(problem -> problem.reason().equals("ExposedWithoutTls"))
         .extracting(ClusterReport.Problem::harmful)

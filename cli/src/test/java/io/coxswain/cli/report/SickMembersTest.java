@@ -104,7 +104,12 @@ class SickMembersTest {
 
   @Test
   void aHungDiskReplacesTheWarningOfTheDiagnosis() {
-    members.getFirst().getAssessmentBuilder().addFindingsBuilder().setCause("SlowDisk").setCulprit("m2");
+    members
+        .getFirst()
+        .getAssessmentBuilder()
+        .addFindingsBuilder()
+        .setCause("SlowDisk")
+        .setCulprit("m2");
     finds(1, "SlowDisk", "m2");
     assertProblems("SlowDisk m2");
   }

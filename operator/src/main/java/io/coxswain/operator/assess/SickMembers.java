@@ -36,7 +36,9 @@ public final class SickMembers {
             .collect(Collectors.toSet());
     List<Finding> findings = findings(view);
     long ofLeader =
-        view.confirmedLeader().map(leader -> wrongMtus(findings, leader.report().name())).orElse(0L);
+        view.confirmedLeader()
+            .map(leader -> wrongMtus(findings, leader.report().name()))
+            .orElse(0L);
     return followersThat(
         view,
         member ->

@@ -62,7 +62,9 @@ public final class LeaderChoice {
             .flatMap(leader -> leader.report().tuning())
             .map(Tuning::unfit)
             .orElse(List.of());
-    if (Stream.concat(unfit.stream(), SickMembers.ineligible(view).stream()).map(situation::podOf).anyMatch(pod::equals)) {
+    if (Stream.concat(unfit.stream(), SickMembers.ineligible(view).stream())
+        .map(situation::podOf)
+        .anyMatch(pod::equals)) {
       found.add(Objection.UNFIT);
     }
     if (node.filter(NodeView::cordoned).isPresent()) {

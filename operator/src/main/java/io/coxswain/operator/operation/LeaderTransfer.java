@@ -59,7 +59,10 @@ public final class LeaderTransfer {
             health.furthest(
                 situation.view().confirmedLeader().orElseThrow(),
                 other ->
-                    situation.isOurs(other) && !isLeaving(situation, other) && !ineligible.contains(other) && fits.test(other),
+                    situation.isOurs(other)
+                        && !isLeaving(situation, other)
+                        && !ineligible.contains(other)
+                        && fits.test(other),
                 preference(situation)));
   }
 

@@ -50,8 +50,7 @@ public final class Restarts {
     Optional<PodView> follower =
         members.stream().filter(pod -> !pod.name().equals(leader)).max(byOrdinal);
     Optional<String> brokenLink =
-        StabilityGate.linksBeforeEviction(
-            situation, follower.orElseGet(members::getFirst).name());
+        StabilityGate.linksBeforeEviction(situation, follower.orElseGet(members::getFirst).name());
     if (brokenLink.isPresent()) {
       return hold(brokenLink.get());
     }

@@ -224,6 +224,6 @@ final class AvailableCheck implements ConditionCheck {
                 answering,
                 voters,
                 SilentMembers.of(view).map(silent -> "; not responding: " + silent).orElse(""),
- new PartialFailures(view).causes()));
+                new PartialFailures(view).causes()));
   }
 }

@@ -25,6 +25,7 @@ public record Tuning(
     boolean complete) {
   /// The most that a status holds.
   public static final int FINDINGS_MAX = 16;
+
   /// Whether and within which bounds the leader tunes; a bound of 0 is the standard one.
   public record Policy(
       boolean automatic, boolean fast, long minHeartbeatMillis, long maxElectionMillis) {}

@@ -130,7 +130,8 @@ class RollByOneTest {
 
     cluster.require("config-1").cannotDial.clear();
     assertThat(acts(90))
-        .containsExactly("EvictPod config-1", "EvictPod config-0", "MoveLeader", "EvictPod config-2");
+        .containsExactly(
+            "EvictPod config-1", "EvictPod config-0", "MoveLeader", "EvictPod config-2");
   }
 
   /// It would hold up every write, and the lead would have to be moved once more.
