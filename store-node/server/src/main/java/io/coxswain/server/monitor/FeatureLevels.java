@@ -10,6 +10,8 @@ import io.coxswain.server.version.FormatFile;
 import io.coxswain.server.world.Randomness;
 import io.grpc.Status;
 import java.io.IOException;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -102,7 +104,7 @@ public final class FeatureLevels {
     if (marked.isBelow(level)) {
       mark(level);
     } else if (leads && level.isBelow(marked) && !raisingOrNotNew) {
-      raiseNewCluster(marked);
+      raiseNewCluster();
     }
   }
 
@@ -120,16 +122,25 @@ public final class FeatureLevels {
     }
   }
 
-  /// A cluster is new if every member's directory was created in the format of that level: none of them has a release to go back to.
-  private void raiseNewCluster(FeatureLevel level) {
+  /// Raises the level to that of the oldest format among the members' directories: none of them has an older release to go back to.
+  private void raiseNewCluster() {
     raisingOrNotNew = true;
     var _ =
         askAll()
             .thenAccept(responses -> {
-              if (responses.stream().noneMatch(response -> response.hasOlderFormat(level))) {
+              FeatureLevel level = levelOfOldestFormat(responses);
+              if (inForce().isBelow(level)) {
                 var _ = propose(level, responses).whenComplete((_, _) -> raisingOrNotNew = false);
               }
             });
+  }
+
+  private FeatureLevel levelOfOldestFormat(List<Response> responses) {
+    return Arrays.stream(FeatureLevel.values())
+        .filter(level -> !marked.isBelow(level))
+        .filter(level -> responses.stream().noneMatch(response -> response.hasOlderFormat(level)))
+        .max(Comparator.naturalOrder())
+        .orElse(FeatureLevel.LOWEST);
   }
 
   private CompletableFuture<FeatureLevel> propose(FeatureLevel level, List<Response> responses) {

@@ -72,11 +72,7 @@ public final class Upgrade {
       cluster.requireEqualHashes();
       ClusterFeatureLevel level = new ClusterFeatureLevel(cluster);
       int oldLevel = ClusterFeatureLevel.supportedBy(cluster.members().getFirst());
-      if (oldLevel == ClusterFeatureLevel.supportedBy(leader)) {
-        level.await(oldLevel);
-      } else {
-        level.requireAtMost(oldLevel);
-      }
+      level.await(oldLevel);
     }
   }
 }

@@ -36,18 +36,6 @@ public record ClusterFeatureLevel(MixedCluster cluster) {
     }
   }
 
-  /// @throws TrialFailed if a member reports a higher level
-  public void requireAtMost(int level) throws InterruptedException {
-    for (MemberProcess member : cluster.members()) {
-      int found = inForceAt(member);
-      if (found > level) {
-        throw new TrialFailed(
-            "%s reports the feature level %d, which is above %d."
-                .formatted(member.name(), found, level));
-      }
-    }
-  }
-
   /// Waits until a new cluster has raised itself to this level.
   public void await(int level) throws InterruptedException {
     for (MemberProcess member : cluster.members()) {
