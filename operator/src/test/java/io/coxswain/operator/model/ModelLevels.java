@@ -16,8 +16,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// The feature levels of a [ModelCluster], and the invariants of raising them. A member runs the version in its image's tag; from 0.3 on it
-/// supports level 2.
+/// The feature levels of a [ModelCluster], and the invariants of raising them. A member runs the version in its image's tag; 0.3
+/// supports level 2, and later versions level 3.
 public final class ModelLevels {
   static final String TOO_NEW = "exit code 1: the data directory has format 3. [FORMAT_TOO_NEW]";
 
@@ -37,7 +37,7 @@ public final class ModelLevels {
 
   private final ModelCluster cluster;
 
-  /// Since when no member has run a version without level 2.
+  /// Since when no member has run a version without a higher level.
   private long supportedSinceMillis;
 
   /// A new cluster raises its own level.
@@ -65,7 +65,10 @@ public final class ModelLevels {
   }
 
   private static int supportedBy(String version) {
-    return version.matches("0\\.[012]\\..*") ? 1 : 2;
+    if (version.startsWith("0.3.")) {
+      return 2;
+    }
+    return version.matches("0\\.[012]\\..*") ? 1 : 3;
   }
 
   MemberReport.FeatureLevel report(String pod) {
@@ -95,11 +98,16 @@ public final class ModelLevels {
       known = false;
     } else if (bootstrapping
         && cluster.members.stream().allMatch(member -> member.started && member.up)) {
-      level = allSupport(2) ? 2 : 1;
+      level =
+          cluster.members.stream()
+              .mapToInt(member -> supportedBy(version(member.pod)))
+              .min()
+              .orElseThrow();
       bootstrapping = false;
     }
     if (cluster.members.stream()
-        .anyMatch(member -> cluster.runs(member.pod) && supportedBy(version(member.pod)) == 1)) {
+        .anyMatch(
+            member -> cluster.runs(member.pod) && supportedBy(version(member.pod)) <= level)) {
       supportedSinceMillis = cluster.upMillis;
     }
   }
@@ -108,7 +116,7 @@ public final class ModelLevels {
   void noteStatus() {
     VersionStatus version = cluster.status.version();
     FeatureLevelStatus seen = version == null ? null : version.featureLevel();
-    known = seen != null && (known || Objects.equals(seen.current(), 2));
+    known = seen != null && (known || (level > 1 && Objects.equals(seen.current(), level)));
   }
 
   Outcome raise(int wanted, boolean fresh, Consumer<String> crimes) {

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -30,7 +31,7 @@ class VersionGuardTest {
     return scenario.world.decide().text();
   }
 
-  /// A cluster that is bootstrapped on 0.3 or later has feature level 2.
+  /// A cluster that is bootstrapped on 0.3 has feature level 2, and on a later release level 3.
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -41,17 +42,17 @@ class VersionGuardTest {
           0.2.0      | 0.3.0          | updating
           0.3.1      | 0.3.0          | updating
           0.3.0      | 1.0.0          | updating
-          0.4.0      | 0.3.0          | updating
+          0.4.0      | 0.3.0          | feature level 3; set spec.version back to 0.4.0
           1.0.0      | 0.4.0          | updating
           0.1.0      | 0.4.0          | updating
           0.2.0      | 0.4.0          | updating
           0.3.0      | 0.4.0          | updating
           0.2.0      | 0.5.0          | starting with 0.4
-          0.4.0      | 0.2.0          | feature level 2; set spec.version back to 0.4.0
+          0.4.0      | 0.2.0          | feature level 3; set spec.version back to 0.4.0
           0.3.0      | 1.1.0          | starting with 0.4
           0.3.0      | 2.0.0          | cannot upgrade
           0.2.0      | 0.1.0          | may not be able to read the data
-          0.5.0      | 0.3.0          | roll back one minor version at a time
+          0.6.0      | 0.4.0          | roll back one minor version at a time
           0.3.0      | 0.2.0          | feature level 2; set spec.version back to 0.3.0
           """)
   void versionsAreChecked(String from, String to, String response) {
@@ -155,9 +156,9 @@ class VersionGuardTest {
 
   @Test
   void aLevelThatThisOperatorDoesNotKnowRulesOutTheRollback() {
-    UpgradeScenario scenario = new UpgradeScenario("0.4.0");
-    scenario.cluster.levels.level = 3;
-    assertThat(responseTo(scenario, "0.3.0")).contains("may not be able to read the data");
+    UpgradeScenario scenario = new UpgradeScenario("0.5.0");
+    scenario.cluster.levels.level = 4;
+    assertThat(responseTo(scenario, "0.4.0")).contains("may not be able to read the data");
   }
 
   @Test
@@ -169,5 +170,38 @@ class VersionGuardTest {
     scenario.cluster.deletePod("config-2");
     scenario.run(3);
     assertThat(responseTo(scenario, "0.5.0")).contains("cannot upgrade from 0.2 to 0.5.0");
+  }
+
+  @Test
+  void anUpgradeFromLevelTwoIsRolledBackUntilLevelThree() {
+    UpgradeScenario scenario = new UpgradeScenario("0.3.0");
+    List.of("0.4.0", "0.3.0").forEach(scenario::rollOut);
+    assertThat(scenario.cluster.pods.values()).allMatch(pod -> pod.image().endsWith(":0.3.0"));
+
+    scenario.rollOut("0.4.0");
+    assertThat(scenario.cluster.levels.level).isEqualTo(2);
+    scenario.after(Duration.ofHours(24));
+
+    assertThat(responseTo(scenario, "0.3.0")).contains("feature level 3; set spec.version back");
+    assertThat(scenario.world.acts.crimes()).isEmpty();
+  }
+
+  /// The remedy of `FormatTooNew`.
+  @Test
+  void aMemberThatWasRolledBackDuringARaiseReturnsWithTheNewerVersion() {
+    UpgradeScenario scenario = new UpgradeScenario("0.3.0");
+    scenario.rollOut("0.4.0");
+    scenario.cluster.version = "0.3.0";
+    scenario.run(2);
+    scenario.cluster.deletePod("config-2");
+    scenario.cluster.levels.level = 3;
+    scenario.run(60);
+    assertThat(scenario.condition("Degraded").reason()).isEqualTo("FormatTooNew");
+    var volumes = Map.copyOf(scenario.cluster.volumes);
+
+    scenario.rollOut("0.4.0");
+
+    assertThat(scenario.condition("Ready").status()).isEqualTo("True");
+    assertThat(scenario.cluster.volumes).isEqualTo(volumes);
   }
 }

@@ -1,6 +1,7 @@
 package io.coxswain.server.apply;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.coxswain.api.standby.EarlierIncarnation;
 import io.coxswain.raft.ConfState;
 import io.coxswain.raft.Timing;
 import io.coxswain.raft.TimingHistory;
@@ -12,6 +13,7 @@ import io.coxswain.server.world.StateStore.Family;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// |---|---|
 /// | `applied` | index, term: in every batch |
 /// | `conf` | index of the change, then a `raftpb.ConfState` |
-/// | `level` | feature level, incarnation ID; absent at the lowest level |
+/// | `level` | feature level, incarnation ID, then ID and revision of each earlier incarnation; absent at the lowest level |
 /// | `members` | a `MemberRegister` |
 /// | `timing` | epoch, heartbeat, election, jitter of the current and of the previous timing |
 /// | `version` | cluster version, text |
@@ -76,7 +78,7 @@ public final class MetadataRecords {
     }
     ClusterLevel features = now.features();
     if (!features.equals(before.features())) {
-      batch.put(Family.META, LEVEL, longs(features.level().number(), features.incarnation()));
+      batch.put(Family.META, LEVEL, encode(features));
     }
   }
 
@@ -87,7 +89,25 @@ public final class MetadataRecords {
   private static ClusterLevel decodeLevel(byte[] bytes) {
     ByteBuffer fields = ByteBuffer.wrap(bytes);
     FeatureLevel level = FeatureLevel.require((int) fields.getLong(), "The state store");
-    return new ClusterLevel(level, fields.getLong());
+    long incarnation = fields.getLong();
+    List<EarlierIncarnation> earlier = new ArrayList<>();
+    while (fields.hasRemaining()) {
+      earlier.add(
+          EarlierIncarnation.newBuilder()
+              .setIncarnation(fields.getLong())
+              .setRevision(fields.getLong())
+              .build());
+    }
+    return new ClusterLevel(level, incarnation, earlier);
+  }
+
+  private static byte[] encode(ClusterLevel features) {
+    ByteBuffer fields = ByteBuffer.allocate(2 * Long.BYTES * (1 + features.earlier().size()));
+    fields.putLong(features.level().number()).putLong(features.incarnation());
+    for (EarlierIncarnation ended : features.earlier()) {
+      fields.putLong(ended.getIncarnation()).putLong(ended.getRevision());
+    }
+    return fields.array();
   }
 
   private static byte[] encode(ConfState conf) {

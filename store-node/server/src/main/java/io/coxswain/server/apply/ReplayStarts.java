@@ -10,6 +10,7 @@ import io.coxswain.server.version.ClusterLevel;
 import io.coxswain.server.version.FeatureLevel;
 import io.coxswain.server.world.StateStore;
 import java.io.IOException;
+import java.util.List;
 
 /// The parts of the state that a restore drops although they decide about later entries: alarms and the role reject writes, and the timing sets the shortest lease.
 /// The tenants travel with them, because etcd's file has no other place for them.
@@ -43,7 +44,7 @@ public final class ReplayStarts {
                     wire.getHeartbeatNanos(),
                     wire.getElectionNanos(),
                     wire.getJitterNanos()));
-    ClusterLevel features = new ClusterLevel(levelOf(start), start.getIncarnation());
+    ClusterLevel features = new ClusterLevel(levelOf(start), start.getIncarnation(), List.of());
     MetadataRecords.put(batch, empty, empty.at(start.getIndex(), 1).with(timing).with(features));
     start.getAlarmsList().forEach(alarm -> AlarmStore.put(batch, alarm));
     if (start.hasStandby()) {

@@ -28,7 +28,6 @@ import io.coxswain.server.membership.ConfigChangeContext;
 import io.coxswain.server.membership.MemberList;
 import io.coxswain.server.mvcc.KvWrites;
 import io.coxswain.server.tenant.TenantMeters;
-import io.coxswain.server.version.FeatureLevel;
 import io.coxswain.server.watch.WatchFeed;
 import io.coxswain.server.world.StateStore;
 import java.io.IOException;
@@ -337,7 +336,8 @@ public final class ReplicatedState implements StateMachine {
       case Command.PublishMember(var request) -> publish(request, group);
       case Command.ChangeAuth(_, var request) -> changeAuth(request, group);
       case Command.Import changes -> imports.carryOut(changes, group);
-      case Command.Standby change -> standby.carryOut(change, position(group), group);
+      case Command.Standby change ->
+          standby.carryOut(change, position(group), working.features(), group);
     };
   }
 
@@ -385,9 +385,9 @@ public final class ReplicatedState implements StateMachine {
   }
 
   private Result raise(FeatureLevelChange request, Group group) {
-    FeatureLevel level =
-        FeatureLevel.require(request.getLevel(), "Raft log entry " + group.index());
-    working = working.with(working.features().raisedTo(level, request.getIncarnation()));
+    working =
+        working.with(
+            LevelEntries.apply(working.features(), request, group.index(), keys.revision(group)));
     return nothing(group);
   }
 

@@ -14,6 +14,7 @@ import io.coxswain.api.standby.StandbyState.Role;
 import io.coxswain.api.standby.StandbyStatus;
 import io.coxswain.server.auth.AccessRules;
 import io.coxswain.server.txn.AnswerSpace;
+import io.coxswain.server.version.ClusterLevel;
 import io.coxswain.server.world.StateStore;
 import io.coxswain.server.world.StateStore.Family;
 import java.io.IOException;
@@ -90,7 +91,7 @@ public final class StandbyGate implements Executor {
   }
 
   /// @param own the entry with this command, in this cluster's log
-  Result carryOut(Command.Standby command, LogPosition own, Group group) {
+  Result carryOut(Command.Standby command, LogPosition own, ClusterLevel features, Group group) {
     StandbyChange change = command.request();
     switch (change.getChangeCase()) {
       case REPLAY -> replay(change.getReplay(), command.entries(), group);
@@ -104,13 +105,16 @@ public final class StandbyGate implements Executor {
     }
     put(group.batch(), state);
     long revision = keys.revision(group);
-    return new Result.Done(
-        StandbyStatus.newBuilder()
-            .setState(state)
-            .setRevision(revision)
-            .setIncarnation(own.getIncarnation())
-            .build(),
-        revision);
+    return new Result.Done(status(state, revision, features), revision);
+  }
+
+  public static StandbyStatus status(StandbyState state, long revision, ClusterLevel features) {
+    return StandbyStatus.newBuilder()
+        .setState(state)
+        .setRevision(revision)
+        .setIncarnation(features.incarnation())
+        .addAllEarlierIncarnations(features.earlier())
+        .build();
   }
 
   private void demote(StandbyChange.Demote demote, LogPosition own) {

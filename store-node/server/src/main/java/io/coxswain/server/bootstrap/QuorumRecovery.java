@@ -8,6 +8,7 @@ import io.coxswain.raft.HardState;
 import io.coxswain.raft.Payload;
 import io.coxswain.raft.Timing;
 import io.coxswain.server.apply.AppliedMetadata;
+import io.coxswain.server.apply.LevelEntries;
 import io.coxswain.server.apply.ReplicatedState;
 import io.coxswain.server.config.NodeConfig.Bootstrap;
 import io.coxswain.server.config.NodeConfig.Bootstrap.Recovery;
@@ -18,6 +19,7 @@ import io.coxswain.server.fault.FaultCode;
 import io.coxswain.server.fault.StoreFault;
 import io.coxswain.server.membership.ConfigChangeContext;
 import io.coxswain.server.state.StateDirectory;
+import io.coxswain.server.version.FeatureLevel;
 import io.coxswain.server.wal.LogIdentity;
 import io.coxswain.server.wal.RecoveredLog;
 import io.coxswain.server.wal.WriteAheadLog;
@@ -42,12 +44,16 @@ import org.slf4j.LoggerFactory;
 ///   and mints a new cluster ID: whoever still follows the old one can never be mixed with this one.
 /// - `--quorum-survivors` is the same for all members at once: each knows by its name and by the cluster ID of its
 ///   data whether it goes on alone, stays away, or is not meant, so it may stay set for ever.
+///
+/// From feature level 3, each of them also starts a new incarnation (decision 088).
 public final class QuorumRecovery {
   private static final Logger LOG = LoggerFactory.getLogger(QuorumRecovery.class);
 
   /// Says that it was done, so that a flag that was left set does not do it again to a cluster that has grown
   /// since.
   private static final String MARKER = "recovered";
+
+  private static final int READ_BYTES = 1 << 20;
 
   private final Disk disk;
   private final StateStore.Opener stores;
@@ -161,18 +167,24 @@ public final class QuorumRecovery {
     if (asked != Recovery.FORCE_NEW_CLUSTER) {
       Layouts.requireWalReplaceable(disk);
     }
+    List<Payload> payloads = new ArrayList<>();
+    // First, so that no log has the removals without it.
+    if (survivor.reaches(LevelEntries.RECOVERY_LEVEL, log)) {
+      payloads.add(LevelEntries.recovery(randomId()));
+    }
+    payloads.addAll(survivor.removals());
+    List<Entry> entries = survivor.entriesOf(payloads);
     new RevertMarker(disk).clear();
     LogIdentity identity = found.identity();
-    List<Entry> removals = survivor.removals();
     HardState after =
-        new HardState(survivor.term(), identity.memberId(), removals.getLast().index());
+        new HardState(survivor.term(), identity.memberId(), entries.getLast().index());
     if (asked == Recovery.FORCE_NEW_CLUSTER) {
-      log.append(removals); // the first replaces what is not known to be committed
+      log.append(entries); // the first replaces what is not known to be committed
       log.hardState(after);
       log.sync();
     } else {
-      identity = new LogIdentity(identity.memberId(), mintedClusterId());
-      replacement.replace(log, found, identity, removals, after);
+      identity = new LogIdentity(identity.memberId(), randomId());
+      replacement.replace(log, found, identity, entries, after);
     }
     LOG.atWarn()
         .addKeyValue("removed", survivor.others().stream().map(Long::toHexString).toList())
@@ -186,12 +198,28 @@ public final class QuorumRecovery {
 
   /// What this member goes on with.
   ///
+  /// @param applied the position of the state store
   /// @param conf membership after the last entry that is kept
   /// @param lastIndex that entry
   /// @param term of its own: nobody has led in it, so nothing else can stand at the same place of a log
   /// @param alone whether it needs no recovery: it is the only member at the commit index, and no
   ///     membership change follows in its log
-  private record Survivor(long id, ConfState conf, long lastIndex, long term, boolean alone) {
+  private record Survivor(
+      long id, AppliedMetadata applied, ConfState conf, long lastIndex, long term, boolean alone) {
+    /// Whether a level is in force after the last entry that is kept. The raise may be only in the WAL.
+    boolean reaches(FeatureLevel level, WriteAheadLog log) throws IOException {
+      boolean reached = !applied.features().level().isBelow(level);
+      for (long from = applied.index() + 1; !reached && from <= lastIndex; ) {
+        List<Entry> batch = log.read(from, READ_BYTES);
+        reached =
+            batch.stream()
+                .anyMatch(
+                    entry -> entry.index() <= lastIndex && LevelEntries.raisesTo(level, entry));
+        from = batch.getLast().index() + 1;
+      }
+      return reached;
+    }
+
     List<Long> others() {
       return Stream.concat(conf.voters().stream(), conf.learners().stream())
           .filter(member -> member != id)
@@ -200,7 +228,7 @@ public final class QuorumRecovery {
 
     /// Itself first: a membership never is without a voter. If nobody is left to remove, an empty
     /// entry commits the entries that are kept and replaces the others.
-    List<Entry> removals() {
+    List<Payload> removals() {
       List<ConfChange> changes = new ArrayList<>();
       if (conf.isLearner(id)) {
         ConfigChangeContext promotion =
@@ -210,13 +238,15 @@ public final class QuorumRecovery {
       others()
           .forEach(
               other -> changes.add(new ConfChange(ConfChange.Kind.REMOVE, other, Bytes.EMPTY)));
-      if (changes.isEmpty()) {
-        return List.of(new Entry(term, lastIndex + 1, new Payload.Empty()));
-      }
+      return changes.isEmpty()
+          ? List.of(new Payload.Empty())
+          : changes.stream().<Payload>map(Payload.Membership::new).toList();
+    }
+
+    List<Entry> entriesOf(List<Payload> payloads) {
       List<Entry> entries = new ArrayList<>();
-      for (ConfChange change : changes) {
-        entries.add(
-            new Entry(term, lastIndex + entries.size() + 1, new Payload.Membership(change)));
+      for (Payload payload : payloads) {
+        entries.add(new Entry(term, lastIndex + entries.size() + 1, payload));
       }
       return entries;
     }
@@ -246,7 +276,7 @@ public final class QuorumRecovery {
     boolean alone =
         conf.voters().size() + conf.learners().size() == 1
             && found.membershipChanges().stream().allMatch(entry -> entry.index() <= committed);
-    return new Survivor(self, conf, kept, term + 1, alone);
+    return new Survivor(self, standing, conf, kept, term + 1, alone);
   }
 
   private AppliedMetadata standing(RecoveredLog found) throws IOException {
@@ -258,8 +288,8 @@ public final class QuorumRecovery {
     }
   }
 
-  /// Odd, so that it is never 0, which stands for no cluster.
-  private long mintedClusterId() {
+  /// Odd, so that it is never 0, which stands for no cluster or incarnation.
+  private long randomId() {
     return randomness.nextLong() | 1;
   }
 

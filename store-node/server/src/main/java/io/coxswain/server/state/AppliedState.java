@@ -206,11 +206,10 @@ public final class AppliedState implements StateMachine, KvReads, PastChanges, A
   public StandbyStatus standbyStatus() throws IOException {
     return ask(now -> {
       try (StateStore.View view = now.store.view()) {
-        return StandbyStatus.newBuilder()
-            .setState(StandbyGate.load(view))
-            .setRevision(new HistoryExport(view).revision())
-            .setIncarnation(MetadataRecords.load(view, configured).features().incarnation())
-            .build();
+        return StandbyGate.status(
+            StandbyGate.load(view),
+            new HistoryExport(view).revision(),
+            MetadataRecords.load(view, configured).features());
       }
     });
   }

@@ -10,10 +10,12 @@ public enum FeatureLevel {
   /// Releases 0.1 and 0.2, which record neither a level nor a format.
   ONE(1, 2),
   /// Release 0.3: the level itself, and the cluster's incarnation ID.
-  TWO(2, 3);
+  TWO(2, 3),
+  /// Release 0.4: a quorum recovery starts a new incarnation.
+  THREE(3, 4);
 
   public static final FeatureLevel LOWEST = ONE;
-  public static final FeatureLevel HIGHEST = TWO;
+  public static final FeatureLevel HIGHEST = THREE;
 
   private final int number;
   private final int format;

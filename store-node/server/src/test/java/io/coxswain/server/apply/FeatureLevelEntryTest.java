@@ -29,7 +29,7 @@ class FeatureLevelEntryTest {
       world.restart();
 
       assertThat(world.state().standing().features())
-          .isEqualTo(new ClusterLevel(FeatureLevel.TWO, 7));
+          .isEqualTo(new ClusterLevel(FeatureLevel.TWO, 7, List.of()));
     }
   }
 

@@ -14,6 +14,7 @@ import io.coxswain.raft.Payload;
 import io.coxswain.raft.Timing;
 import io.coxswain.server.contract.ClusterRole;
 import io.coxswain.server.mvcc.TenantRecords;
+import io.coxswain.server.version.FeatureLevel;
 import io.coxswain.server.wire.PayloadCodec;
 import io.coxswain.server.world.StateStore;
 import io.coxswain.server.world.StateStore.Family;
@@ -27,17 +28,17 @@ import java.util.Optional;
 /// A state machine with its Raft log: one cluster of a primary and standby pair, without consensus.
 public final class LoggedState implements AutoCloseable {
   private final StateWorld world;
-  private final long incarnation;
   private final List<Entry> log = new ArrayList<>();
 
   public LoggedState(Path directory, long incarnation) throws IOException {
     this.world = new StateWorld(directory);
-    this.incarnation = incarnation;
     var _ =
         propose(
             InternalRaftRequest.newBuilder()
                 .setCoxswainFeatureLevel(
-                    FeatureLevelChange.newBuilder().setLevel(2).setIncarnation(incarnation)));
+                    FeatureLevelChange.newBuilder()
+                        .setLevel(FeatureLevel.HIGHEST.number())
+                        .setIncarnation(incarnation)));
   }
 
   /// Both states must still be empty.
@@ -96,6 +97,13 @@ public final class LoggedState implements AutoCloseable {
     var _ = world.state().applyAll(log.subList((int) world.state().standing().index(), log.size()));
   }
 
+  /// A quorum recovery that loses the entries since the last [#flush].
+  public void recoverAs(long incarnation) throws IOException {
+    world.crash();
+    log.subList((int) world.state().standing().index(), log.size()).clear();
+    var _ = append(LevelEntries.recovery(incarnation));
+  }
+
   public void flush() throws IOException {
     world.store().flush();
   }
@@ -106,11 +114,8 @@ public final class LoggedState implements AutoCloseable {
 
   public StandbyStatus describe() throws IOException {
     try (StateStore.View view = world.store().view()) {
-      return StandbyStatus.newBuilder()
-          .setState(StandbyGate.load(view))
-          .setRevision(revision())
-          .setIncarnation(incarnation)
-          .build();
+      return StandbyGate.status(
+          StandbyGate.load(view), revision(), world.state().standing().features());
     }
   }
 
@@ -124,7 +129,7 @@ public final class LoggedState implements AutoCloseable {
 
   public ReadLogResponse readLog(long fromIndex, int entriesMax) {
     return ReadLogResponse.newBuilder()
-        .setIncarnation(incarnation)
+        .setIncarnation(world.state().standing().features().incarnation())
         .setAppliedIndex(log.size())
         .setRevision(revision())
         .addAllEntries(

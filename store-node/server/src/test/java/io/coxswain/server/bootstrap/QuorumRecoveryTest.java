@@ -9,31 +9,21 @@ import io.coxswain.raft.ConfState;
 import io.coxswain.raft.Entry;
 import io.coxswain.raft.HardState;
 import io.coxswain.raft.Payload;
-import io.coxswain.server.apply.Callers;
-import io.coxswain.server.apply.ReplicatedState;
-import io.coxswain.server.apply.WorkObserver;
 import io.coxswain.server.config.NodeConfig;
 import io.coxswain.server.config.NodeConfig.Bootstrap.Recovery;
 import io.coxswain.server.config.QuorumSurvivors;
 import io.coxswain.server.disk.DataLayout;
-import io.coxswain.server.lease.LeaseStore;
 import io.coxswain.server.membership.ConfigChangeContext;
-import io.coxswain.server.memory.MemoryPlan;
 import io.coxswain.server.node.MemberCore;
 import io.coxswain.server.sim.ModelStateStore;
 import io.coxswain.server.sim.PowerCut;
 import io.coxswain.server.sim.SeededRandomness;
 import io.coxswain.server.sim.SimulatedDisk;
-import io.coxswain.server.state.AppliedState;
-import io.coxswain.server.state.StateDirectory;
 import io.coxswain.server.wal.LogIdentity;
 import io.coxswain.server.wal.LogSnapshot;
 import io.coxswain.server.wal.RecoveredLog;
 import io.coxswain.server.wal.WriteAheadLog;
-import io.coxswain.server.watch.AppliedRevision;
-import io.coxswain.server.watch.WatchFeed;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
@@ -420,27 +410,11 @@ class QuorumRecoveryTest {
 
   /// Lets the state apply everything up to an index, durably.
   private void apply(int upTo) throws IOException {
-    WatchFeed nobody =
-        new WatchFeed() {
-          @Override
-          public void applied(List<AppliedRevision> revisions) {}
-
-          @Override
-          public void restarted(long revision) {}
-        };
-    try (AppliedState state =
-        new AppliedState(
-            ModelStateStore.on(disk, random.split()),
-            new StateDirectory(disk).current(0),
-            new ReplicatedState.Neighbours(
-                new LeaseStore(() -> {}, MemoryPlan.DEFAULT),
-                nobody,
-                WorkObserver.NONE,
-                Callers.ALL),
+    var _ =
+        StoredState.apply(
+            disk,
+            random.split(),
             MemberCore.configuredTiming(config.timing()),
-            MemoryPlan.DEFAULT)) {
-      state.apply(new ArrayList<>(log().entries().all().subList(0, upTo)));
-      state.flush();
-    }
+            log().entries().all().subList(0, upTo));
   }
 }

@@ -7,6 +7,7 @@ import io.coxswain.api.etcd.WatchProgressRequest;
 import io.coxswain.api.etcd.WatchRequest;
 import io.coxswain.api.etcd.WatchResponse;
 import io.coxswain.api.mvcc.Event;
+import io.coxswain.api.standby.EarlierIncarnation;
 import io.coxswain.api.standby.Promotion;
 import io.coxswain.api.standby.StandbyState.Role;
 import io.coxswain.api.standby.StandbyStatus;
@@ -53,7 +54,8 @@ public final class LostWrites {
               + " the fenced cluster as --remote-endpoints");
     }
     StandbyStatus old = fenced.describe();
-    if (old.getIncarnation() != promotion.getPredecessor().getIncarnation()) {
+    long predecessor = promotion.getPredecessor().getIncarnation();
+    if (!Incarnations.isOrWas(old, predecessor)) {
       throw new Conflict(
           "the remote endpoints do not belong to the previous primary; if it was restored, its"
               + " extra writes are gone");
@@ -62,7 +64,12 @@ public final class LostWrites {
       throw new Conflict(
           "the previous primary is not fenced yet; start standby run for the new primary");
     }
-    long first = promotion.getRevision() + 1;
+    // After a quorum recovery, the fenced cluster may have reused revisions that its successor has.
+    long kept =
+        Incarnations.ended(old, predecessor)
+            .map(EarlierIncarnation::getRevision)
+            .orElse(Long.MAX_VALUE);
+    long first = Math.min(promotion.getRevision(), kept) + 1;
     LostWrites lost = new LostWrites(first, old.getRevision(), events);
     while (lost.next <= lost.last) {
       var _ = fenced.call(lost::watch);
@@ -81,6 +88,7 @@ public final class LostWrites {
                   WatchCreateRequest.newBuilder()
                       .setKey(ALL)
                       .setRangeEnd(ALL)
+                      .setFragment(true)
                       .setStartRevision(next))
               .build());
       while (next <= last) {
@@ -109,7 +117,7 @@ public final class LostWrites {
     }
     if (response.getEventsCount() > 0) {
       response.getEventsList().forEach(events);
-      // A member splits a revision that is too large for its memory.
+      // After a fragment, the last revision may be incomplete.
       long revision = response.getEventsList().getLast().getKv().getModRevision();
       next = response.getFragment() ? revision : revision + 1;
     } else if (!response.getCreated()) {

@@ -74,11 +74,14 @@ public final class Promoter {
           unreachable);
     }
     if (!Replicator.follows(standby, primary)) {
-      throw Conflict.otherCluster();
+      throw Conflict.notPrimaryOf(standby, primary);
     }
     Role role = primary.getState().getRole();
     if (role == Role.FENCED || primary.getState().getPromotion().getMustFence()) {
       throw new Conflict("a forced promotion has separated the clusters; " + Conflict.SEED_AGAIN);
+    }
+    if (Incarnations.ended(standby, primary.getState().getPrimary().getIncarnation()).isPresent()) {
+      throw Conflict.recoveredSuccessor();
     }
     if (role == Role.STANDBY
         && (!Replicator.follows(primary, standby)

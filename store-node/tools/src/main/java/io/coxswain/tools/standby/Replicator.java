@@ -73,22 +73,33 @@ public final class Replicator {
   }
 
   private void fence(Promotion promotion) throws IOException {
-    long predecessor = promotion.getPredecessor().getIncarnation();
-    StandbyStatus other =
-        remote.change(
-            StandbyChange.newBuilder()
-                .setFence(
-                    StandbyChange.Fence.newBuilder()
-                        .setTarget(predecessor)
-                        .setSuccessor(status.getIncarnation())));
+    long target = promotion.getPredecessor().getIncarnation();
+    StandbyStatus other = sendFence(target);
+    if (Incarnations.ended(other, target).isPresent()) {
+      // The entry must name the current incarnation, because that cluster's standbys know no other.
+      target = other.getIncarnation();
+      other = sendFence(target);
+    }
     // A standby of this cluster may have replaced the predecessor.
-    if (other.getIncarnation() != predecessor && !follows(other, status)) {
+    boolean replaced =
+        other.getState().getRole() == Role.STANDBY
+            && Incarnations.isOrWas(status, other.getState().getPrimary().getIncarnation());
+    if (other.getIncarnation() != target && !replaced) {
       throw Conflict.otherCluster();
     }
     change(
         StandbyChange.newBuilder()
             .setFenced(
                 StandbyChange.Fenced.newBuilder().setStartIndex(promotion.getStart().getIndex())));
+  }
+
+  private StandbyStatus sendFence(long target) throws IOException {
+    return remote.change(
+        StandbyChange.newBuilder()
+            .setFence(
+                StandbyChange.Fence.newBuilder()
+                    .setTarget(target)
+                    .setSuccessor(status.getIncarnation())));
   }
 
   static boolean follows(StandbyStatus standby, StandbyStatus primary) {
@@ -99,7 +110,7 @@ public final class Replicator {
   private Progress attach() throws IOException {
     StandbyStatus successor = remote.describe();
     if (!follows(status, successor)) {
-      throw Conflict.otherCluster();
+      throw Conflict.notPrimaryOf(status, successor);
     }
     Promotion promotion = successor.getState().getPromotion();
     long demotedIndex = status.getState().getDemotedIndex();
@@ -122,6 +133,9 @@ public final class Replicator {
     if (successor == status.getIncarnation()) {
       return Progress.CURRENT;
     }
+    if (Incarnations.ended(status, successor).isPresent()) {
+      throw Conflict.recoveredSuccessor();
+    }
     if (successor != 0) {
       throw new Conflict(
           "the primary has switched over to a third cluster; " + Conflict.SEED_AGAIN);
@@ -133,7 +147,7 @@ public final class Replicator {
     }
     ReadLogResponse log = read.get();
     if (log.getIncarnation() != at.getIncarnation()) {
-      throw Conflict.otherCluster();
+      throw Conflict.notPrimaryOf(status, remote.describe());
     }
     // The position was read first, so the primary can be behind it only if it has lost entries.
     requireSameHistory(log.getAppliedIndex() >= at.getIndex());
@@ -156,8 +170,9 @@ public final class Replicator {
   }
 
   private Progress replayArchive(LogPosition at) throws IOException {
-    if (!follows(status, remote.describe())) {
-      throw Conflict.otherCluster();
+    StandbyStatus primary = remote.describe();
+    if (!follows(status, primary)) {
+      throw Conflict.notPrimaryOf(status, primary);
     }
     if (archive.isPresent()
         && archive.get().visitAfter(at.getIncarnation(), at.getIndex(), this::replay)) {

@@ -51,7 +51,7 @@ class StandbyIT {
       MemberProcess east = eastSite.member("east");
       MemberProcess west = westSite.member("west");
       eastSite.start();
-      east.await("feature level 2", () -> east.content().featureLevel() == 2);
+      east.await("feature level 2", () -> east.content().featureLevel() >= 2);
       enableAuth(east);
       seed(west, east);
       try (HelperProcess<ReplicatorReport> replicator = replicator(west, east)) {
@@ -60,6 +60,32 @@ class StandbyIT {
         replicator.kill();
         failsOver(east, west, replicator);
       }
+    }
+  }
+
+  @Test
+  void aPrimaryThatReusedRevisionsAfterARecoveryIsFencedAndListsThem() throws Exception {
+    try (ProcessCluster eastSite =
+            new ProcessCluster(directory, List.of("a", "b", "c"), List.of("--bcrypt-cost=4"));
+        ProcessCluster westSite = site("west")) {
+      MemberProcess survivor = eastSite.member("a");
+      MemberProcess lost = eastSite.member("b");
+      MemberProcess west = westSite.member("west");
+      eastSite.start();
+      survivor.await("feature level 3", () -> survivor.content().featureLevel() >= 3);
+      enableAuth(survivor);
+      survivor.stop();
+      lost.await("a write", () -> logIn(lost) && lost.put("key", "before") > 0);
+      seed(west, lost);
+      eastSite.members().forEach(MemberProcess::kill);
+      survivor.start("--recover-quorum");
+      survivor.await("a login", () -> logIn(survivor));
+      long reused = survivor.put("key", "after");
+
+      standby("promote", west, survivor, "--force").succeedsWith("The other cluster is fenced.");
+
+      assertThat(west.pairs("key", "kez")).containsEntry("key", "before");
+      standby("lost-writes", west, survivor, "--values").succeedsWith(reused + " put key after\n");
     }
   }
 
@@ -166,7 +192,7 @@ class StandbyIT {
     }
     assertThat(standby.restore(snapshot, "--standby")).as(standby.log()).isZero();
     standby.start();
-    standby.await("feature level 2", () -> logIn(standby) && standby.content().featureLevel() == 2);
+    standby.await("feature level 2", () -> logIn(standby) && standby.content().featureLevel() >= 2);
   }
 
   private void enableAuth(MemberProcess member) throws IOException {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.coxswain.api.backup.LogBatch;
 import io.coxswain.api.backup.Manifest;
 import io.coxswain.api.standby.StandbyChange;
+import io.coxswain.api.standby.StandbyState;
 import io.coxswain.server.apply.LoggedState;
 import io.coxswain.tools.archive.Archive;
 import io.coxswain.tools.archive.ArchivedLog;
@@ -25,6 +26,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ReplicatorTest {
   private static final long EAST = 0xea;
@@ -166,6 +169,82 @@ class ReplicatorTest {
     assertThat(replicator.step()).isEqualTo(Replicator.Progress.CURRENT);
 
     assertThat(west.state.content()).isEqualTo(east.state.content());
+  }
+
+  /// The primary reaches the standby's index and revision again, with other data.
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aStandbyTakesNoEntryOfARecoveredPrimary(boolean entriesReleased) throws IOException {
+    east.state.flush();
+    east.state.retime(1000, false);
+    east.state.put("a", "before");
+    replicator(west, east).step();
+    List<String> before = west.state.content();
+    east.state.recoverAs(EAST + 1);
+    east.state.put("a", "after");
+    east.state.put("b", "after");
+    east.firstIndex = entriesReleased ? 100 : 1;
+
+    assertThatThrownBy(replicator(west, east)::step)
+        .hasMessageContainingAll("from revision 1", "is at revision 2", "--force");
+    assertThatThrownBy(new Promoter(west, east, printed::add)::switchOver)
+        .hasMessageContaining("quorum recovery");
+    assertThat(west.state.content()).isEqualTo(before);
+
+    new Promoter(west, east, printed::add).force(1000);
+    assertThat(west.state.content()).contains("a=before");
+    assertThat(east.state.put("a", "fenced")).isFalse();
+  }
+
+  @Test
+  void aFenceStopsAPrimaryThatWasRecoveredTwiceAndItsNewStandby() throws IOException {
+    for (int recovery = 1; recovery <= 2; recovery++) {
+      east.state.flush();
+      east.state.recoverAs(EAST + recovery);
+    }
+    UnreliableCluster north = cluster(7);
+    north.state.follow(east.state);
+
+    new Promoter(west, east, printed::add).force(1000);
+
+    assertThat(west.describe().getState().getPromotion().getMustFence()).isFalse();
+    assertThat(east.state.put("a", "rejected")).isFalse();
+    replicator(north, east).step();
+    assertThat(north.state.content()).isEqualTo(east.state.content());
+  }
+
+  @Test
+  void aRecoveredStandbyCatchesUpAndTakesOver() throws IOException {
+    west.state.flush();
+    east.state.put("a", "1");
+    replicator(west, east).step();
+    west.state.recoverAs(7);
+
+    new Promoter(west, east, printed::add).switchOver();
+    west.state.put("b", "2");
+    new Promoter(east, west, printed::add).switchOver();
+
+    assertThat(east.state.content()).contains("a=1", "b=2");
+  }
+
+  @Test
+  void aPromotionThatARecoveryHasLostIsNotRepeatedWithoutForce() throws IOException {
+    west.state.flush();
+    new Promoter(west, east, printed::add).switchOver();
+    west.state.put("a", "1");
+    replicator(east, west).step();
+    replicator(east, west).step();
+    west.state.recoverAs(7);
+    replicator(west, east).step();
+
+    String remedy = "promote the cluster that has the higher revision with --force";
+    assertThatThrownBy(replicator(west, east)::step).hasMessageContaining(remedy);
+    assertThatThrownBy(new Promoter(west, east, printed::add)::switchOver)
+        .hasMessageContaining(remedy);
+
+    new Promoter(east, west, printed::add).force(1000);
+    assertThat(east.state.content()).contains("a=1");
+    assertThat(west.describe().getState().getRole()).isEqualTo(StandbyState.Role.FENCED);
   }
 
   private void ship(Archive archive, int first, int last) throws IOException {

@@ -1,0 +1,54 @@
+package io.coxswain.server.bootstrap;
+
+import io.coxswain.raft.Entry;
+import io.coxswain.raft.Timing;
+import io.coxswain.server.apply.AppliedMetadata;
+import io.coxswain.server.apply.Callers;
+import io.coxswain.server.apply.ReplicatedState;
+import io.coxswain.server.apply.WorkObserver;
+import io.coxswain.server.lease.LeaseStore;
+import io.coxswain.server.memory.MemoryPlan;
+import io.coxswain.server.sim.ModelStateStore;
+import io.coxswain.server.sim.SeededRandomness;
+import io.coxswain.server.sim.SimulatedDisk;
+import io.coxswain.server.state.AppliedState;
+import io.coxswain.server.state.StateDirectory;
+import io.coxswain.server.watch.AppliedRevision;
+import io.coxswain.server.watch.WatchFeed;
+import java.io.IOException;
+import java.util.List;
+
+/// The state store of a stopped member.
+final class StoredState {
+  private StoredState() {}
+
+  /// Durably applies those of the entries that the store lacks.
+  static AppliedMetadata apply(
+      SimulatedDisk disk, SeededRandomness random, Timing timing, List<Entry> entries)
+      throws IOException {
+    WatchFeed nobody =
+        new WatchFeed() {
+          @Override
+          public void applied(List<AppliedRevision> revisions) {}
+
+          @Override
+          public void restarted(long revision) {}
+        };
+    try (AppliedState state =
+        new AppliedState(
+            ModelStateStore.on(disk, random),
+            new StateDirectory(disk).current(0),
+            new ReplicatedState.Neighbours(
+                new LeaseStore(() -> {}, MemoryPlan.DEFAULT),
+                nobody,
+                WorkObserver.NONE,
+                Callers.ALL),
+            timing,
+            MemoryPlan.DEFAULT)) {
+      state.apply(
+          entries.stream().filter(entry -> entry.index() > state.standing().index()).toList());
+      state.flush();
+      return state.standing();
+    }
+  }
+}
