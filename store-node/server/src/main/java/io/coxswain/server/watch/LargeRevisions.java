@@ -13,7 +13,14 @@ import java.util.Objects;
 ///
 /// One pass finds each watcher's part of the revision. A part that fits into memory is sent whole.
 /// A larger one is sent in fragments, each read when the client has taken the one before.
+///
+/// A client that does not join fragments would resume after the revision if it reconnected between
+/// two of them. Its watcher is cancelled as compacted, which tells it to read its keys again.
 final class LargeRevisions {
+  private static final String TOO_LARGE =
+      "the events of revision %d are too large for one response; read the keys again, or create"
+          + " the watch with fragment set and join the fragments";
+
   /// The changes of a large revision that a watcher has not been sent.
   ///
   /// @param first position in the revision
@@ -86,6 +93,14 @@ final class LargeRevisions {
       return;
     }
     Part part = Objects.requireNonNull(watcher.unsent());
+    if (isLarge(part.bytes()) && !watcher.spec().fragment() && !watcher.stream().joinsFragments()) {
+      roster.remove(watcher);
+      watcher.stream()
+          .send(
+              new WatchOutlet.Notice.Cancelled(
+                  watcher.id(), current, revision + 1, TOO_LARGE.formatted(revision)));
+      return;
+    }
     boolean whole = !watcher.spec().fragment() && !isLarge(part.bytes());
     long bytesLeft = whole ? Long.MAX_VALUE : fragmentBytesMax;
     List<Event> events = new ArrayList<>();

@@ -184,6 +184,10 @@ final class OpenStream implements WatchStream {
     return outlet.unreadNanos();
   }
 
+  boolean joinsFragments() {
+    return outlet.joinsFragments();
+  }
+
   long unreadBytes() {
     return outlet.unreadBytes();
   }

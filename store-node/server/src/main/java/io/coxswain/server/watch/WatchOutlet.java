@@ -23,6 +23,11 @@ public interface WatchOutlet {
     return 0;
   }
 
+  /// Whether the client joins fragments even for a watcher that did not ask for them.
+  default boolean joinsFragments() {
+    return false;
+  }
+
   default WatchAccount account() {
     return () -> Holder.INTERNAL;
   }

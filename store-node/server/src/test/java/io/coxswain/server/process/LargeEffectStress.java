@@ -114,6 +114,7 @@ class LargeEffectStress {
                       .setKey(FIRST)
                       .setRangeEnd(BEYOND)
                       .setStartRevision(1)
+                      .setFragment(true)
                       .setPrevKv(true))
               .build());
       long changes = 0;

@@ -3,6 +3,7 @@ package io.coxswain.server.watch;
 import static io.coxswain.server.watch.WatchWorld.key;
 import static io.coxswain.server.watch.WatchWorld.range;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.coxswain.server.watch.WatchOutlet.Notice;
 import java.util.List;
@@ -17,7 +18,7 @@ class LargeRevisionsTest {
       IntStream.range(10, 40).mapToObj(number -> "k" + number).toList();
 
   private final WatchWorld world = new WatchWorld(1000);
-  private final RecordingOutlet client = new RecordingOutlet();
+  private final RecordingOutlet client = RecordingOutlet.ofGoClient();
   private final WatchStream stream = world.open(client);
 
   @BeforeEach
@@ -92,6 +93,23 @@ class LargeRevisionsTest {
 
     assertThat(client.heard()).contains(new Notice.Cancelled(1, 4, 4, ""));
     assertThat(client.eventsOf(2)).containsExactly("4 other");
+  }
+
+  @Test
+  void aClientThatMayNotJoinFragmentsGetsARevisionWholeOrIsCancelledBeforeIt() {
+    RecordingOutlet other = new RecordingOutlet();
+    WatchStream its = world.open(other);
+    its.create(1, range("k", "l", 2));
+    its.create(2, range("k20", "k22", 2));
+    world.settle();
+
+    assertThat(other.eventsOf(1)).containsExactly("2 k10");
+    assertThat(other.eventsOf(2)).containsExactly("3 k20", "3 k21");
+    assertThat(other.heard())
+        .filteredOn(Notice.Cancelled.class::isInstance)
+        .map(Notice.Cancelled.class::cast)
+        .extracting(Notice.Cancelled::watchId, Notice.Cancelled::compactRevision)
+        .containsExactly(tuple(1L, 4L));
   }
 
   private static List<String> allEvents() {

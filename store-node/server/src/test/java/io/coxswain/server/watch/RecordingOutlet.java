@@ -10,12 +10,24 @@ final class RecordingOutlet implements WatchOutlet {
   private final List<Notice> heard = new ArrayList<>();
   private int room = Integer.MAX_VALUE;
 
+  private boolean joinsFragments;
   private Holder holder = Holder.INTERNAL;
 
   static RecordingOutlet ofUser(String user) {
     RecordingOutlet outlet = new RecordingOutlet();
     outlet.holder = Holder.user(user);
     return outlet;
+  }
+
+  static RecordingOutlet ofGoClient() {
+    RecordingOutlet outlet = new RecordingOutlet();
+    outlet.joinsFragments = true;
+    return outlet;
+  }
+
+  @Override
+  public boolean joinsFragments() {
+    return joinsFragments;
   }
 
   @Override

@@ -29,7 +29,7 @@ public final class CallGate implements ServerInterceptor {
       Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER);
 
   /// Raw bytes: whether they are UTF-8 is checked here, with etcd's error.
-  static final Metadata.Key<byte[]> CLIENT_API_VERSION = RawHeader.named("client-api-version");
+  static final Metadata.Key<byte[]> CLIENT_API_VERSION = RawHeader.CLIENT_API_VERSION;
 
   /// A serializable range is served, too; its contents decide, so `KvService` does.
   private static final Set<String> SERVED_BY_LEARNER =

@@ -170,6 +170,11 @@ public final class TimedBackend {
             }
 
             @Override
+            public boolean joinsFragments() {
+              return outlet.joinsFragments();
+            }
+
+            @Override
             public WatchAccount account() {
               return outlet.account();
             }

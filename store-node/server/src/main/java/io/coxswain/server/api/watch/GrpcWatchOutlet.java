@@ -91,6 +91,11 @@ public final class GrpcWatchOutlet implements WatchOutlet {
   }
 
   @Override
+  public boolean joinsFragments() {
+    return call != null && call.isFromGoClient();
+  }
+
+  @Override
   public WatchAccount account() {
     return account;
   }
@@ -133,11 +138,12 @@ public final class GrpcWatchOutlet implements WatchOutlet {
     return switch (notice) {
       case Notice.Created _ -> response.setCreated(true).build();
       case Notice.Cancelled cancelled when cancelled.compactRevision() > 0 ->
-          // As etcd says it: without a reason, and at no revision.
+          // As etcd says it: at no revision.
           response
               .setHeader(headers.withoutRevision())
               .setCanceled(true)
               .setCompactRevision(cancelled.compactRevision())
+              .setCancelReason(cancelled.reason())
               .build();
       case Notice.Cancelled cancelled ->
           // A watch that never began is announced and cancelled in one message, under no id.

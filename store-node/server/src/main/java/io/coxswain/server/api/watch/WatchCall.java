@@ -7,6 +7,7 @@ import com.google.protobuf.UnsafeByteOperations;
 import io.coxswain.api.etcd.WatchResponse;
 import io.coxswain.server.api.backend.CallerLoop;
 import io.coxswain.server.api.response.ChunkSink;
+import io.coxswain.server.grpc.RawHeader;
 import io.coxswain.server.memory.Holder;
 import io.grpc.Context;
 import io.grpc.Contexts;
@@ -41,6 +42,7 @@ public final class WatchCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
   private final ChunkSink outlet;
   private final Executor loop;
   private final LongConsumer sentBytes;
+  private final boolean fromGoClient;
   private Runnable onReady = () -> {};
 
   /// Framed messages that wait until gRPC has sent all it was given. Guarded by `this`, as all below.
@@ -55,8 +57,13 @@ public final class WatchCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
   private boolean ended;
 
   private WatchCall(
-      ServerCall<Q, R> call, ChunkSink outlet, Executor loop, LongConsumer sentBytes) {
+      ServerCall<Q, R> call,
+      Metadata headers,
+      ChunkSink outlet,
+      Executor loop,
+      LongConsumer sentBytes) {
     super(call);
+    this.fromGoClient = headers.containsKey(RawHeader.CLIENT_API_VERSION);
     this.outlet = outlet;
     this.loop = loop;
     this.sentBytes = sentBytes;
@@ -75,7 +82,7 @@ public final class WatchCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
         if (outlet == null) {
           return Contexts.interceptCall(held, call, headers, next);
         }
-        WatchCall<Q, R> watch = new WatchCall<>(call, outlet, loops.current(), sentBytes);
+        WatchCall<Q, R> watch = new WatchCall<>(call, headers, outlet, loops.current(), sentBytes);
         Context context = held.withValue(CURRENT, watch);
         return watch.listening(Contexts.interceptCall(context, watch, headers, next));
       }
@@ -131,6 +138,10 @@ public final class WatchCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
         && canSendLarge()
         && message.getSerializedSize() + PREFIX_BYTES < SMALL_BYTES
         && !isReady();
+  }
+
+  boolean isFromGoClient() {
+    return fromGoClient;
   }
 
   /// False for a client of the JSON gateway.
