@@ -17,7 +17,9 @@ import io.coxswain.api.etcd.RequestOp;
 import io.coxswain.api.etcd.TxnRequest;
 import io.coxswain.api.etcd.TxnResponse;
 import io.coxswain.api.standby.StandbyChange;
+import io.coxswain.raft.Bytes;
 import io.coxswain.raft.Entry;
+import io.coxswain.raft.Payload;
 import io.coxswain.server.world.StateStore;
 import io.coxswain.server.world.StateStore.Family;
 import java.io.IOException;
@@ -107,6 +109,25 @@ class LargeEffectTest {
 
       assertThat(world.state().apply(entries))
           .hasSizeLessThanOrEqualTo((int) Group.BYTES_MAX / VALUE.length() + 1);
+    }
+  }
+
+  /// The caches count only the put, and the rest of its entry can be much larger.
+  @Test
+  void aCachedPutSharesNoMemoryWithItsTransaction() throws IOException {
+    try (StateWorld world = new StateWorld(directory)) {
+      TxnRequest txn =
+          TxnRequest.newBuilder()
+              .addSuccess(StateWorld.putOp("small", "1"))
+              .addFailure(StateWorld.putOp("large", VALUE))
+              .build();
+      byte[] entry = InternalRaftRequest.newBuilder().setTxn(txn).build().toByteArray();
+      var _ = world.state().apply(List.of(world.entry(new Payload.Command(Bytes.wrap(entry)))));
+
+      Arrays.fill(entry, (byte) 0);
+
+      assertThat(world.kv().cachedBytes()).isPositive();
+      assertThat(world.contents()).containsExactly("small=1");
     }
   }
 

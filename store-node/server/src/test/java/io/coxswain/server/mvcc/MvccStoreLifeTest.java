@@ -209,6 +209,22 @@ class MvccStoreLifeTest {
     assertThat(member.at("a", 0)).isEqualTo("1");
   }
 
+  @Test
+  void aCompactionStepEndsAfterEightMebibytesOfKeys() throws IOException {
+    String key = "k".repeat(1 << 20);
+    for (int i = 0; i < 12; i++) {
+      member.put(key, "value");
+    }
+    member.compact(member.kv().currentRevision());
+
+    boolean more = member.apply(batch -> member.kv().compactStep(batch, 250));
+
+    assertThat(more).isTrue();
+    assertThat(historyOnDisk()).hasSize(12 - 8);
+    member.sweep(250);
+    assertThat(historyOnDisk()).hasSize(1);
+  }
+
   private List<String> historyOnDisk() throws IOException {
     List<String> lines = new ArrayList<>();
     try (View view = member.state().view();
