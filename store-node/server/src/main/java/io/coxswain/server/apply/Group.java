@@ -199,7 +199,7 @@ final class Group implements AutoCloseable {
           FaultCode.STATE_WRITE_FAILED,
           "Entries up to %d could not be written to the state store".formatted(index),
           "the write batch failed (" + failed.getMessage() + ")",
-          "Free disk space or replace the disk, then restart the member. No data is lost:"
+          "Free disk space or repair the disk, then restart the member. No data is lost:"
               + " the WAL holds these entries.",
           failed);
     }

@@ -79,7 +79,7 @@ public final class SnapshotInstaller {
           FaultCode.STATE_WRITE_FAILED,
           "The snapshot at entry %d could not be installed".formatted(meta.index()),
           "of an I/O error: " + failed.getMessage(),
-          "Free disk space or replace the disk, then restart the member. It will finish"
+          "Free disk space or repair the disk, then restart the member. It will finish"
               + " installing the snapshot.",
           failed);
     }

@@ -94,7 +94,7 @@ public final class StateFlusher implements Lane<StateFlusher.Task> {
           FaultCode.STATE_WRITE_FAILED,
           "The state store could not be written to disk",
           "the flush failed (" + failed.getMessage() + ")",
-          "Free disk space or replace the disk, then restart the member. No data is lost:"
+          "Free disk space or repair the disk, then restart the member. No data is lost:"
               + " the WAL holds the entries that were not flushed.",
           failed);
     }

@@ -317,7 +317,7 @@ public final class WriteAheadLog implements Closeable {
           "%s the WAL in %s failed".formatted(doing, directory),
           "of an I/O error: " + failure.getMessage(),
           "The member stops because the contents of the WAL are uncertain. Free disk"
-              + " space or replace the disk, then restart the member. It will recover from the"
+              + " space or repair the disk, then restart the member. It will recover from the"
               + " WAL.",
           failure);
     }

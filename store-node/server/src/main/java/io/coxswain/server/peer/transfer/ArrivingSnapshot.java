@@ -186,7 +186,7 @@ public final class ArrivingSnapshot {
           FaultCode.STATE_WRITE_FAILED,
           "A received snapshot could not be written to disk",
           "of an I/O error: " + failed.getMessage(),
-          "No data is lost. Free disk space or replace the disk, then restart the member."
+          "No data is lost. Free disk space or repair the disk, then restart the member."
               + " It will receive a new snapshot.",
           failed);
     }
