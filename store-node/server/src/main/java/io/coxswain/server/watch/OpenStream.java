@@ -201,6 +201,10 @@ final class OpenStream implements WatchStream {
     return outlet.unreadNanos();
   }
 
+  boolean joinsFragments() {
+    return outlet.joinsFragments();
+  }
+
   long unreadBytes() {
     return outlet.unreadBytes();
   }
