@@ -2,6 +2,7 @@ package io.coxswain.server.forward;
 
 import com.google.protobuf.ByteString;
 import io.coxswain.api.error.WireError;
+import io.coxswain.server.contract.Causes;
 import io.coxswain.server.contract.RequestFailed;
 import io.coxswain.server.lease.LeaseReads;
 import io.coxswain.server.lease.LeaseStore;
@@ -34,18 +35,18 @@ public final class LeaseForwarding implements LeaseReads {
   public CompletableFuture<Long> keepAlive(long leaseId) {
     long now = leader.getAsLong();
     if (now == memberId) {
-      return lessor.renew(leaseId);
+      return retryable(lessor.renew(leaseId));
     }
-    return now == 0 ? noLeader() : peers.renew(now, leaseId);
+    return now == 0 ? noLeader() : retryable(peers.renew(now, leaseId));
   }
 
   @Override
   public CompletableFuture<Optional<TimeToLive>> timeToLive(long leaseId) {
     long now = leader.getAsLong();
     if (now == memberId) {
-      return lessor.inspect(leaseId);
+      return retryable(lessor.inspect(leaseId));
     }
-    return now == 0 ? noLeader() : peers.inspect(now, leaseId);
+    return now == 0 ? noLeader() : retryable(peers.inspect(now, leaseId));
   }
 
   @Override
@@ -66,6 +67,16 @@ public final class LeaseForwarding implements LeaseReads {
   @Override
   public List<Long> list() {
     return lessor.list();
+  }
+
+  /// Any member serves these calls, so a lost leadership must reach the client as `UNAVAILABLE`. Clients do not retry `not leader`.
+  private static <T> CompletableFuture<T> retryable(CompletableFuture<T> call) {
+    return call.exceptionallyCompose(failure ->
+        CompletableFuture.failedFuture(
+            Causes.of(failure) instanceof RequestFailed failed
+                    && failed.error() == WireError.NOT_LEADER
+                ? new RequestFailed(WireError.LEADER_CHANGED)
+                : failure));
   }
 
   private static <T> CompletableFuture<T> noLeader() {

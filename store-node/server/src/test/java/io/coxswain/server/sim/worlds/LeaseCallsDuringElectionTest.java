@@ -1,0 +1,56 @@
+package io.coxswain.server.sim.worlds;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.coxswain.api.etcd.LeaseGrantRequest;
+import io.coxswain.server.contract.Faults;
+import io.coxswain.server.contract.RequestKind;
+import io.coxswain.server.node.MemberCore;
+import io.coxswain.server.sim.cluster.SimulatedCluster;
+import io.grpc.Status;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+/// Clients retry a lease call only if it fails with `UNAVAILABLE`.
+class LeaseCallsDuringElectionTest {
+  private static final long LEASE = 1;
+
+  private final TunedCluster tuned = new TunedCluster(3);
+
+  @Test
+  void callsThatReachAFormerLeaderCanBeRetried() {
+    SimulatedCluster cluster = tuned.cluster;
+    var granted =
+        tuned
+            .leading()
+            .requests()
+            .propose(
+                RequestKind.LEASE_GRANT,
+                LeaseGrantRequest.newBuilder().setID(LEASE).setTTL(600).build());
+    cluster.await("a grant", granted::isDone);
+    List<CompletableFuture<?>> calls = new ArrayList<>();
+
+    tuned.leader().mayHandOver(Duration.ofMinutes(1));
+    var transfer =
+        tuned
+            .leading()
+            .leadership()
+            .transferTo(tuned.followers().getFirst().core().orElseThrow().memberId());
+    while (!transfer.isDone()) {
+      for (MemberCore.Running member : cluster.running()) {
+        calls.add(member.leases().keepAlive(LEASE));
+        calls.add(member.leases().timeToLive(LEASE));
+      }
+      cluster.run(Duration.ofNanos(100_000));
+    }
+    cluster.await("all calls end", () -> calls.stream().allMatch(CompletableFuture::isDone));
+
+    assertThat(calls)
+        .filteredOn(CompletableFuture::isCompletedExceptionally)
+        .map(call -> Faults.toStatus(call.exceptionNow()).getCode())
+        .containsOnly(Status.Code.UNAVAILABLE);
+  }
+}
