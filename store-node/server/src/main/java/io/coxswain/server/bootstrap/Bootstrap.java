@@ -7,6 +7,7 @@ import io.coxswain.server.config.ConfigRefused;
 import io.coxswain.server.config.NodeConfig;
 import io.coxswain.server.contract.Membership.Member;
 import io.coxswain.server.membership.MemberList;
+import io.coxswain.server.version.FeatureLevel;
 import io.coxswain.server.wal.LogIdentity;
 import io.coxswain.server.wal.RecoveredLog;
 import io.coxswain.server.wal.WriteAheadLog;
@@ -227,7 +228,7 @@ public final class Bootstrap {
         cluster.members(),
         SingleMemberGuard.NONE,
         mark,
-        () -> origin.join(identity));
+        () -> origin.join(identity, cluster.format()));
   }
 
   /// The member with these URLs. Hosts are looked up only if none has them as they are written, and have to lead to one member alone.
@@ -263,6 +264,8 @@ public final class Bootstrap {
     Cluster find(List<List<URI>> addresses) throws IOException, InterruptedException;
 
     /// A running cluster.
-    record Cluster(long id, MemberList members) {}
+    ///
+    /// @param format the level of the oldest data format among the members that responded
+    record Cluster(long id, MemberList members, FeatureLevel format) {}
   }
 }

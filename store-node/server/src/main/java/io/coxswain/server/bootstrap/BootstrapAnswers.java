@@ -11,6 +11,7 @@ import io.coxswain.server.peer.PeerIdentity;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +37,8 @@ public final class BootstrapAnswers {
   }
 
   /// What a member that takes part knows.
-  private record Present(LongSupplier term, Supplier<AppliedMetadata> standing) {}
+  private record Present(
+      LongSupplier term, Supplier<AppliedMetadata> standing, IntSupplier dataFormat) {}
 
   /// @param onLost told, perhaps several times, that it follows from a call that this member has lost its data
   public BootstrapAnswers(
@@ -48,8 +50,8 @@ public final class BootstrapAnswers {
   }
 
   /// From here on this member takes part.
-  public void open(LongSupplier term, Supplier<AppliedMetadata> standing) {
-    present = new Present(term, standing);
+  public void open(LongSupplier term, Supplier<AppliedMetadata> standing, IntSupplier dataFormat) {
+    present = new Present(term, standing, dataFormat);
   }
 
   /// Answers whether `request.getMemberId()` is remembered; if it asks to register its data directory, that is done first.
@@ -73,6 +75,7 @@ public final class BootstrapAnswers {
     Present now = present;
     if (now != null) {
       reply.setTerm(now.term.getAsLong());
+      reply.setDataFormat(now.dataFormat.getAsInt());
       reply.setVoter(now.standing.get().conf().isVoter(self.memberId()));
     }
     members.members().forEach(member -> reply.addMembers(MemberList.toMessage(member)));

@@ -10,9 +10,11 @@ import io.coxswain.server.fault.StoreFault;
 import io.coxswain.server.membership.MemberList;
 import io.coxswain.server.peer.MemberNetwork;
 import io.coxswain.server.timing.Deadlines;
+import io.coxswain.server.version.FeatureLevel;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -82,7 +84,16 @@ public final class RemotePeers implements Bootstrap.Census {
                 new MemberList(
                     reply.getMembershipIndex(),
                     reply.getMembersList().stream().map(MemberList::ofMessage).toList(),
-                    Set.of())));
+                    Set.of()),
+                oldestFormat(members)));
+  }
+
+  private static FeatureLevel oldestFormat(List<RecallReply> members) {
+    return Arrays.stream(FeatureLevel.values())
+        .filter(
+            level -> members.stream().allMatch(reply -> reply.getDataFormat() >= level.format()))
+        .max(Comparator.naturalOrder())
+        .orElse(FeatureLevel.LOWEST);
   }
 
   /// Waits until enough others have answered that they do not remember this member, and then until they have

@@ -72,9 +72,12 @@ public final class WalBootstrap {
   }
 
   /// Makes the empty log of a member that joins a running cluster and will be told everything.
-  public WriteAheadLog.Opened join(LogIdentity identity) throws IOException {
+  ///
+  /// @param format that of the other members; an older one would keep a new cluster from raising its level
+  public WriteAheadLog.Opened join(LogIdentity identity, FeatureLevel format) throws IOException {
     refuseStateWithoutLog();
     disk.createDirectories(DataLayout.MEMBER);
+    new FormatFile(disk).raiseTo(format);
     WriteAheadLog.create(disk, DataLayout.WAL, identity).close();
     return WriteAheadLog.open(disk, DataLayout.WAL);
   }

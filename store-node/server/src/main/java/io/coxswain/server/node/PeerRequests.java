@@ -70,7 +70,10 @@ public final class PeerRequests implements PeerHandler {
   /// From here on this member takes part.
   public void open(MemberCore.Running core) {
     answerForwarded(core);
-    bootstrap.open(() -> core.consensus().view().term(), core.state()::standing);
+    bootstrap.open(
+        () -> core.consensus().view().term(),
+        core.state()::standing,
+        () -> core.levels().support().getDataFormat());
     reverted.open(core.logAtStart(), () -> core.state().standing().index());
     consensus = core.consensusBox();
   }

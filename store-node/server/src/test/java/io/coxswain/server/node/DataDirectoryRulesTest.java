@@ -41,6 +41,7 @@ import io.coxswain.server.state.SnapshotInstaller;
 import io.coxswain.server.state.StateDirectory;
 import io.coxswain.server.state.StateFlusher;
 import io.coxswain.server.version.ClusterLevel;
+import io.coxswain.server.version.FeatureLevel;
 import io.coxswain.server.wal.LogCommand;
 import io.coxswain.server.wal.LogIdentity;
 import io.coxswain.server.wal.LogSnapshot;
@@ -81,7 +82,8 @@ class DataDirectoryRulesTest {
     assertThatThrownBy(() -> new WalBootstrap(disk).bear(genesis, genesis.idOf("a")))
         .isInstanceOf(StoreFault.class)
         .hasMessageContaining("DATA_MISSING");
-    assertThatThrownBy(() -> new WalBootstrap(disk).join(new LogIdentity(1, 2)))
+    assertThatThrownBy(
+            () -> new WalBootstrap(disk).join(new LogIdentity(1, 2), FeatureLevel.LOWEST))
         .isInstanceOf(StoreFault.class)
         .hasMessageContaining("DATA_MISSING");
     assertThat(disk.exists(DataLayout.WAL)).isFalse();
@@ -165,7 +167,8 @@ class DataDirectoryRulesTest {
           MemberList.ofMessage(
               Member.newBuilder().setID(members.size() + 1L).addPeerURLs(url).build()));
     }
-    return new Bootstrap.Census.Cluster(5, new MemberList(1, members, Set.of()));
+    return new Bootstrap.Census.Cluster(
+        5, new MemberList(1, members, Set.of()), FeatureLevel.LOWEST);
   }
 
   @Test

@@ -66,6 +66,44 @@ class FeatureLevelTest {
     assertThat(raise()).as("a repeated raise asks nobody").isEqualTo(FeatureLevel.HIGHEST);
   }
 
+  @Test
+  void aNewClusterReachesTheHighestLevelAlthoughAMemberJoinsFirst() {
+    List<SimulatedHost> hosts = add("a", "b", "c", "d", "e");
+    hosts.subList(0, 4).forEach(SimulatedHost::start);
+    cluster.run(A_WHILE);
+    join("f");
+    assertThat(levels()).hasSize(5).containsOnly(FeatureLevel.LOWEST);
+
+    hosts.getLast().start();
+    cluster.run(A_WHILE);
+
+    assertThat(levels()).hasSize(6).containsOnly(FeatureLevel.HIGHEST);
+  }
+
+  @Test
+  void aMemberThatJoinsCanBeRolledBackIfAnotherOneCan() {
+    List<SimulatedHost> hosts = add("a", "b", "c");
+    hosts.getLast().restartAt(FeatureLevel.LOWEST);
+    hosts.forEach(SimulatedHost::start);
+    cluster.run(A_WHILE);
+
+    SimulatedHost joined = join("d");
+
+    assertThat(joined.core().orElseThrow().levels().support().getDataFormat())
+        .isEqualTo(FeatureLevel.LOWEST.format());
+  }
+
+  private SimulatedHost join(String name) {
+    SimulatedHost host =
+        cluster.add(
+            name, List.of("--initial-cluster-state=existing", initialCluster("a", "b", "c", name)));
+    Change add = new Change.Add(List.of(host.peerUrl()), true);
+    var _ = call(member -> member.membership().change(add, OptionalLong.empty()));
+    host.start();
+    cluster.run(A_WHILE);
+    return host;
+  }
+
   private FeatureLevel raise() {
     return call(member -> member.levels().raise(FeatureLevel.HIGHEST));
   }
