@@ -4,16 +4,22 @@ import static io.coxswain.server.apply.StateWorld.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
 import io.coxswain.api.etcd.CompactionRequest;
 import io.coxswain.api.etcd.Compare;
 import io.coxswain.api.etcd.Compare.CompareResult;
 import io.coxswain.api.etcd.Compare.CompareTarget;
 import io.coxswain.api.etcd.DeleteRangeRequest;
+import io.coxswain.api.etcd.LeaseGrantRequest;
 import io.coxswain.api.etcd.LeaseRevokeRequest;
 import io.coxswain.api.etcd.PutRequest;
 import io.coxswain.api.etcd.RangeRequest;
 import io.coxswain.api.etcd.RequestOp;
 import io.coxswain.api.etcd.TxnRequest;
+import io.coxswain.server.contract.Caller;
+import io.coxswain.server.sim.model.Reply;
+import io.coxswain.server.sim.model.StateModel;
+import io.coxswain.server.sim.model.Step;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -25,13 +31,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Random transactions, nested ones too, beside leases that come and go, compactions and restarts: every
-/// answer and every error must be those of [NaiveStore], and so must what is left.
+/// answer and every error must be those of [StateModel], and so must what is left.
 class TxnReferenceTest {
   private static final int KEYS = 6;
   private static final int DEPTH_MAX = 2;
 
   @TempDir private Path directory;
-  private final NaiveStore naive = new NaiveStore();
+  private StateModel model = StateModel.empty();
   private final Set<Long> granted = new HashSet<>();
   private Random random = new Random(0);
 
@@ -66,34 +72,39 @@ class TxnReferenceTest {
 
   private void transact(StateWorld world, long seed, int step) {
     TxnRequest request = txn(0, new HashSet<>());
-    NaiveStore.Answer expected = naive.txn(request);
-    NaiveStore.Answer answered =
+    Reply expected = applyToModel(request);
+    Reply answered =
         switch (world.apply(builder -> builder.setTxn(request))) {
           case Outcome.Answered(_, _, var applied) ->
-              new NaiveStore.Answer(applied.revision(), applied.response());
-          case Outcome.Refused(_, _, var error) -> new NaiveStore.Answer(0, error);
+              new Reply.Success(applied.revision(), (Message) applied.response());
+          case Outcome.Refused(_, _, var error) -> new Reply.Failure(error);
           case Outcome.Silent _, Outcome.Unanswerable _, Outcome.MembersChanged _ ->
               throw new AssertionError("no answer");
         };
     assertThat(answered).as("seed %d step %d: %s", seed, step, request).isEqualTo(expected);
   }
 
+  private Reply applyToModel(Message request) {
+    Step step = Step.apply(model, Caller.MEMBER, request);
+    model = step.state();
+    return step.reply();
+  }
+
   private void check(StateWorld world) {
     assertThat(world.contents())
-        .isEqualTo(naive.contents().values().stream().map(StateWorld::text).toList());
-    naive
-        .keysByLease()
-        .forEach((lease, keys) ->
-            assertThat(world.leases().keysOf(lease))
-                .as("keys of lease %d", lease)
-                .isEqualTo(keys.stream().map(StateWorld::bytes).toList()));
+        .isEqualTo(model.keys().all().stream().map(StateWorld::text).toList());
+    for (long lease : granted) {
+      assertThat(world.leases().keysOf(lease))
+          .as("keys of lease %d", lease)
+          .isEqualTo(model.keys().keysOf(lease));
+    }
   }
 
   private void grant(StateWorld world) {
     long id = 1 + random.nextLong(4);
     if (granted.add(id)) {
       world.grant(id, 60);
-      naive.grant(id);
+      applyToModel(LeaseGrantRequest.newBuilder().setID(id).build());
     }
   }
 
@@ -101,15 +112,15 @@ class TxnReferenceTest {
     long id = 1 + random.nextLong(4);
     if (granted.remove(id)) {
       world.done(request -> request.setLeaseRevoke(LeaseRevokeRequest.newBuilder().setID(id)));
-      naive.revoke(id);
+      applyToModel(LeaseRevokeRequest.newBuilder().setID(id).build());
     }
   }
 
   private void compact(StateWorld world) {
-    long at = naive.revision() - random.nextInt(10);
+    long at = model.keys().revision() - random.nextInt(10);
     if (at > world.kv().compactedRevision() && at > 0) {
       world.done(request -> request.setCompaction(CompactionRequest.newBuilder().setRevision(at)));
-      naive.compact(at);
+      applyToModel(CompactionRequest.newBuilder().setRevision(at).build());
     }
   }
 
@@ -175,7 +186,7 @@ class TxnReferenceTest {
       range.setRangeEnd(bytes(random.nextBoolean() ? key() : "\0"));
     }
     if (random.nextInt(4) == 0) {
-      range.setRevision(Math.max(0, naive.revision() + 1 - random.nextInt(12)));
+      range.setRevision(Math.max(0, model.keys().revision() + 1 - random.nextInt(12)));
     }
     return range.build();
   }
@@ -188,7 +199,7 @@ class TxnReferenceTest {
     if (random.nextInt(4) == 0) {
       compare.setRangeEnd(bytes(random.nextBoolean() ? key() : "\0"));
     }
-    long revision = Math.max(0, naive.revision() - random.nextInt(8));
+    long revision = Math.max(0, model.keys().revision() - random.nextInt(8));
     return switch (random.nextInt(5)) {
       case 0 -> compare.setTarget(CompareTarget.VERSION).setVersion(random.nextInt(4)).build();
       case 1 -> compare.setTarget(CompareTarget.CREATE).setCreateRevision(revision).build();
