@@ -18,6 +18,11 @@ public final class Backends {
         member, new NoExports(), new Ledger(MemoryPlan.DEFAULT), authentication);
   }
 
+  public static ApiBackend of(
+      MemberCore.Running member, Exports exports, Ledger memory, Authentication authentication) {
+    return StoreNode.backend(member, exports, memory, authentication);
+  }
+
   private static final class NoExports implements Exports {
     @Override
     public void snapshot(Receiver<SnapshotResponse> receiver) {

@@ -1,6 +1,7 @@
 package io.coxswain.server.sim;
 
 import io.coxswain.server.world.Randomness;
+import java.util.List;
 import java.util.SplittableRandom;
 
 /// Chance drawn from a seed, with the few helpers that fakes need. Not thread-safe.
@@ -38,5 +39,9 @@ public final class SeededRandomness implements Randomness {
   /// True with this probability.
   public boolean chance(double probability) {
     return random.nextDouble() < probability;
+  }
+
+  public <T> T oneOf(List<T> choices) {
+    return choices.get(below(choices.size()));
   }
 }

@@ -36,20 +36,12 @@ public final class SimulatedLanes implements Lanes {
 
   private int pointsLeft = NO_POINT;
   private Runnable atPoint = () -> {};
-  private Onlooker onlooker = Onlooker.NOBODY;
+  private final List<Onlooker> onlookers = new ArrayList<>();
   private Predicate<Object> awaited = _ -> false;
   private Runnable onceSent = () -> {};
 
   /// Sees what lanes take in, and changes nothing.
   public interface Onlooker {
-    Onlooker NOBODY =
-        new Onlooker() {
-          @Override
-          public void turnBegins(String lane) {}
-
-          @Override
-          public void takes(String lane, Object event) {}
-        };
 
     void turnBegins(String lane);
 
@@ -85,7 +77,7 @@ public final class SimulatedLanes implements Lanes {
 
   /// Tells what the lanes take in from now on.
   public void tell(Onlooker who) {
-    onlooker = who;
+    onlookers.add(who);
   }
 
   /// From now on nothing of this member runs, as after `kill -9`.
@@ -270,10 +262,10 @@ public final class SimulatedLanes implements Lanes {
 
     private void turn(Lane<E> lane) {
       int left = bounds.turnMax();
-      onlooker.turnBegins(name);
+      onlookers.forEach(onlooker -> onlooker.turnBegins(name));
       while (!urgent.isEmpty() || (!ordinary.isEmpty() && left-- > 0)) {
         E event = urgent.isEmpty() ? ordinary.remove() : urgent.remove();
-        onlooker.takes(name, event);
+        onlookers.forEach(onlooker -> onlooker.takes(name, event));
         lane.on(event);
       }
       long deadline = lane.nextDeadlineNanos();

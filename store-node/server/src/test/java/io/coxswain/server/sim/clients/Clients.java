@@ -14,6 +14,7 @@ public final class Clients {
 
   private final SimulatedCluster cluster;
   private final CompactedBy compacts;
+  private final boolean holdsLeases;
   private final Cohort cohort;
   private final RegisterClients registers;
   private final ChurnClient churn;
@@ -41,25 +42,37 @@ public final class Clients {
   }
 
   public Clients(SimulatedCluster cluster, CompactedBy compacts) {
-    this(cluster, compacts, Cohort.FIRST);
+    this(cluster, compacts, true);
   }
 
-  private Clients(SimulatedCluster cluster, CompactedBy compacts, Cohort cohort) {
+  public Clients(SimulatedCluster cluster, CompactedBy compacts, boolean holdsLeases) {
+    this(cluster, compacts, holdsLeases, Cohort.FIRST);
+  }
+
+  private Clients(
+      SimulatedCluster cluster, CompactedBy compacts, boolean holdsLeases, Cohort cohort) {
+    this.holdsLeases = holdsLeases;
     this.cluster = cluster;
     this.compacts = compacts;
     this.cohort = cohort;
     registers = new RegisterClients(cluster, "w".repeat(cohort.number + 1), 3);
     churn = new ChurnClient(cluster, compacts == CompactedBy.CLIENTS);
-    leases = new LeaseClients(cluster, 2, cohort.number * NUMBERS_MAX);
+    leases = new LeaseClients(cluster, holdsLeases ? 2 : 0, cohort.number * NUMBERS_MAX);
     watches = new WatchClients(cluster, 3);
     twins = new TwinClients(cluster, cohort.number * NUMBERS_MAX);
     pastReads = new PastReads(cluster, this::isAskedToCompact);
     shortWatches = new ShortWatches(cluster, 2);
   }
 
+  /// Another client requests a compaction at this revision.
+  public void expectCompaction(long revision) {
+    churn.askedToCompact().add(revision);
+  }
+
   private boolean isAskedToCompact(long revision) {
     return compacts == CompactedBy.MEMBERS
         || churn.askedToCompact().contains(revision)
+        || cluster.firstEventFrom(revision) > revision
         || cohort.askedToCompact.contains(revision);
   }
 
@@ -76,7 +89,8 @@ public final class Clients {
   public Clients successors(CompactedBy compacts) {
     Set<Long> asked = new HashSet<>(cohort.askedToCompact);
     asked.addAll(churn.askedToCompact());
-    return new Clients(cluster, compacts, new Cohort(cohort.number + 1, counter(), asked));
+    return new Clients(
+        cluster, compacts, holdsLeases, new Cohort(cohort.number + 1, counter(), asked));
   }
 
   /// Nothing is written from now on.

@@ -57,6 +57,10 @@ final class ShortWatches {
 
   private final class Watch implements WatchOutlet {
     private final Map<ByteString, Optional<KeyValue>> now = new HashMap<>();
+
+    /// A revision may change a key twice. Both events name the value before that revision.
+    private final Map<ByteString, Optional<KeyValue>> ofRevision = new HashMap<>();
+
     private long start;
     private long last;
     private long next;
@@ -69,7 +73,7 @@ final class ShortWatches {
           compacted > 0 && random.chance(0.5)
               ? compacted
               : Math.max(1, member.state().currentRevision() - AROUND + random.below(2 * AROUND));
-      next = Math.max(2, start); // the first revision holds nothing
+      next = cluster.firstEventFrom(start);
       WatchStream stream = member.watches().open(this);
       stream.create(0, new WatchSpec(ALL, ALL, start, true, false, false, false, false));
       askForProgress(host, life, stream);
@@ -120,7 +124,9 @@ final class ShortWatches {
         case Notice.Created _ -> {}
         case Notice.Cancelled cancelled -> {
           closed = true;
-          assertThat(cancelled.compactRevision()).as("%s", cancelled).isGreaterThan(next);
+          assertThat(cancelled.compactRevision())
+              .as("%s", cancelled)
+              .isGreaterThan(last == 0 ? start : next);
         }
         case Notice.Events events -> events.events().forEach(this::take);
         case Notice.Progress(long _, long revision) -> {
@@ -139,6 +145,8 @@ final class ShortWatches {
       if (revision != last) {
         assertThat(revision).as("the next revision of a watch from %d", start).isEqualTo(next);
         last = next++;
+        now.putAll(ofRevision);
+        ofRevision.clear();
       }
       Optional<KeyValue> replaced =
           event.hasPrevKv() ? Optional.of(event.getPrevKv()) : Optional.empty();
@@ -147,7 +155,7 @@ final class ShortWatches {
           .as("what revision %d replaced, if it was not compacted", revision)
           .isIn(before, Optional.empty());
       boolean deleted = event.getType() == Event.EventType.DELETE;
-      now.put(changed.getKey(), deleted ? Optional.empty() : Optional.of(changed));
+      ofRevision.put(changed.getKey(), deleted ? Optional.empty() : Optional.of(changed));
     }
   }
 }

@@ -22,6 +22,9 @@ public final class TenantClient {
   /// The part of the database size that is not keys.
   private static final long EMPTY_DB_BYTES = 4 * 4096;
 
+  /// The record without a key that a restore writes at the bumped revision.
+  private static final long BUMP_MARKER_BYTES = 17;
+
   private final SimulatedCluster cluster;
   private final SeededRandomness random;
   private final ClientPace pace;
@@ -47,7 +50,10 @@ public final class TenantClient {
             .isEqualTo(member.state().keys());
         assertThat(space.usageOf(ALL).bytes())
             .as("bytes of a tenant")
-            .isEqualTo(member.state().dbSizeBytes() - EMPTY_DB_BYTES);
+            .isEqualTo(
+                member.state().dbSizeBytes()
+                    - EMPTY_DB_BYTES
+                    - (cluster.hasSkippedRevisions() ? BUMP_MARKER_BYTES : 0));
         cluster.count(Mark.TENANT_CHECKED);
       }
     }

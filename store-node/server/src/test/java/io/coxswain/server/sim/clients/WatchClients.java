@@ -22,10 +22,11 @@ import org.jspecify.annotations.Nullable;
 /// Clients that watch all keys, at one member after the other, each time from where they were; some read
 /// slowly. Each revision has to come once, whole and in order, and is the same for all of them.
 ///
-/// No client of this world puts the same value twice under one key: who sees it at two revisions sees a request
+/// Outside the prefix `x/`, which the model checks, no client puts the same value twice under one key: who sees it at two revisions sees a request
 /// that was applied twice.
 final class WatchClients {
   private static final ByteString ALL = ByteString.copyFrom(new byte[1]);
+  private static final ByteString REPEATING = ByteString.copyFromUtf8("x/");
   private static final long SECOND = 1_000_000_000L;
   private static final long STAY_NANOS_MAX = 12 * SECOND;
 
@@ -61,7 +62,7 @@ final class WatchClients {
 
   private void requireFirst(Event event) {
     KeyValue changed = event.getKv();
-    if (event.getType() == Event.EventType.PUT) {
+    if (event.getType() == Event.EventType.PUT && !changed.getKey().startsWith(REPEATING)) {
       Put put = new Put(changed.getKey(), changed.getValue());
       assertThat(putAt.computeIfAbsent(put, _ -> changed.getModRevision()))
           .as("the revision at which %s was put once", changed)
@@ -156,7 +157,7 @@ final class WatchClients {
                 .as("a watch from %d was cancelled: %s", next, cancelled)
                 .isGreaterThan(next);
             cluster.count(Mark.WATCH_COMPACTED);
-            next = cancelled.compactRevision();
+            next = cluster.firstEventFrom(cancelled.compactRevision());
             cluster
                 .world()
                 .after(

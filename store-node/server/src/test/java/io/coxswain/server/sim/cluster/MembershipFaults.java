@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -34,7 +35,8 @@ public final class MembershipFaults {
   /// Members whose removal was requested. A delayed request can commit at any time, so the quorum must not depend on them.
   private final Set<Long> leaving = new HashSet<>();
 
-  private int added;
+  private Optional<BiConsumer<Change, Runnable>> client = Optional.empty();
+  private boolean left;
   private boolean over;
 
   /// @param flags of every member but for how it is born
@@ -51,6 +53,22 @@ public final class MembershipFaults {
     over = true;
   }
 
+  /// Requests nothing any more, because the cluster is recovered or restored.
+  public void leave() {
+    over = true;
+    left = true;
+  }
+
+  /// Sends some changes through a client, which runs its second argument when a change has succeeded.
+  public void alsoSendThrough(BiConsumer<Change, Runnable> sender) {
+    client = Optional.of(sender);
+  }
+
+  /// Whether a running member has all its data, and nobody has requested its removal.
+  public boolean hasSpared(SimulatedHost host) {
+    return !victims().contains(host) && !leaving.contains(host.core().orElseThrow().memberId());
+  }
+
   /// Members that data were taken from.
   public List<SimulatedHost> victims() {
     return losses.victims();
@@ -62,8 +80,10 @@ public final class MembershipFaults {
         .after(
             1 + random.below(over ? SECOND : PAUSE_NANOS_MAX),
             () -> {
-              list().ifPresent(this::act);
-              next();
+              if (!left) {
+                list().ifPresent(this::act);
+                next();
+              }
             });
   }
 
@@ -128,7 +148,7 @@ public final class MembershipFaults {
   }
 
   private void add(Snapshot list) {
-    String name = "m" + added++;
+    String name = "m" + cluster.hosts().size();
     List<String> own = new ArrayList<>(flags);
     own.addAll(flagsToJoin(name, list));
     SimulatedHost host = cluster.add(name, own);
@@ -157,18 +177,26 @@ public final class MembershipFaults {
 
   private void ask(Change change, String what) {
     cluster.note(WorldEvents.ALL, "somebody asks for " + change);
+    if (client.isPresent() && !over && random.chance(0.5)) {
+      client.get().accept(change, () -> changed(what));
+      return;
+    }
     cluster.call(
         cluster.anyHost(),
         member -> member.membership().change(change, OptionalLong.empty()),
         (answer, _) -> {
           if (answer != null) {
-            cluster.count(what);
-            cluster.note(WorldEvents.ALL, what);
-            if (!over && random.chance(0.2)) {
-              cluster.leader().ifPresent(this::kill);
-            }
+            changed(what);
           }
         });
+  }
+
+  private void changed(String what) {
+    cluster.count(what);
+    cluster.note(WorldEvents.ALL, what);
+    if (!over && random.chance(0.2)) {
+      cluster.leader().ifPresent(this::kill);
+    }
   }
 
   /// The change is in force, and hardly anybody knows it yet.

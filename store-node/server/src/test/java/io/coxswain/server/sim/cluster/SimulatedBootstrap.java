@@ -106,6 +106,7 @@ final class SimulatedBootstrap {
             mailboxes),
         mailboxes,
         guarded,
+        cluster.memory(),
         what -> cluster.note(host.name(), what));
   }
 
@@ -141,6 +142,7 @@ final class SimulatedBootstrap {
     SafetyObserver judge = host.hasLostItsDisk() ? new SafetyObserver(_ -> {}) : host.witness();
     judge.opened(log.recovered());
     requireZerosBehind(log.log());
+    ApplierTap tap = new ApplierTap(cluster, host, begun);
     MemberCore.Running core =
         MemberCore.start(
             environment,
@@ -151,7 +153,10 @@ final class SimulatedBootstrap {
                 begun.peers,
                 measured,
                 (_, _) -> {},
-                (group, _, _) -> judge.applied(self, group),
+                (group, outcomes, _) -> {
+                  judge.applied(self, group);
+                  tap.applied(group, outcomes);
+                },
                 WorkObserver.NONE,
                 () -> {},
                 ends::removed));
@@ -163,6 +168,7 @@ final class SimulatedBootstrap {
       return;
     }
     begun.takesPart(core);
+    tap.started(core);
     begun.links.open(begun);
     cluster.note(
         host.name(),

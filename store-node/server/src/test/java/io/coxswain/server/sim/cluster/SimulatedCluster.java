@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coxswain.raft.ConfState;
 import io.coxswain.raft.RoleKind;
 import io.coxswain.server.apply.AppliedMetadata;
+import io.coxswain.server.memory.MemoryPlan;
 import io.coxswain.server.node.MemberCore;
 import io.coxswain.server.sim.SeededRandomness;
 import io.coxswain.server.sim.SimulatedNetwork;
@@ -13,9 +14,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
@@ -43,6 +46,13 @@ public final class SimulatedCluster {
   private final WorldEvents events = new WorldEvents();
 
   private SimulatedKernels kernels = new SimulatedKernels.Silent(this);
+  private MemberObserver observer = MemberObserver.NONE;
+
+  /// Of the log's tail there are 87 KiB: a few large values, and older entries have to be read back.
+  private MemoryPlan memory = MemoryPlan.of(64 << 20, 1 << 20, 1 << 20);
+
+  /// Revisions without an event: the first one, and those that a restore has skipped to.
+  private final Set<Long> emptyRevisions = new HashSet<>(Set.of(1L));
 
   public SimulatedCluster(long seed) {
     world = new SimulatedWorld(seed);
@@ -61,6 +71,37 @@ public final class SimulatedCluster {
   /// Replaces the kernels of all hosts, which by default report nothing.
   public void runOn(SimulatedKernels model) {
     kernels = model;
+  }
+
+  MemberObserver observer() {
+    return observer;
+  }
+
+  public void observeWith(MemberObserver next) {
+    observer = next;
+  }
+
+  MemoryPlan memory() {
+    return memory;
+  }
+
+  /// Sets the memory of the processes that start from now on.
+  public void useMemory(MemoryPlan plan) {
+    memory = plan;
+  }
+
+  /// A restore has bumped the revision to this one, and marked it as compacted.
+  public void skippedTo(long revision) {
+    emptyRevisions.add(revision);
+  }
+
+  public boolean hasSkippedRevisions() {
+    return emptyRevisions.size() > 1;
+  }
+
+  /// The first revision from this one on that has an event.
+  public long firstEventFrom(long revision) {
+    return emptyRevisions.contains(revision) ? revision + 1 : revision;
   }
 
   public SimulatedNetwork network() {
@@ -97,9 +138,14 @@ public final class SimulatedCluster {
     return List.copyOf(hosts.values());
   }
 
+  /// All hosts but those that a recovery or a restore has left behind.
+  public List<SimulatedHost> reachableHosts() {
+    return hosts.values().stream().filter(host -> !host.isOutOfReach()).toList();
+  }
+
   public SimulatedHost anyHost() {
-    List<SimulatedHost> all = hosts();
-    return all.get(random.below(all.size()));
+    List<SimulatedHost> reachable = reachableHosts();
+    return random.oneOf(reachable.isEmpty() ? hosts() : reachable);
   }
 
   /// A host whose member takes part, if there is one.

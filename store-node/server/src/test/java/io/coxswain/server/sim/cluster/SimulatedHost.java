@@ -190,6 +190,10 @@ public final class SimulatedHost {
     tookPart = true;
   }
 
+  public boolean hasTakenPart() {
+    return tookPart;
+  }
+
   /// Whether it took part once and has lost its disk since: no other member may ever hear it again.
   boolean hasLostItsDisk() {
     return lostItsDisk;
@@ -220,7 +224,7 @@ public final class SimulatedHost {
               ModelStateStore.on(disk, cluster.world().split()),
               random,
               MemberCore.configuredTiming(config.timing()))
-          .carryOut(config.bootstrap().recovery());
+          .before(config.bootstrap(), name);
       Bootstrap.Plan plan =
           new Bootstrap(guarded, config, random, new UrlComparison(Optional::of)).plan(birth::find);
       SimulatedLife begun = birth.begin(plan, guarded);
@@ -284,7 +288,7 @@ public final class SimulatedHost {
     }
   }
 
-  private NodeConfig config() {
+  public NodeConfig config() {
     List<String> all =
         new ArrayList<>(List.of("--name=" + name, "--initial-advertise-peer-urls=" + peerUrl()));
     all.addAll(flags);

@@ -21,12 +21,9 @@ import org.jspecify.annotations.Nullable;
 
 /// A process of a member on a [SimulatedHost], from its start to its end.
 public final class SimulatedLife {
-  /// Of the log's tail there are 87 KiB: a few large values, and older entries have to be read back.
-  private static final MemoryPlan SMALL_MEMORY = MemoryPlan.of(64 << 20, 1 << 20, 1 << 20);
-
-  final Ledger memory = new Ledger(SMALL_MEMORY);
+  final Ledger memory;
   final ProgressMemory progress = new ProgressMemory();
-  final SimulatedClock clock;
+  public final SimulatedClock clock;
   public final SimulatedLanes lanes;
   final PeerRequests inbox;
   public final PeerIdentity identity;
@@ -57,6 +54,7 @@ public final class SimulatedLife {
       PeerClient peers,
       Mailboxes mailboxes,
       ReservedDisk disk,
+      MemoryPlan memory,
       Consumer<String> onChange) {
     this.clock = clock;
     this.lanes = lanes;
@@ -67,6 +65,7 @@ public final class SimulatedLife {
     this.peers = peers;
     this.mailboxes = mailboxes;
     this.disk = disk;
+    this.memory = new Ledger(memory);
     this.onChange = onChange;
     this.timing = new TimingObserver(identity.memberId(), clock, this::electionNanos);
     lanes.tell(new Witness());

@@ -2,128 +2,76 @@ package io.coxswain.server.sim.worlds;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.coxswain.server.contract.Membership;
+import io.coxswain.server.membership.MemberList;
 import io.coxswain.server.node.MemberCore;
 import io.coxswain.server.sim.SeededRandomness;
-import io.coxswain.server.sim.clients.Clients;
 import io.coxswain.server.sim.cluster.Mark;
-import io.coxswain.server.sim.cluster.MembershipFaults;
 import io.coxswain.server.sim.cluster.SimulatedCluster;
-import io.coxswain.server.sim.cluster.SimulatedFaults;
 import io.coxswain.server.sim.cluster.SimulatedHost;
 import io.coxswain.server.sim.cluster.SimulatedLife;
+import io.coxswain.server.sim.features.Feature;
+import io.coxswain.server.sim.features.ModelObserver;
+import io.coxswain.server.sim.model.LogModel;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
-import java.util.stream.Collectors;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 
-/// One world in which all members but one are lost while things go wrong: for good, or only from sight. The one
-/// is recovered by `--recover-quorum` or, if the others are lost for good, by `--force-new-cluster`, perhaps with
-/// a power cut in the middle; then the cluster grows again. Others that come back into sight go on as the old
-/// cluster.
+/// Loses all members but one, permanently or only from sight, and recovers the quorum from that one, perhaps with a power cut in the
+/// middle. Members that were only out of sight continue as the old cluster.
 ///
-/// What was acknowledged before may be lost, but with `--recover-quorum` nothing that the survivor had applied:
-/// [SimulatedCluster#beginAnew()] forgets what the witnesses know, and other [Clients] come. Before and after,
-/// all that [Simulation] says of them holds, each for itself; and no member of the one cluster takes anything in
-/// from the other (`SimulatedLinks`).
+/// Acknowledged writes may be lost, but with `--recover-quorum` none that the survivor had applied. No member of one cluster accepts a
+/// message from the other (`SimulatedLinks`).
 final class LostQuorumWorld {
-  private static final Duration BEFORE = Duration.ofSeconds(40);
-  private static final Duration AFTER = Duration.ofSeconds(80);
-  private static final Duration CALM = Duration.ofSeconds(10);
-  private static final Duration CHECK_EVERY = Duration.ofSeconds(2);
   private static final Duration RESTART = Duration.ofSeconds(3);
   private static final int CUT_WITHIN_CHANGES = 60;
-  private static final List<String> FLAGS =
-      List.of("--snapshot-count=50", "--snapshot-catchup-entries=20");
-  private static final List<String> NAMES = List.of("a", "b", "c", "d", "e");
 
   private final SimulatedCluster cluster;
+  private final ModelObserver model;
   private final SeededRandomness random;
-  private final List<SimulatedHost> lost = new ArrayList<>();
-  private boolean outOfSight;
+  private final List<SimulatedHost> outOfSight = new ArrayList<>();
+  private final Set<String> survivors = new HashSet<>();
 
-  LostQuorumWorld(SimulatedCluster cluster) {
+  LostQuorumWorld(SimulatedCluster cluster, ModelObserver model) {
     this.cluster = cluster;
+    this.model = model;
     this.random = cluster.world().split();
   }
 
-  /// Whether the world of a seed is one of these: every twentieth.
-  static boolean isOf(long seed) {
-    return Math.floorMod(seed, 20) == 9;
+  /// Any running member that knows of itself and of others. It may lag, or be a learner or a tie-breaker.
+  Optional<SimulatedHost> chooseSurvivor(Predicate<SimulatedHost> isIntact) {
+    List<SimulatedHost> fit =
+        cluster.hosts().stream()
+            .filter(host -> host.core().filter(LostQuorumWorld::isOneOfSeveral).isPresent())
+            .filter(isIntact)
+            .toList();
+    return fit.isEmpty() ? Optional.empty() : Optional.of(random.oneOf(fit));
   }
 
-  void run() {
-    found();
-    Clients before = new Clients(cluster, Clients.CompactedBy.CLIENTS);
-    SimulatedFaults faults = new SimulatedFaults(cluster);
-    spend(BEFORE);
-    before.leave();
-
-    SimulatedHost survivor = lose();
-    recover(survivor);
-    Clients after = before.successors(Clients.CompactedBy.CLIENTS);
-    MembershipFaults changes = new MembershipFaults(cluster, FLAGS);
-    spend(AFTER);
-
-    changes.end();
-    faults.end();
-    cluster.run(CALM);
-    after.stop();
-    after.awaitCalm();
-    before.requireInOrder();
-    after.judge();
-    requireApart();
+  private static boolean isOneOfSeveral(MemberCore.Running member) {
+    MemberList members = member.state().standing().members();
+    return members.contains(member.memberId()) && members.members().size() > 1;
   }
 
-  private void found() {
-    List<String> names = NAMES.subList(0, random.chance(0.3) ? 5 : 3);
-    String all =
-        names.stream()
-            .map(name -> name + "=http://" + name + ":2380")
-            .collect(Collectors.joining(","));
-    for (String name : names) {
-      List<String> own = new ArrayList<>(FLAGS);
-      own.add("--initial-cluster=" + all);
-      cluster.add(name, own).start();
-    }
-    cluster.await("somebody leads", () -> cluster.leader().isPresent());
-  }
-
-  private void spend(Duration time) {
-    for (Duration spent = Duration.ZERO;
-        spent.compareTo(time) < 0;
-        spent = spent.plus(CHECK_EVERY)) {
-      cluster.run(CHECK_EVERY);
-      cluster.requireEqualStates();
-    }
-  }
-
-  /// Loses all but one that takes part, which may be any of them, and answers that.
-  private SimulatedHost lose() {
-    cluster.await("anybody takes part", () -> cluster.anyRunning().isPresent());
-    SimulatedHost survivor = cluster.anyRunning().orElseThrow();
-    outOfSight = random.chance(0.4);
-    for (SimulatedHost host : cluster.hosts()) {
-      if (host != survivor) {
-        lost.add(host);
-        if (outOfSight) {
-          host.setAside();
-        } else {
-          host.goForGood();
-        }
-      }
-    }
-    cluster.note(survivor.name(), outOfSight ? "sees nobody any more" : "is all that is left");
-    return survivor;
-  }
-
-  private void recover(SimulatedHost survivor) {
+  void recoverFrom(SimulatedHost survivor) {
     MemberCore.Running left = survivor.core().orElseThrow();
     long applied = left.state().standing().index();
-    boolean newId = outOfSight || random.chance(0.5);
+    LogModel before = model.log();
+    Set<Feature> features = model.inEffect();
+    String flag = loseOthers(survivor, left.clusterId());
+    cluster.note(survivor.name(), "recovers the quorum with " + flag);
     cluster.beginAnew();
-    survivor.recoverBy(newId ? "--recover-quorum" : "--force-new-cluster");
+    model.expectRecovery();
+    survivor.recoverBy(flag);
     if (random.chance(0.5)) {
       survivor.disk().trouble().cutPowerAfter(random.below(CUT_WITHIN_CHANGES));
+    }
+    if (left.monitor().attributes().isTieBreaker()) {
+      survivor.restartWith(List.of("--site-role=full"));
     }
     cluster.await(
         "the survivor goes on alone",
@@ -134,14 +82,38 @@ final class LostQuorumWorld {
     survivor.recovered();
     keepRunning(survivor);
     MemberCore.Running alone = survivor.core().orElseThrow();
-    if (newId) {
-      // etcd's flag cuts what the disk does not know to be committed, up to 100 ms of it.
+    // etcd's flag cuts what the disk does not know to be committed, up to 100 ms of it.
+    boolean keepsAll = !flag.equals("--force-new-cluster");
+    if (keepsAll) {
       assertThat(alone.state().standing().index()).isGreaterThan(applied);
+      assertThat(model.log().step(applied).reply()).isEqualTo(before.step(applied).reply());
     }
-    assertThat(alone.clusterId() != left.clusterId()).isEqualTo(newId);
+    assertThat(alone.clusterId() != left.clusterId()).isEqualTo(keepsAll);
     assertThat(alone.memberId()).isEqualTo(left.memberId());
     assertThat(alone.state().standing().conf().voters()).containsExactly(alone.memberId());
     cluster.count(Mark.QUORUM_RECOVERED);
+    model.completed(Feature.RECOVERY, features);
+  }
+
+  /// Returns a flag that suits the way in which they were lost.
+  private String loseOthers(SimulatedHost survivor, long clusterId) {
+    boolean continues = outOfSight.isEmpty() && random.chance(0.4);
+    for (SimulatedHost host : cluster.reachableHosts()) {
+      if (host == survivor) {
+        continue;
+      }
+      if (continues && host.hasTakenPart()) {
+        host.setAside();
+        outOfSight.add(host);
+      } else {
+        host.goForGood();
+      }
+    }
+    // The other two flags refuse a second recovery from the same member.
+    if (!survivors.add(survivor.name()) || random.chance(0.25)) {
+      return "--quorum-survivors=%x=%s".formatted(clusterId, survivor.name());
+    }
+    return continues || random.chance(0.4) ? "--recover-quorum" : "--force-new-cluster";
   }
 
   /// The power cut may come later than the recovery.
@@ -156,20 +128,34 @@ final class LostQuorumWorld {
             });
   }
 
-  /// Who was only out of sight is no member here, and leads on there.
-  private void requireApart() {
-    if (!outOfSight) {
-      return;
-    }
-    cluster.count(Mark.OLD_CLUSTER_GOES_ON);
-    cluster.await(
-        "the old cluster has a leader of its own",
-        () ->
-            lost.stream()
-                .flatMap(host -> host.life().flatMap(SimulatedLife::core).stream())
-                .anyMatch(SimulatedCluster::leads));
-    List<String> addresses = lost.stream().map(SimulatedHost::peerUrl).toList();
+  /// The members that were out of sight are not members here. If they have a quorum, they elect a leader of their own.
+  void requireApart() {
+    List<String> addresses = outOfSight.stream().map(SimulatedHost::peerUrl).toList();
+    cluster.await("a member leads", () -> !cluster.members().isEmpty());
     assertThat(cluster.members().getFirst().membership().current().members())
-        .allSatisfy(member -> assertThat(member.peerUrls()).doesNotContainAnyElementsOf(addresses));
+        .flatMap(Membership.Member::peerUrls)
+        .noneMatch(addresses::contains);
+    if (oldClusterHasQuorum()) {
+      cluster.await(
+          "the old cluster has a leader of its own",
+          () -> oldMembers().stream().anyMatch(SimulatedCluster::leads) || !oldClusterHasQuorum());
+      cluster.count(Mark.OLD_CLUSTER_GOES_ON);
+    }
+  }
+
+  private List<MemberCore.Running> oldMembers() {
+    return outOfSight.stream()
+        .flatMap(host -> host.life().flatMap(SimulatedLife::core).stream())
+        .toList();
+  }
+
+  /// Whether each of them knows a membership in which the running ones are a quorum.
+  private boolean oldClusterHasQuorum() {
+    List<Long> running = oldMembers().stream().map(MemberCore.Running::memberId).toList();
+    return !running.isEmpty()
+        && oldMembers().stream()
+            .map(member -> member.state().standing().conf().voters())
+            .allMatch(
+                voters -> voters.stream().filter(running::contains).count() > voters.size() / 2);
   }
 }

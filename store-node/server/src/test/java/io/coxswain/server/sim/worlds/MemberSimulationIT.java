@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// The long form of [MemberSimulationTest]: with `-Dcoxswain.exhaustive`, enough runs to reach the rare paths.
 class MemberSimulationIT {
-  private static final int RUNS = Seeds.EXHAUSTIVE ? 200 : 24;
+  private static final int RUNS = Seeds.EXHAUSTIVE ? 200 : 11;
 
   /// The first tier has run the seeds below this one.
   private static final int FIRST = Seeds.EXHAUSTIVE ? 0 : MemberSimulationTest.RUNS;
@@ -30,6 +30,7 @@ class MemberSimulationIT {
   void clustersKeepTheirPromisesOnTheRarePaths() throws InterruptedException {
     try (Worlds worlds = new Worlds(2)) {
       worlds.run(Seeds.range(FIRST, RUNS - FIRST), Duration.ofHours(1));
+      worlds.runUntilCovered(20L * RUNS);
       // Only a cluster that began with one member can reach these two.
       worlds.runUntilReached(
           Stream.of(Mark.FOUNDER_CALLED, Mark.FOUNDED_AGAIN).filter(REQUIRED::contains).toList(),
@@ -39,6 +40,10 @@ class MemberSimulationIT {
       worlds.requireNoneFailed();
       assertThat(worlds.count()).isGreaterThanOrEqualTo(RUNS - FIRST);
       assertThat(worlds.reached()).containsAll(REQUIRED);
+      assertThat(worlds.coverage().missingPairs()).as("pairs that no run reached").isEmpty();
+      assertThat(worlds.coverage().missingRequestParts())
+          .as("parts of the API that no run checked")
+          .isEmpty();
     }
   }
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 /// Whole members, each world in one thread and from a seed, in a hostile world: see [Simulation] for what is
 /// checked and `testing/bin/sim` for running fresh ones by the hour.
 class MemberSimulationTest {
-  static final int RUNS = 8;
+  static final int RUNS = 7;
 
   /// Without a limit, every requested seed runs.
   private static final long HOURS_MAX = Long.getLong("coxswain.hours", 24 * 365);

@@ -1,14 +1,19 @@
 package io.coxswain.server.sim.worlds;
 
+import io.coxswain.server.sim.Seeds;
 import io.coxswain.server.sim.cluster.LogMarks;
 import io.coxswain.server.sim.cluster.Mark;
 import io.coxswain.server.sim.cluster.SimulatedCluster;
+import io.coxswain.server.sim.features.Coverage;
+import io.coxswain.server.sim.features.Feature;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.PrimitiveIterator;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -17,10 +22,13 @@ import java.util.stream.Stream;
 /// they cost.
 final class Worlds implements AutoCloseable {
   private static final int FAILURES_MAX = 10;
+  private static final int ROUNDS_MAX = 40;
+  private static final int CANDIDATES = 500;
 
   private final int threads;
   private final TreeMap<Long, Throwable> failures = new TreeMap<>();
   private final TreeMap<String, Integer> counts = new TreeMap<>();
+  private final Coverage coverage = new Coverage();
   private int worlds;
   private int begun;
   private long firstSeed;
@@ -52,6 +60,29 @@ final class Worlds implements AutoCloseable {
     run(seeds.takeWhile(_ -> !reached().containsAll(marks)), Duration.ofHours(1));
   }
 
+  /// Runs further seeds until every pair of features is reached and every part of the API is checked.
+  /// Each round takes the seeds that draw the most missing pairs.
+  void runUntilCovered(long from) throws InterruptedException {
+    for (long round = 0; round < ROUNDS_MAX && !coverage().isComplete(); round++) {
+      List<Set<Feature>> missing = coverage().missingPairs();
+      Comparator<Set<Feature>> promise =
+          Comparator.<Set<Feature>>comparingLong(
+                  drawn -> missing.stream().filter(drawn::containsAll).count())
+              .thenComparingInt(Set::size);
+      run(
+          Seeds.range(from + round * CANDIDATES, CANDIDATES)
+              .boxed()
+              .sorted(Comparator.comparing(Feature::drawnBy, promise.reversed()))
+              .limit(threads)
+              .mapToLong(Long::longValue),
+          Duration.ofHours(1));
+    }
+  }
+
+  synchronized Coverage coverage() {
+    return coverage;
+  }
+
   private void runFrom(PrimitiveIterator.OfLong seeds, long untilNanos) {
     while (System.nanoTime() - untilNanos < 0) {
       long seed;
@@ -71,11 +102,12 @@ final class Worlds implements AutoCloseable {
           failures.put(seed, failure);
         }
       }
-      add(world.cluster());
+      add(world.cluster(), world.coverage());
     }
   }
 
-  private synchronized void add(SimulatedCluster world) {
+  private synchronized void add(SimulatedCluster world, Coverage reached) {
+    coverage.addAll(reached);
     worlds++;
     simulatedNanos += world.world().ageNanos();
     world.counts().forEach((what, times) -> counts.merge(what, times, Integer::sum));
@@ -132,6 +164,8 @@ final class Worlds implements AutoCloseable {
         text.append("    never %s%n".formatted(mark.words));
       }
     }
+    Stream.concat(coverage.missingPairs().stream(), coverage.missingRequestParts().stream())
+        .forEach(missing -> text.append("    never %s%n".formatted(missing)));
     return text.toString();
   }
 }
