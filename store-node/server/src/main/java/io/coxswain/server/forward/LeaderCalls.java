@@ -102,10 +102,13 @@ return latest;
     }
 
     private void failOrRetry(int attempt, Throwable failure) {
-      boolean notLeaderYet =
+      boolean notLeader =
           failure instanceof RequestFailed rejected && rejected.error() == WireError.NOT_LEADER;
-      if (notLeaderYet && attempt > 0 && attempt < RETRIES_MAX) {
+      if (notLeader && attempt > 0 && attempt < RETRIES_MAX) {
         retry(List.of(this));
+      } else if (notLeader) {
+        // Any member serves these calls, and clients do not retry "not leader".
+        result.completeExceptionally(new RequestFailed(WireError.LEADER_CHANGED));
       } else {
         result.completeExceptionally(failure);
       }
