@@ -40,29 +40,23 @@ public record StoreSpec(
                 + " 12h (--corrupt-check-time). A difference raises etcd's CORRUPT alarm. 0"
                 + " disables the check. A change causes a rolling update. Default: 1h, or 0 for a"
                 + " cluster that was created by operator 0.1.")
-        @Size(max = 20)
-        @ValidationRule(
+        @Size(max = 20) @ValidationRule(
             value = "self.matches('" + TimePatterns.CORRUPTION_CHECK_INTERVAL + "')",
             message = Messages.CORRUPTION_CHECK_INTERVAL)
         @Nullable String corruptionCheckInterval,
     @JsonPropertyDescription(
             "Maximum size of a client request in bytes, from 64 KiB to 10 MiB"
                 + " (--max-request-bytes). A change causes a rolling update. Default: 1572864.")
-        @Min(65_536)
-        @Max(10_485_760)
-        @Nullable Integer maxRequestBytes,
+        @Min(65_536) @Max(10_485_760) @Nullable Integer maxRequestBytes,
     @JsonPropertyDescription(
             "Maximum number of operations in a transaction (--max-txn-ops). A change causes a"
                 + " rolling update. Default: 128.")
-        @Min(1)
-        @Max(65_536)
-        @Nullable Integer maxTxnOps,
+        @Min(1) @Max(65_536) @Nullable Integer maxTxnOps,
     @JsonPropertyDescription(
             "Interval between progress notifications to an idle watch that requests them, such as"
                 + " 500ms, 5s or 1m30s (--watch-progress-notify-interval). A change causes a"
                 + " rolling update. Default: 10m.")
-        @Size(max = 20)
-        @ValidationRule(
+        @Size(max = 20) @ValidationRule(
             value = "self.matches('" + TimePatterns.WATCH_PROGRESS_INTERVAL + "')",
             message = Messages.WATCH_PROGRESS_INTERVAL)
         @Nullable String watchProgressNotifyInterval,
@@ -70,8 +64,7 @@ public record StoreSpec(
             "Limits and scheduling weights of key prefixes. They apply to all clients, also without"
                 + " auth. Requires feature level 2. Changes apply without a restart. See"
                 + " docs/tenants.md.")
-        @Size(max = 64)
-        @Nullable List<PrefixLimitsSpec> prefixLimits,
+        @Size(max = 64) @Nullable List<PrefixLimitsSpec> prefixLimits,
     @JsonPropertyDescription(
             "Whether a sick member sends its clients to other members (--redirect-clients). A"
                 + " change causes a rolling update. Members before version 0.4 never redirect. See"

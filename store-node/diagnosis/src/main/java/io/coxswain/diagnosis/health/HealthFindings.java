@@ -115,6 +115,8 @@ public record HealthFindings(Connectivity cluster, Health health, LongFunction<S
         "the cluster",
         leader == 0
             ? "no leader is elected"
-            : "the entries of the leader " + names.apply(leader) + " do not reach a quorum of disks");
+            : "the entries of the leader "
+                + names.apply(leader)
+                + " do not reach a quorum of disks");
   }
 }

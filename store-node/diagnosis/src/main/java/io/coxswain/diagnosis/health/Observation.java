@@ -8,7 +8,7 @@ package io.coxswain.diagnosis.health;
 /// @param deadlineMillis how long a member may make no progress
 public record Observation(Connectivity cluster, Lag log, Lag disk, Lag apply, long deadlineMillis) {
 
-  /// How far one stage of replication is behind. 
+  /// How far one stage of replication is behind.
   ///
   /// @param ageMillis how long the oldest missing entry has been due
   /// @param spanMillis the time between the oldest and the newest missing entry; it grows only while the others make progress

@@ -96,8 +96,10 @@ final class LeaderCalls {
     private boolean end(int attempt) {
       synchronized (LeaderCalls.this) {
         boolean latest = attempt == attempts - 1;
-if (latest) { waiting.remove(this); }
-return latest;
+        if (latest) {
+          waiting.remove(this);
+        }
+        return latest;
       }
     }
 

@@ -38,7 +38,9 @@ final class HealthMoves {
     boolean leads = status.role() == RoleKind.LEADER;
     checksUntilRetry = leads ? Math.max(0, checksUntilRetry - 1) : 0;
     Optional<LeadershipRule.Move> move =
-        leads ? LeadershipRule.of(cluster, sickness, candidates(status, members)) : Optional.empty();
+        leads
+            ? LeadershipRule.of(cluster, sickness, candidates(status, members))
+            : Optional.empty();
     if (wantedBefore) {
       move.ifPresent(confirmed -> begin(status, confirmed));
     }
@@ -69,7 +71,8 @@ final class HealthMoves {
     };
   }
 
-  private static List<LeadershipRule.Candidate> candidates(RaftStatus status, List<Member> members) {
+  private static List<LeadershipRule.Candidate> candidates(
+      RaftStatus status, List<Member> members) {
     List<LeadershipRule.Candidate> candidates = new ArrayList<>();
     for (Member member : members) {
       RaftStatus.PeerProgress peer = status.progress().get(member.id());

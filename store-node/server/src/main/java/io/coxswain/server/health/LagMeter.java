@@ -34,6 +34,9 @@ final class LagMeter {
     }
     long oldest = missing.getFirst().dueMillis();
     return new Lag(
-        nowMillis - oldest, missing.getLast().dueMillis() - oldest, nowMillis - progressMillis, stuck);
+        nowMillis - oldest,
+        missing.getLast().dueMillis() - oldest,
+        nowMillis - progressMillis,
+        stuck);
   }
 }

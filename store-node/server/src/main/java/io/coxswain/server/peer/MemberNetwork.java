@@ -1,7 +1,5 @@
 package io.coxswain.server.peer;
 
-import io.coxswain.api.peer.ForwardReply;
-import io.coxswain.api.peer.ForwardRequest;
 import io.coxswain.api.peer.RecallReply;
 import io.coxswain.api.peer.RecallRequest;
 import io.coxswain.raft.Message;

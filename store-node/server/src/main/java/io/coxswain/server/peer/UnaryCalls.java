@@ -73,7 +73,11 @@ final class UnaryCalls implements AutoCloseable {
           return gone;
         });
     members.forEach((id, addresses) ->
-        lines.computeIfAbsent(id, _ -> new Line(addresses, dial(id, addresses), dial(id, addresses), dial(id, addresses))));
+        lines.computeIfAbsent(
+            id,
+            _ ->
+                new Line(
+                    addresses, dial(id, addresses), dial(id, addresses), dial(id, addresses))));
   }
 
   private ManagedChannel dial(long id, List<URI> addresses) {

@@ -51,7 +51,10 @@ final class LeaderMoves {
       allowedFromNanos = nowNanos;
     }
     // A tie-breaker cannot wait a round to see who keeps up.
-    List<Long> caughtUp = tieBreaker ? votersAt(status, status.commit()) : wellConnected(votersAt(status, commitBefore));
+    List<Long> caughtUp =
+        tieBreaker
+            ? votersAt(status, status.commit())
+            : wellConnected(votersAt(status, commitBefore));
     commitBefore = status.commit();
     if (nowNanos - allowedFromNanos < 0 || status.transferee() != MemberId.NONE) {
       return;

@@ -13,8 +13,7 @@ import org.junit.jupiter.api.Test;
 class LeaderCallsTest {
   private final LeaderFeed leaders = new LeaderFeed();
   private CompletableFuture<Void> read = CompletableFuture.completedFuture(null);
-private final LeaderCalls calls =
-      new LeaderCalls(leaders, () -> read);
+  private final LeaderCalls calls = new LeaderCalls(leaders, () -> read);
   private final List<Long> targets = new ArrayList<>();
   private final List<CompletableFuture<String>> responses = new ArrayList<>();
 
@@ -62,12 +61,12 @@ private final LeaderCalls calls =
     assertThat(targets).isEmpty();
   }
 
-@Test
-void aRequestStillTimesOutOnAMemberThatCannotRead() {
- read = new CompletableFuture<>();
- var result = callLeader(1);
- elect(2);
- responses.getFirst().completeExceptionally(new RequestFailed(WireError.NO_LEADER));
- assertThat(result).isCompletedExceptionally();
-}
+  @Test
+  void aRequestStillTimesOutOnAMemberThatCannotRead() {
+    read = new CompletableFuture<>();
+    var result = callLeader(1);
+    elect(2);
+    responses.getFirst().completeExceptionally(new RequestFailed(WireError.NO_LEADER));
+    assertThat(result).isCompletedExceptionally();
+  }
 }

@@ -115,11 +115,17 @@ final class SimulatedLinks implements MemberNetwork {
     if (to.isEmpty() || connections.lifeOf(id).isEmpty() || !connections.takes(id)) {
       return false;
     }
-    if (purpose == Purpose.CONTROL || cluster.network().mtu().passes(host.name(), to.get(), bytes)) {
+    if (purpose == Purpose.CONTROL
+        || cluster.network().mtu().passes(host.name(), to.get(), bytes)) {
       Consumer<SimulatedLife> noted = other -> receptionAt(other).arrived(purpose);
       cluster
           .network()
-          .send(host.name(), to.get(), purpose.name(), once, () -> toLife(to.get(), id, noted.andThen(delivery)));
+          .send(
+              host.name(),
+              to.get(),
+              purpose.name(),
+              once,
+              () -> toLife(to.get(), id, noted.andThen(delivery)));
     }
     return true;
   }

@@ -87,7 +87,8 @@ final class TuningObserver {
 
   /// Whether a hand-over that it has begun may still be under way.
   boolean handsOver(MemberCore.Running member) {
-    return unhealthyTerm == member.consensus().view().term() || (handedOverMillis >= 0
-        && member.tuner().telemetry().getUptimeMillis() - handedOverMillis < 60_000);
+    return unhealthyTerm == member.consensus().view().term()
+        || (handedOverMillis >= 0
+            && member.tuner().telemetry().getUptimeMillis() - handedOverMillis < 60_000);
   }
 }

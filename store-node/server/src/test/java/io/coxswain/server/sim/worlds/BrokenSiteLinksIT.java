@@ -17,9 +17,7 @@ class BrokenSiteLinksIT {
 
   private void cut(String member, String... others) {
     PartialFault.ISOLATED.inject(
-        sites.cluster.network(),
-        sites.host(member),
-        Stream.of(others).map(sites::host).toList());
+        sites.cluster.network(), sites.host(member), Stream.of(others).map(sites::host).toList());
   }
 
   @Test
@@ -35,7 +33,8 @@ class BrokenSiteLinksIT {
     for (SimulatedHost host : sites.cluster.hosts()) {
       assertThat(HealthCluster.health(host).getSickness())
           .as(host.name())
-          .isEqualTo(host.name().startsWith(following) ? Sickness.LEADER_UNREACHABLE : Sickness.NONE);
+          .isEqualTo(
+              host.name().startsWith(following) ? Sickness.LEADER_UNREACHABLE : Sickness.NONE);
     }
   }
 

@@ -57,7 +57,8 @@ final class HealthCluster {
           cluster.hosts().stream()
               .filter(host -> host.core().isPresent() && !isSick(host))
               .toList();
-      SimulatedHost host = serving.isEmpty() ? cluster.anyHost() : serving.get(puts % serving.size());
+      SimulatedHost host =
+          serving.isEmpty() ? cluster.anyHost() : serving.get(puts % serving.size());
       PutRequest put =
           PutRequest.newBuilder()
               .setKey(ByteString.copyFromUtf8("key"))

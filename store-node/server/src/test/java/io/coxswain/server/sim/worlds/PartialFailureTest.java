@@ -47,7 +47,13 @@ class PartialFailureTest {
     } catch (AssertionError failure) {
       throw new AssertionError(
           "seed %d: %s at a %s of %d members, election timeout %d ms%n%s"
-              .formatted(seed, fault, atLeader ? "leader" : "follower", size, election, world.cluster.events()),
+              .formatted(
+                  seed,
+                  fault,
+                  atLeader ? "leader" : "follower",
+                  size,
+                  election,
+                  world.cluster.events()),
           failure);
     }
   }
