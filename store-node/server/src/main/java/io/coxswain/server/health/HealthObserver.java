@@ -53,8 +53,7 @@ final class HealthObserver {
             .setCommitStalled(
                 commit.update(proposed, status.commit(), nowMillis).stallMillis() >= 2 * deadline);
 
-    // If one link looks blocked, all are probed: leadership must not move to links with the same
-    // fault.
+    // All links are probed, so that leadership does not move to links with the same fault.
     boolean probeNow = track(status.id(), signs, paused);
     Map<Long, HealthReport> reports = new TreeMap<>();
     links.forEach((id, link) -> {

@@ -17,10 +17,6 @@ import java.util.Objects;
 /// A client that does not join fragments would resume after the revision if it reconnected between
 /// two of them. Its watcher is cancelled as compacted, which tells it to read its keys again.
 final class LargeRevisions {
-  private static final String TOO_LARGE =
-      "the events of revision %d are too large for one response; read the keys again, or create"
-          + " the watch with fragment set and join the fragments";
-
   /// The changes of a large revision that a watcher has not been sent.
   ///
   /// @param first position in the revision
@@ -98,7 +94,7 @@ final class LargeRevisions {
       watcher.stream()
           .send(
               new WatchOutlet.Notice.Cancelled(
-                  watcher.id(), current, revision + 1, TOO_LARGE.formatted(revision)));
+                  watcher.id(), current, revision + 1, tooLarge(revision)));
       return;
     }
     boolean whole = !watcher.spec().fragment() && !isLarge(part.bytes());
@@ -136,5 +132,10 @@ final class LargeRevisions {
 
   private static boolean isIn(Change change, long revision, Part part) {
     return change.revision().main() == revision && change.revision().sub() <= part.last();
+  }
+
+  private static String tooLarge(long revision) {
+    return ("the events of revision %d are too large for one response; read the keys again, or create"
+          + " the watch with fragment set and join the fragments").formatted(revision);
   }
 }
