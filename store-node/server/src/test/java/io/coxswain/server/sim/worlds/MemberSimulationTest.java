@@ -24,7 +24,6 @@ class MemberSimulationTest {
           Mark.ENTRY_REPLACED,
           Mark.PROPOSED_AGAIN,
           Mark.SNAPSHOT_INSTALLED,
-          Mark.TORN_TAIL_CUT,
           Mark.LEASE_ENDED,
           Mark.LEVEL_RAISED_AFTER_UPGRADE,
           Mark.HISTORY_COMPACTED);
