@@ -55,7 +55,7 @@ final class PastReads {
                   cluster.anyHost(),
                   member -> CompletableFuture.completedFuture(readAt(member, back)),
                   (found, _) -> {
-                    if (found != null && found.revision > 0) {
+                    if (!over && found != null && found.revision > 0) {
                       judge(found);
                     }
                     read();

@@ -24,7 +24,9 @@ class MemberSimulationIT {
 
   private static final int NEWEST_FAILURES = 4;
   private static final Set<Mark> REQUIRED =
-      Seeds.EXHAUSTIVE ? EnumSet.allOf(Mark.class) : EnumSet.of(Mark.TORN_TAIL_CUT, MemberSimulationTest.COMMON.toArray(Mark[]::new));
+      Seeds.EXHAUSTIVE
+          ? EnumSet.allOf(Mark.class)
+          : EnumSet.of(Mark.TORN_TAIL_CUT, MemberSimulationTest.COMMON.toArray(Mark[]::new));
 
   @Test
   void clustersKeepTheirPromisesOnTheRarePaths() throws InterruptedException {
