@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
 /// Each recovery or restore ends a phase. It may lose acknowledged writes, so the next phase has new clients, and the model continues
 /// from the state that must have survived.
 final class CombinedWorld {
-  private static final Duration TROUBLE = Duration.ofSeconds(120);
+  private static final Duration TROUBLE = Duration.ofMinutes(2);
   private static final Duration CALM = Duration.ofSeconds(10);
   private static final Duration CHECK_EVERY = Duration.ofSeconds(2);
   private static final List<String> NAMES = List.of("a", "b", "c", "d", "e");
