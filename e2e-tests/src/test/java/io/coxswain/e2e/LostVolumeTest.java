@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.coxswain.crd.v1alpha1.MemberStatus;
 import io.coxswain.crd.v1alpha1.ReplacementStatus;
 import io.coxswain.crd.v1alpha1.StoreClusterStatus;
+import io.coxswain.crd.v1alpha1.StoreTask;
 import io.coxswain.history.RegisterHistory;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 @EndToEnd("The operator replaces a member whose volume was deleted.")
 class LostVolumeTest {
@@ -63,6 +66,33 @@ class LostVolumeTest {
           "one member on a new PVC",
           status -> status.operation() == null && StoreUnderTest.is(status, "Ready", "True"));
       assertThat(store.etcdctl("get", "kept", "--print-value-only").ok().strip()).isEqualTo("yes");
+    }
+  }
+
+  /// The runbook's case: the cluster has no quorum, and the deleted PVC holds the last copy of the data.
+  @Test
+  void theRunbookKeepsTheVolumeOfADeletedPvc(@TempDir Path directory) {
+    try (KubernetesClient kubernetes = TestBed.connect();
+        StoreUnderTest store =
+            StoreUnderTest.create(
+                kubernetes, TestBed.NAMESPACE, "config", "replicas: 3\nstorage: {size: 1Gi}")) {
+      store.awaitSettled(3);
+      store.etcdctl("put", "kept", "yes").ok();
+      String readVolume = "kubectl get pvc data-config-0 -o jsonpath='{.spec.volumeName}'";
+      String volume = TestBed.type(readVolume).strip();
+      TestBed.type("kubectl delete pvc data-config-0 data-config-1 data-config-2 --wait=false");
+      TestBed.type("kubectl delete pod config-1 config-2");
+      store.awaitReason("Available", "QuorumLost");
+
+      // One shell, because the steps share a variable and a file.
+      List<String> steps = Runbook.commands("docs/runbooks/pvc-deleted.md", "## Keep the volume");
+      TestBed.type("set -e; cd '%s'%n%s".formatted(directory, String.join("\n", steps)));
+      TestBed.type("kubectl coxswain recover config --yes");
+
+      store.awaitSettled(3);
+      assertThat(TestBed.type(readVolume).strip()).isEqualTo(volume);
+      assertThat(store.etcdctl("get", "kept", "--print-value-only").ok().strip()).isEqualTo("yes");
+      kubernetes.resources(StoreTask.class).inNamespace(TestBed.NAMESPACE).delete();
     }
   }
 
