@@ -164,6 +164,13 @@ class ManageLimitsTest {
     cluster.replicas = 5;
     scenario.run(60);
     assertThat(cluster.voters()).hasSize(5);
+
+    assertThat(scenario.condition("SpecAccepted").reason()).isEqualTo("LimitsConflict");
+    tenants.stored.remove("manual");
+    limit(entry("a", "a/", 2), entry("c", "b/", 2), entry("d", "m/", 2));
+    assertThat(tenants.stored)
+        .containsOnlyKeys("coxswain:prefix:a", "coxswain:prefix:c", "coxswain:prefix:d");
+    assertThat(scenario.condition("Ready").status()).isEqualTo("True");
   }
 
   @Test

@@ -244,6 +244,24 @@ class TerminatingVolumeTest {
         .hasSizeBetween(1, 3);
   }
 
+  @Test
+  void aMemberThatIsDownIsReplacedOnRequest() {
+    VolumeScenario scenario = new VolumeScenario(3);
+    ModelCluster cluster = scenario.cluster;
+    MemberId old = cluster.require("config-0").id;
+    cluster.disks.deleteByHand("config-0");
+    cluster.crashing.add("config-0");
+    scenario.run(60);
+
+    cluster.tasks.ask("replace", StoreTaskSpec.replaceMember("config", "config-0"));
+    scenario.runUntil(() -> cluster.member(old).isEmpty());
+    cluster.crashing.clear();
+    scenario.stepsUntilRest();
+
+    assertThat(cluster.voters()).hasSize(3);
+    assertThat(cluster.volumes.values()).hasSize(3).noneMatch(VolumeView::deleting);
+  }
+
   private static void requestRecovery(VolumeScenario scenario) {
     scenario.cluster.tasks.ask("recover", StoreTaskSpec.recoverQuorum("config", null, null));
   }

@@ -161,6 +161,26 @@ class EtcdSwapIT {
     }
   }
 
+  @Test
+  void aDatabaseWithoutItsWalIsRestoredAsTheMessageSays() throws Exception {
+    try (ProcessCluster cluster = new ProcessCluster(directory, List.of("a"), List.of())) {
+      MemberProcess member = cluster.member("a");
+      startEtcd(member);
+      var _ = member.put("by", "etcd");
+      Path database = stopAndCopyDatabase(member, "database");
+      Files.move(member.data().resolve("member/wal"), directory.resolve("lost"));
+      member.useProgram(List.of(Checkout.launcher().toString()));
+      member.start();
+      assertThat(member.awaitExit()).isOne();
+      assertThat(member.logTail()).contains("restore --skip-hash-check");
+
+      member.wipe();
+      assertThat(member.restore(database, "--skip-hash-check")).as(member.logTail()).isZero();
+      startCoxswain(member);
+      assertThat(member.pairs("a", "z")).isEqualTo(Map.of("by", "etcd"));
+    }
+  }
+
   private static void ask(OneSide client, List<String> lines) throws IOException {
     for (String line : lines) {
       var _ = client.ask(line);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.coxswain.api.etcd.AlarmMember;
 import io.coxswain.api.etcd.AlarmType;
+import io.coxswain.api.etcd.MemberRemoveRequest;
 import io.coxswain.harness.MemberProcess;
 import io.coxswain.harness.ProcessCluster;
 import io.coxswain.server.rocks.MemoryBudget;
@@ -77,6 +78,16 @@ class CorruptionIT {
     assertThat(members.members().stream().map(MemberProcess::log))
         .anySatisfy(log -> assertThat(log).contains(DIFFERS, Long.toHexString(id)));
     assertThatThrownBy(() -> healthy.put("key", "value")).hasMessageContaining("corrupt cluster");
+
+    // The remedy of the alert CoxswainDataDamaged.
+    victim.kill();
+    MemberRemoveRequest remove = MemberRemoveRequest.newBuilder().setID(id).build();
+    healthy.await("to remove the member", () -> healthy.cluster().memberRemove(remove).hasHeader());
+    Remedies.disarm(healthy);
+    Remedies.rejoin(members, healthy, victim, "--feature-gates=InitialCorruptCheck=true");
+    long revision = victim.put("key", "value");
+    assertThat(members.settle()).isEqualTo(revision);
+    assertThat(healthy.alarms()).isEmpty();
   }
 
   private void restartAllWith(String flag) throws Exception {

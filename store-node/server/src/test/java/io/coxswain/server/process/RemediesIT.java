@@ -1,0 +1,161 @@
+package io.coxswain.server.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
+import com.google.protobuf.ByteString;
+import io.coxswain.api.error.WireError;
+import io.coxswain.api.etcd.CompactionRequest;
+import io.coxswain.api.etcd.DeleteRangeRequest;
+import io.coxswain.harness.MemberProcess;
+import io.coxswain.harness.ProcessCluster;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Provokes a fatal error on real members, does what its message says, and checks that the data is served again.
+@Timeout(600)
+class RemediesIT {
+  @TempDir Path directory;
+
+  @Test
+  void anAddressIsFreed() throws Exception {
+    try (ProcessCluster cluster = cluster("a")) {
+      MemberProcess member = startAndWrite(cluster);
+      member.stop();
+      try (ServerSocket _ =
+          new ServerSocket(member.clientPort(), 1, InetAddress.getLoopbackAddress())) {
+        Remedies.requireExit(member, "Stop the process that uses the address");
+      }
+      member.start();
+      requireData(member);
+    }
+  }
+
+  @Test
+  void aMissingDataDirectoryIsPutBack() throws Exception {
+    try (ProcessCluster cluster = cluster("a", "b", "c")) {
+      MemberProcess member = startAndWrite(cluster);
+      member.stop();
+      Path aside = Files.move(member.data(), directory.resolve("aside"));
+      Remedies.requireExit(member, "Restore the data directory");
+
+      member.wipe();
+      Files.move(aside, member.data(), StandardCopyOption.REPLACE_EXISTING);
+      member.start();
+      requireData(member);
+    }
+  }
+
+  @Test
+  void aRestoreOfOneMemberIsRepeatedForTheWholeCluster() throws Exception {
+    try (ProcessCluster cluster = cluster("a", "b", "c")) {
+      MemberProcess first = startAndWrite(cluster);
+      Path snapshot =
+          SavedSnapshot.of(first.maintenance().getChannel(), directory.resolve("saved.db"));
+      first.stop();
+      assertThat(first.restore(snapshot)).isOne();
+      assertThat(first.log()).contains("Move the directory aside");
+      Files.move(first.data(), directory.resolve("aside"));
+      assertThat(first.restore(snapshot)).isZero();
+      Remedies.requireExit(first, "stop all members, restore each from the same file");
+
+      cluster.members().forEach(MemberProcess::kill);
+      for (MemberProcess member : cluster.members()) {
+        member.wipe();
+        assertThat(member.restore(snapshot)).isZero();
+      }
+      cluster.start();
+      requireData(first);
+    }
+  }
+
+  /// Also steps 7 and 9 of `docs/runbooks/quorum-lost.md`.
+  @Test
+  void aMemberThatWasGivenUpRejoinsAndASecondQuorumLossIsRecovered() throws Exception {
+    try (ProcessCluster cluster = cluster("a", "b")) {
+      MemberProcess survivor = startAndWrite(cluster);
+      MemberProcess other = cluster.member("b");
+      String survivors =
+          "--quorum-survivors=%016x=a".formatted(survivor.status().getHeader().getClusterId());
+      cluster.members().forEach(MemberProcess::kill);
+      survivor.start(survivors);
+      requireData(survivor);
+      Remedies.requireExit(other, "start this member with an empty data directory", survivors);
+      Remedies.rejoin(cluster, survivor, other, survivors);
+      requireData(other);
+      MoreFiles.deleteRecursively(
+          survivor.data().resolve("member/wal.before-recovery"),
+          RecursiveDeleteOption.ALLOW_INSECURE);
+
+      cluster.members().forEach(MemberProcess::kill);
+      Remedies.requireExit(survivor, "delete member/recovered", "--recover-quorum");
+      Files.delete(survivor.data().resolve("member/recovered"));
+      survivor.start("--recover-quorum");
+      requireData(survivor);
+    }
+  }
+
+  /// "Fewer keys" and "Resume writes" in `docs/runbooks/more-memory.md`.
+  @Test
+  void keysThatFillTheMemoryAreDeletedAndCompacted() throws Exception {
+    try (ProcessCluster cluster = cluster("a")) {
+      cluster.member("a").squeeze();
+      MemberProcess member = startAndWrite(cluster);
+      assertThatThrownBy(() ->
+              IntStream.range(0, 200)
+                  .forEach(key -> member.put("x" + key + "x".repeat(1_000_000), "")))
+          .hasMessageContaining(WireError.NO_SPACE.text());
+
+      DeleteRangeRequest delete =
+          DeleteRangeRequest.newBuilder()
+              .setKey(ByteString.copyFromUtf8("x"))
+              .setRangeEnd(ByteString.copyFromUtf8("y"))
+              .build();
+      long revision = member.kv().deleteRange(delete).getHeader().getRevision();
+      var _ = member.kv().compact(CompactionRequest.newBuilder().setRevision(revision).build());
+      Remedies.disarm(member);
+
+      assertThat(member.put("after", "1")).isEqualTo(revision + 1);
+      assertThat(member.alarms()).isEmpty();
+    }
+  }
+
+  @Test
+  void theMemberThatHoldsTheDirectoryIsStopped() throws Exception {
+    try (ProcessCluster running = cluster("a");
+        ProcessCluster second = cluster("a")) {
+      MemberProcess holder = startAndWrite(running);
+      Remedies.requireExit(second.member("a"), "Stop that member");
+
+      holder.stop();
+      second.start();
+      requireData(second.member("a"));
+    }
+  }
+
+  private ProcessCluster cluster(String... names) {
+    return new ProcessCluster(directory, List.of(names), List.of());
+  }
+
+  private static MemberProcess startAndWrite(ProcessCluster cluster) throws Exception {
+    cluster.start();
+    MemberProcess first = cluster.member("a");
+    first.await("a write", () -> first.put("key", "value") > 0);
+    return first;
+  }
+
+  private static void requireData(MemberProcess member) throws InterruptedException {
+    member.await("a write", () -> member.put("after", "1") > 0);
+    assertThat(member.pairs("key", "kez")).containsEntry("key", "value");
+  }
+}
