@@ -127,9 +127,18 @@ class SickMembersTest {
   void theSurvivorOfALostQuorumIsNotBlamed() {
     silent.addAll(List.of("m0", "m1"));
     members.getLast().getRaftBuilder().setLeaderId(0);
-    members.getLast().getHealthBuilder().setQuorumRefuses(true);
+    members.getLast().getHealthBuilder().setQuorumRefuses(true).setLeaderWorks(false);
     finds(2, "MemberCutOff", "m2");
     assertProblems("QuorumLost", "MemberSilent m0", "MemberSilent m1");
+  }
+
+  @Test
+  void aMemberThatAFirewallRejectsDoesNotBlameTheOthers() {
+    members.getLast().getHealthBuilder().setQuorumRefuses(true).setLeaderWorks(false);
+    finds(2, "MemberCutOff", "m2");
+    finds(2, "MemberUnreachable", "m0");
+    finds(2, "MemberUnreachable", "m1");
+    assertProblems("MemberCutOff m2");
   }
 
   @Test

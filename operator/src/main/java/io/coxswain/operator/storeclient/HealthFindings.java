@@ -38,9 +38,11 @@ public final class HealthFindings {
 
   /// Returns the oldest finding for each cause and culprit, with causes before their effects.
   public static List<Finding> union(Stream<Health> views) {
+    List<Health> reported = views.toList();
+    boolean leaderWorks = reported.stream().anyMatch(Health::getLeaderWorks);
     List<Finding> all =
-        views
-            .flatMap(HealthFindings::credible)
+        reported.stream()
+            .flatMap(view -> credible(view, leaderWorks))
             .sorted(
                 Comparator.comparing((Finding one) -> CAUSES_BEFORE_EFFECTS.indexOf(one.getCause()))
                     .thenComparing(Finding::getCulprit)
@@ -57,10 +59,12 @@ public final class HealthFindings {
         : List.of(finding.getCulprit().split(" to ", -1));
   }
 
-  /// The survivor of a lost quorum is not at fault.
-  private static Stream<Finding> credible(Health view) {
+  /// A member whose connections a quorum refuses suspects both itself and the others. If a leader works, a firewall rejects the member.
+  /// Otherwise it has survived a lost quorum.
+  private static Stream<Finding> credible(Health view, boolean leaderWorks) {
+    String disproved = leaderWorks ? MEMBER_UNREACHABLE : MEMBER_CUT_OFF;
     return view.getFindingsList().stream()
-        .filter(one -> !(view.getQuorumRefuses() && one.getCause().equals(MEMBER_CUT_OFF)));
+        .filter(one -> !(view.getQuorumRefuses() && one.getCause().equals(disproved)));
   }
 
   /// A member that says that it is cut off explains why the others do not hear it.
