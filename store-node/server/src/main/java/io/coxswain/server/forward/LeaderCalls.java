@@ -2,9 +2,7 @@ package io.coxswain.server.forward;
 
 import io.coxswain.api.error.WireError;
 import io.coxswain.server.contract.Causes;
-/// Sends idempotent requests to the leader, and repeats those that still wait when another member
 // leads. A leader that is cut off never
-/// responds, and a short lease would expire before the request times out. Thread-safe.
 import io.coxswain.server.contract.LeaderFeed;
 import io.coxswain.server.contract.Reads;
 import io.coxswain.server.contract.RequestFailed;
@@ -14,6 +12,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongFunction;
 
+/// Sends idempotent requests to the leader, and repeats those that still wait when another member leads. A leader that is cut off never
+/// responds, and a short lease would expire before the request times out. Thread-safe.
 final class LeaderCalls {
   /// A new leader rejects requests until it has applied its first entry.
   private static final int RETRIES_MAX = 3;
@@ -95,15 +95,22 @@ final class LeaderCalls {
     /// Returns false if another attempt has replaced this one.
     private boolean end(int attempt) {
       synchronized (LeaderCalls.this) {
-        return attempt == attempts - 1 && waiting.remove(this);
+        boolean latest = attempt == attempts - 1;
+        if (latest) {
+          waiting.remove(this);
+        }
+        return latest;
       }
     }
 
     private void failOrRetry(int attempt, Throwable failure) {
-      boolean notLeaderYet =
+      boolean notLeader =
           failure instanceof RequestFailed rejected && rejected.error() == WireError.NOT_LEADER;
-      if (notLeaderYet && attempt > 0 && attempt < RETRIES_MAX) {
+      if (notLeader && attempt > 0 && attempt < RETRIES_MAX) {
         retry(List.of(this));
+      } else if (notLeader) {
+        // Any member serves these calls, and clients do not retry "not leader".
+        result.completeExceptionally(new RequestFailed(WireError.LEADER_CHANGED));
       } else {
         result.completeExceptionally(failure);
       }

@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 
 class LeaderCallsTest {
   private final LeaderFeed leaders = new LeaderFeed();
-  private final LeaderCalls calls =
-      new LeaderCalls(leaders, () -> CompletableFuture.completedFuture(null));
+  private CompletableFuture<Void> read = CompletableFuture.completedFuture(null);
+  private final LeaderCalls calls = new LeaderCalls(leaders, () -> read);
   private final List<Long> targets = new ArrayList<>();
   private final List<CompletableFuture<String>> responses = new ArrayList<>();
 
@@ -59,5 +59,14 @@ class LeaderCallsTest {
     assertThat(callLeader(0).exceptionNow()).hasMessage(WireError.NO_LEADER.text());
     elect(1);
     assertThat(targets).isEmpty();
+  }
+
+  @Test
+  void aRequestStillTimesOutOnAMemberThatCannotRead() {
+    read = new CompletableFuture<>();
+    var result = callLeader(1);
+    elect(2);
+    responses.getFirst().completeExceptionally(new RequestFailed(WireError.NO_LEADER));
+    assertThat(result).isCompletedExceptionally();
   }
 }
