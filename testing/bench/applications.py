@@ -90,9 +90,9 @@ def go(version: str, endpoints: slice = slice(None)) -> Application:
 def jetcd() -> Application:
     class_path = JETCD / "target/classpath"
     if not class_path.exists() or any(file.stat().st_mtime > class_path.stat().st_mtime for file in [JETCD / "pom.xml", *JETCD.rglob("*.java")]):
-        subprocess.run([ROOT / "mvnw", "-q", "-B", "-f", JETCD, "compile", "dependency:build-classpath", f"-Dmdep.outputFile={class_path}"], cwd=ROOT, check=True)
+        subprocess.run([ROOT / "mvnw", "-q", "-B", "-f", JETCD, "test-compile", "dependency:build-classpath", f"-Dmdep.outputFile={class_path}"], cwd=ROOT, check=True)
         class_path.touch()
-    java = [str(ROOT / "testing/bin/harness-java"), "-cp", f"{JETCD}/target/classes:{class_path.read_text()}"]
+    java = [str(ROOT / "testing/bin/harness-java"), "-cp", f"{JETCD}/target/test-classes:{class_path.read_text()}"]
     return functools.partial(program, [*java, "io.coxswain.clients.Application"])
 
 

@@ -81,11 +81,11 @@ class ClientLog:
         return cls(file.read_text())
 
     def works(self, start: float, end: float) -> bool:
-        """Whether puts started in that time, no request of that time has failed, and every watch has their events."""
+        """Whether puts started in that time, no request of that time has failed, and every open watch has their events."""
         requests = [request for request in self.requests if start <= request.start < end]
         puts = [request for request in requests if request.kind == "put"]
         return (bool(puts) and all(request.revision is not None for request in requests)
-                and all(watch.lag(put) < math.inf for watch in self.watches.values() for put in puts))
+                and all(watch.lag(put) < math.inf for name, watch in self.watches.items() if name not in self.ended for put in puts))
 
     def figures(self, start: float, end: float) -> Figures:
         """For a fault that lasted from `start` to `end`, after the application has exited."""
