@@ -18,7 +18,7 @@ from client_log import ClientLog
 from injections import repeated
 from kube_apiserver import CORE, ApiServer, send
 from partial_faults import RESET, packet_rule
-from servers import ROOT, Cluster, Member, tool
+from servers import ROOT, Cluster, Member, encoded, tool
 
 DEADLINE_SECONDS = 3
 PATIENCE_SECONDS = 300
@@ -145,6 +145,12 @@ def primary(binaries: pathlib.Path, version: str, session: Session) -> Iterator[
     folder.mkdir()
     others = ", ".join(member.host for member in session.cluster.members if member is not session.victim)
 
+    def is_primary() -> bool:
+        log = database.log.read_text()
+        if log.endswith("waiting for leader to bootstrap\n"):  # Its own request for this key has timed out, and then succeeded.
+            session.victim.call("/v3/kv/deleterange", {"key": encoded(f"/service/{session.name}/initialize".encode())}, PATIENCE_SECONDS)
+        return "the leader with the lock" in log
+
     def add_row(over: threading.Event) -> None:
         session.request("put", lambda: int(database.add_row()))
         over.wait(1)
@@ -155,7 +161,7 @@ def primary(binaries: pathlib.Path, version: str, session: Session) -> Iterator[
             database = postgres.Postgres(binaries, 0, folder, {"hosts": session.cluster.endpoints()}, version=version, scope=session.name)
             running.callback(lambda: session.log.with_suffix(".err").write_bytes(database.log.read_bytes()))
             running.callback(database.stop)
-            wait_for("Patroni's primary", lambda: "the leader with the lock" in database.log.read_text())
+            wait_for("Patroni's primary", is_primary)
         running.enter_context(repeated(add_row))
         session.await_puts()
         yield
