@@ -60,7 +60,8 @@ final class RedirectPolicy {
   /// Whether a rejection can lead this client to a member that serves the call.
   boolean helps(ClientKind client, CallKind kind, boolean requiresLeader) {
     boolean quorumDown = facts.health().getQuorumRefuses();
-    if (quorumDown && requiresLeader && kind != CallKind.LOGIN) {
+    // A firewall can refuse connections too, and "no leader" ends a Go watch permanently.
+    if (quorumDown && requiresLeader && kind != CallKind.LOGIN && kind != CallKind.WATCH) {
       return false;
     }
     return switch (client) {

@@ -78,9 +78,9 @@ class RedirectPolicyTest {
   }
 
   @Test
-  void callsThatRequireALeaderAreNotRedirectedWhenTheOthersAreDown() {
+  void ofTheCallsThatRequireALeaderOnlyWatchesAreRedirectedWhenTheOthersRefuse() {
     member.health = member.health.toBuilder().setQuorumRefuses(true).build();
-    assertThat(policy.onArrival(go(CallKind.WATCH, true, 1), now)).isEqualTo(SERVE);
+    assertThat(policy.onArrival(go(CallKind.WATCH, true, 1), now)).isEqualTo(REJECT);
     assertThat(policy.onArrival(go(CallKind.WRITE, true, 1), now)).isEqualTo(SERVE);
     assertThat(policy.onArrival(go(CallKind.WRITE, false, 1), now)).isEqualTo(REJECT);
   }
