@@ -2,7 +2,6 @@ package io.coxswain.server.forward;
 
 import io.coxswain.api.error.WireError;
 import io.coxswain.server.contract.Causes;
-// leads. A leader that is cut off never
 import io.coxswain.server.contract.LeaderFeed;
 import io.coxswain.server.contract.Reads;
 import io.coxswain.server.contract.RequestFailed;

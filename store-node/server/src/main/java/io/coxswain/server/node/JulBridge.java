@@ -5,7 +5,6 @@ import java.util.logging.Handler;
 import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import java.util.logging.SimpleFormatter;
-// would block on stderr.
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -5,7 +5,6 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.LoggingEvent;
 import ch.qos.logback.core.Layout;
 import ch.qos.logback.core.UnsynchronizedAppenderBase;
-// blocks no lane or event loop.
 import io.coxswain.server.platform.PassingThreads;
 import io.coxswain.server.platform.SystemClock;
 import java.util.concurrent.CompletableFuture;

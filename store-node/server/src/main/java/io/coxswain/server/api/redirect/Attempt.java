@@ -2,7 +2,6 @@ package io.coxswain.server.api.redirect;
 
 import io.coxswain.server.memory.CallOrigin;
 import io.grpc.Deadline;
-// sets a new one; 0 if there is none
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;

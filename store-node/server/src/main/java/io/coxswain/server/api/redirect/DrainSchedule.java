@@ -2,7 +2,6 @@ package io.coxswain.server.api.redirect;
 
 import io.coxswain.api.telemetry.Health;
 import io.coxswain.api.telemetry.Health.Sickness;
-// and repeats at growing intervals for
 import java.time.Duration;
 
 /// Decides when a sick member closes its client connections. Thread-safe.

@@ -1,7 +1,6 @@
 package io.coxswain.server.api.redirect;
 
 import com.google.common.collect.Comparators;
-// and is served as far as possible.
 import io.coxswain.api.telemetry.Health.Sickness;
 import io.coxswain.server.contract.MemberFacts;
 import java.time.Duration;

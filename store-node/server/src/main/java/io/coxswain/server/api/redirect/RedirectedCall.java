@@ -7,7 +7,6 @@ import io.coxswain.server.api.access.CallGate;
 import io.coxswain.server.api.access.LeaderRequired;
 import io.coxswain.server.api.backend.CallerLoop;
 import io.coxswain.server.api.redirect.RedirectPolicy.Verdict;
-// client's event loop unless noted.
 import io.coxswain.server.api.response.ChunkSink;
 import io.coxswain.server.api.response.ChunkedCall;
 import io.coxswain.server.contract.MemberFacts;

@@ -6,8 +6,6 @@ import io.coxswain.api.admin.RedirectGrpc;
 import io.coxswain.api.telemetry.Health;
 import io.coxswain.api.telemetry.Health.Sickness;
 import io.coxswain.server.api.backend.CallerLoop;
-// Thread-safe.
-// call's stream.
 import io.coxswain.server.api.response.ChunkSink;
 import io.coxswain.server.contract.MemberFacts;
 import io.coxswain.server.metrics.LimitMetric;

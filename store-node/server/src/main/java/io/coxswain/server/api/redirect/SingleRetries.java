@@ -1,7 +1,6 @@
 package io.coxswain.server.api.redirect;
 
 import java.time.Duration;
-// fail the request. Thread-safe.
 import java.util.HashMap;
 import java.util.Map;
 
