@@ -22,7 +22,7 @@
 /// | `gateway.limits` | memory limits for connections and incoming requests | pacing memory world |
 /// | `concurrency` | etcd's Lock and Election services | api.access api.response contract memory |
 /// | `api` | etcd's gRPC services | api.watch api.access api.metrics api.response api.backend fairness txn validation lease auth contract usage watch pacing mvcc tenant version memory metrics world |
-/// | `api.watch` | gRPC watch streams | api.access api.metrics api.response api.backend contract watch mvcc tenant memory world |
+/// | `api.watch` | gRPC watch streams | api.access api.metrics api.response api.backend contract watch mvcc tenant grpc memory world |
 /// | `api.access` | authentication, authorization and other checks before a call | api.metrics api.backend lease auth contract tls grpc memory metrics |
 /// | `api.metrics` | counts and durations of calls | api.response api.backend txn usage watch mvcc metrics world |
 /// | `api.response` | responses within a memory budget | api.backend txn lease contract mvcc memory world |
