@@ -16,7 +16,7 @@ public final class HealthRule {
   /// Returns the member's health, without the fields that depend on earlier results: `recovering` and `findings`.
   ///
   /// @param seen the member's own report in it holds the previous result
-  public static Health judge(Observation seen) {
+  public static Health evaluate(Observation seen) {
     Connectivity cluster = seen.cluster();
     boolean leaderWorks = cluster.leaderWorks();
     Sickness ofLinks = leaderWorks ? ofLinkToLeader(cluster) : ofLinksToQuorum(cluster);

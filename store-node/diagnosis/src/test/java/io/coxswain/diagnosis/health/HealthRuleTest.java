@@ -40,8 +40,8 @@ class HealthRuleTest {
         1, LongStream.rangeClosed(1, members.length).boxed().toList(), reports, Set.of());
   }
 
-  private static Health judge(Connectivity cluster, Lag log, Lag apply) {
-    return HealthRule.judge(new Observation(cluster, log, Lag.NONE, apply, DEADLINE));
+  private static Health evaluate(Connectivity cluster, Lag log, Lag apply) {
+    return HealthRule.evaluate(new Observation(cluster, log, Lag.NONE, apply, DEADLINE));
   }
 
   @ParameterizedTest(name = "{0}")
@@ -61,7 +61,7 @@ class HealthRuleTest {
     "all others are older,             -VVVV ? ? ? ?,       2, NONE,               true,  0",
   })
   void links(String name, String links, long leader, Sickness sickness, boolean works, int broken) {
-    Health health = judge(cluster(links, leader), Lag.NONE, Lag.NONE);
+    Health health = evaluate(cluster(links, leader), Lag.NONE, Lag.NONE);
 
     assertThat(health.getSickness()).as(name).isEqualTo(sickness);
     assertThat(health.getLeaderWorks()).isEqualTo(works);
@@ -72,9 +72,9 @@ class HealthRuleTest {
   void theProgressOfOlderMembersShowsThatTheyHaveALeader() {
     Connectivity cut = cluster("-SV ? ?", 0);
 
-    assertThat(judge(cut, new Lag(9000, 0, 9000, true), Lag.NONE).getSickness())
+    assertThat(evaluate(cut, new Lag(9000, 0, 9000, true), Lag.NONE).getSickness())
         .isEqualTo(Sickness.NONE);
-    assertThat(judge(cut, new Lag(1000, 1000, 1000, true), Lag.NONE).getSickness())
+    assertThat(evaluate(cut, new Lag(1000, 1000, 1000, true), Lag.NONE).getSickness())
         .isEqualTo(Sickness.LEADER_UNREACHABLE);
   }
 
@@ -83,7 +83,7 @@ class HealthRuleTest {
   void aMemberThatMakesProgressMayLagLonger(long age, long stall, Sickness sickness) {
     Lag lag = new Lag(age, age, stall, stall > 0);
 
-    assertThat(judge(cluster(HEALTHY, 2), Lag.NONE, lag).getSickness()).isEqualTo(sickness);
+    assertThat(evaluate(cluster(HEALTHY, 2), Lag.NONE, lag).getSickness()).isEqualTo(sickness);
   }
 
   @Test
@@ -91,9 +91,9 @@ class HealthRuleTest {
     Connectivity cluster = cluster(HEALTHY, 2);
     cluster.reports().put(1L, cluster.report(1).toBuilder().setSickness(Sickness.ISOLATED).build());
 
-    assertThat(judge(cluster, new Lag(0, 0, 0, true), Lag.NONE).getSickness())
+    assertThat(evaluate(cluster, new Lag(0, 0, 0, true), Lag.NONE).getSickness())
         .isEqualTo(Sickness.LOG_STALLED);
-    assertThat(judge(cluster, new Lag(250, 250, 0, false), Lag.NONE).getSickness())
+    assertThat(evaluate(cluster, new Lag(250, 250, 0, false), Lag.NONE).getSickness())
         .isEqualTo(Sickness.NONE);
   }
 

@@ -20,7 +20,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The health lane. Each check gets the Raft status, judges this member, publishes the result and reports it to the other members.
+/// The health lane. Each check gets the Raft status, evaluates this member, publishes the result and reports it to the other members.
 public final class HealthMonitor implements Lane<RaftStatus> {
 
   private static final Logger LOG = LoggerFactory.getLogger(HealthMonitor.class);
@@ -115,7 +115,7 @@ public final class HealthMonitor implements Lane<RaftStatus> {
 
     Health before = health;
     Observation seen = observer.observe(status, before, nowMillis, paused);
-    Health after = history.complete(HealthRule.judge(seen), seen, nowMillis);
+    Health after = history.complete(HealthRule.evaluate(seen), seen, nowMillis);
     health = after;
     member
         .network()
