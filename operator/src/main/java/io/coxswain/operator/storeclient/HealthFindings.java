@@ -44,7 +44,8 @@ public final class HealthFindings {
         reported.stream()
             .flatMap(view -> credible(view, leaderWorks))
             .sorted(
-                Comparator.comparingInt((Finding one) -> CAUSES_BEFORE_EFFECTS.indexOf(one.getCause()))
+                Comparator.comparingInt(
+                        (Finding one) -> CAUSES_BEFORE_EFFECTS.indexOf(one.getCause()))
                     .thenComparing(Finding::getCulprit)
                     .thenComparingLong(one -> -one.getPendingMillis()))
             .toList();

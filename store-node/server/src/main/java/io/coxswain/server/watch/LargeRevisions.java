@@ -135,7 +135,8 @@ final class LargeRevisions {
   }
 
   private static String tooLarge(long revision) {
-    return ("the events of revision %d are too large for one response; read the keys again, or create"
-          + " the watch with fragment set and join the fragments").formatted(revision);
+    return ("the events of revision %d are too large for one response; read the keys again, or"
+            + " create the watch with fragment set and join the fragments")
+        .formatted(revision);
   }
 }
