@@ -20,6 +20,7 @@ import io.coxswain.server.sim.model.LogModel;
 import io.coxswain.server.sim.model.StateModel;
 import io.coxswain.server.state.AppliedState;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -84,7 +85,15 @@ public final class ClusterRestore {
   }
 
   private Backup snapshotOfLeader() {
-    cluster.await("a member leads", () -> cluster.leader().isPresent());
+    if (!cluster.runUntil(Duration.ofSeconds(20), () -> cluster.leader().isPresent())) {
+      // A full disk can stop a member after the restart that its fault has scheduled.
+      cluster.await(
+          "a member leads",
+          () -> {
+            cluster.reachableHosts().forEach(SimulatedHost::start);
+            return cluster.leader().isPresent();
+          });
+    }
     AppliedState state = cluster.leader().flatMap(SimulatedHost::core).orElseThrow().state();
     try {
       return Backup.replay(
