@@ -8,6 +8,8 @@ import io.coxswain.crd.v1alpha1.AuthSpec;
 import io.coxswain.crd.v1alpha1.BackupStorageSpec;
 import io.coxswain.crd.v1alpha1.BackupStorageSpecBuilder;
 import io.coxswain.crd.v1alpha1.ImportSpecBuilder;
+import io.coxswain.crd.v1alpha1.PodSpec;
+import io.coxswain.crd.v1alpha1.PodSpecAmountsBuilder;
 import io.coxswain.crd.v1alpha1.RestoreSpec;
 import io.coxswain.crd.v1alpha1.RestoreSpecBuilder;
 import io.coxswain.crd.v1alpha1.RestoreSpecFromBuilder;
@@ -26,11 +28,13 @@ import io.coxswain.operator.model.ModelUsers;
 import io.coxswain.operator.model.ModelWire;
 import io.coxswain.operator.model.ModelWorld;
 import io.coxswain.operator.model.Tier;
+import io.coxswain.operator.observe.ModelSidecar;
 import io.coxswain.operator.storeclient.MemberId;
 import io.coxswain.operator.view.BackupView;
 import io.coxswain.operator.view.ObjectView;
 import io.coxswain.operator.view.Transport;
 import io.coxswain.operator.view.VolumeView;
+import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -106,6 +110,27 @@ class RestoresIT {
     world.cluster.helpers.restore = to(5);
     assertThat(world.settle()).isTrue();
     assertThat(world.cluster.helpers.taken.getFirst()).contains("--revision=5");
+  }
+
+  /// `RemediesIT` shows that the command succeeds with more memory.
+  @ParameterizedTest
+  @EnumSource
+  void aFailingRestoreIsRetriedWithMoreMemoryAndEndsBesideASidecar(ModelSidecar sidecar) {
+    ModelWorld world = new ModelWorld(ModelCluster.applied(3));
+    ModelHelpers helpers = world.cluster.helpers;
+    world.cluster.nodes.sidecar = sidecar;
+    helpers.restore = to(5);
+    helpers.restoreNeedsBytes = 1L << 30;
+    assertThat(live(world).text()).contains("Raise the memory limit");
+
+    world.cluster.pod =
+        PodSpec.of(
+            new PodSpec.Resources(
+                null, PodSpecAmountsBuilder.builder().memory(new Quantity("2Gi")).build()));
+    assertThat(world.settle()).isTrue();
+    assertThat(helpers.taken).hasSize(1);
+    assertThat(helpers.restorePod()).isEmpty();
+    assertThat(world.cluster.status.ready()).isEqualTo("3/3");
   }
 
   @Test

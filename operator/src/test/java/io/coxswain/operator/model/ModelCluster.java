@@ -76,6 +76,9 @@ public final class ModelCluster {
   /// Pods whose containers end again and again, whatever their data is like.
   public final Set<String> crashing = new HashSet<>();
 
+  /// Whether the network drops the operator's calls to the members.
+  public boolean operatorCutOff;
+
   /// When a voter was last down, or too far behind to help with a commit.
   long unrestMillis;
 

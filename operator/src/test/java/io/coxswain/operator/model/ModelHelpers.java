@@ -73,6 +73,9 @@ public final class ModelHelpers {
   /// A restore with this among its flags fails.
   public String failsWith = "--nothing";
 
+  /// A restore pod with a lower memory limit fails.
+  public long restoreNeedsBytes;
+
   /// The flags of every restore that a member has started from.
   public final List<List<String>> taken = new ArrayList<>();
 

@@ -6,6 +6,7 @@ import io.coxswain.operator.view.AuxiliaryView.AuxiliaryPodView;
 import io.coxswain.operator.view.VolumeView;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;
+import java.util.Objects;
 
 /// The pod of one restore.
 final class ModelRestorePod {
@@ -58,6 +59,10 @@ final class ModelRestorePod {
       status.run();
       return false;
     }
+    if (memoryLimit() < helpers.restoreNeedsBytes) {
+      status.fail("Raise the memory limit of this command and of the member.");
+      return false;
+    }
     passedChecks = !flags.contains(helpers.failsWith);
     if (!passedChecks) {
       status.fail("no such moment");
@@ -68,5 +73,10 @@ final class ModelRestorePod {
       status.succeed();
     }
     return ended;
+  }
+
+  private long memoryLimit() {
+    var limits = spec.getSpec().getContainers().getFirst().getResources().getLimits();
+    return Objects.requireNonNull(limits.get("memory")).getNumericalAmount().longValue();
   }
 }

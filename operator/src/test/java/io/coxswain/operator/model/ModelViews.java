@@ -131,7 +131,7 @@ public final class ModelViews {
   private static Answer<MemberReport> answer(ModelCluster cluster, String pod) {
     return cluster
         .member(pod)
-        .filter(member -> member.up)
+        .filter(member -> member.up && !cluster.operatorCutOff)
         .<Answer<MemberReport>>map(member -> new Answer.Answered<>(report(cluster, member)))
         .orElseGet(() -> new Answer.Unreachable<>("connection refused"));
   }

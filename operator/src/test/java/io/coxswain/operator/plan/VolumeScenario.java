@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
 
-/// A model cluster at rest, for the tests of volumes.
+/// A model cluster, at rest by default, for the tests of volumes.
 final class VolumeScenario {
   private static final int PASSES_MAX = 600;
 
@@ -20,7 +20,11 @@ final class VolumeScenario {
   final ModelWorld world;
 
   VolumeScenario(int replicas) {
-    cluster = ModelCluster.atRest(replicas);
+    this(ModelCluster.atRest(replicas));
+  }
+
+  VolumeScenario(ModelCluster cluster) {
+    this.cluster = cluster;
     world = new ModelWorld(cluster);
   }
 
