@@ -7,7 +7,10 @@ import io.coxswain.api.telemetry.Campaign.Trigger;
 import io.coxswain.api.telemetry.Finding;
 import io.coxswain.api.telemetry.LinkTelemetry.Path;
 import io.coxswain.api.telemetry.WriteStall;
+import io.coxswain.tempo.Timing;
 import java.util.Random;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -122,6 +125,18 @@ class DiagnosisTest {
     patient.tune();
     assertThat(patient.after(24).stream().noneMatch(Finding::getHarmful))
         .isEqualTo(cause.isLateness());
+  }
+
+  @Test
+  void aTimeoutAboveTheRequiredOneEndsTimingTooTight() {
+    inflict(Cause.TIMING_TOO_TIGHT);
+    Finding finding = patient.after(30).getFirst();
+    assertThat(finding.getCause()).isEqualTo("TimingTooTight");
+    Matcher required = Pattern.compile("timeout of (\\d+) ms").matcher(finding.getEvidence());
+    assertThat(required.find()).as(finding.getEvidence()).isTrue();
+
+    patient.retime(new Timing(50, Integer.parseInt(required.group(1)) + 1, 50));
+    assertThat(patient.after(30)).isEmpty();
   }
 
   @Test

@@ -104,6 +104,11 @@ final class Patient {
     members.putAll(new Patient().members);
   }
 
+  void retime(Timing next) {
+    timing = next;
+    epoch++;
+  }
+
   void tune() {
     assessment =
         assessment.toBuilder().setPolicy(TimingPolicy.newBuilder().setAutomatic(true)).build();
@@ -124,12 +129,7 @@ final class Patient {
           new Assessor(telemetry(), timing, epoch, 7, false, false, 2000, nowMillis)
               .assess(assessment);
       assessment = result.assessment();
-      result
-          .change()
-          .ifPresent(next -> {
-            timing = next;
-            epoch++;
-          });
+      result.change().ifPresent(this::retime);
     }
     return Findings.of(assessment);
   }
