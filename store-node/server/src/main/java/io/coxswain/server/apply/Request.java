@@ -80,8 +80,9 @@ record Request(long proposer, long requestId, Caller caller, Command command) {
           FaultCode.ENTRY_UNREADABLE,
           "Raft log entry %d cannot be applied".formatted(index),
           "it cannot be decoded as a request (" + malformed.getMessage() + ")",
-          "Keep the data directory for analysis, remove this member from the cluster and"
-              + " add a new one.",
+          "Keep the data directory for analysis, remove this member from the cluster and add a new"
+              + " one. If all members fail this way, export the data before this entry; see"
+              + " docs/runbooks/apply-failed.md.",
           malformed);
     }
   }

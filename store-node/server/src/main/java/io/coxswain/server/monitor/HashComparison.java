@@ -49,6 +49,20 @@ record HashComparison(int memberCount, Map<Long, HashAnswer> answers) {
             .anyMatch(other -> scope(other).equals(scope(own)) && other.hash() != own.hash());
   }
 
+  /// Each member's hash, with IDs and hashes as etcdctl prints them.
+  String describe() {
+    return new TreeMap<>(answers)
+        .entrySet().stream()
+            .map(answer ->
+                "%x has hash %s at revision %d (compacted %d)"
+                    .formatted(
+                        answer.getKey(),
+                        Integer.toUnsignedString(answer.getValue().hash()),
+                        answer.getValue().hashRevision(),
+                        answer.getValue().compactRevision()))
+            .collect(Collectors.joining(", "));
+  }
+
   private Set<Long> culprits(Scope scope) {
     Map<Integer, List<Long>> byHash =
         answers.entrySet().stream()

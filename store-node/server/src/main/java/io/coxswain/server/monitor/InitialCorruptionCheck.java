@@ -29,10 +29,11 @@ public final class InitialCorruptionCheck {
         throw new StoreFault(
             FaultCode.STATE_DIFFERS,
             "This member refuses to serve clients",
-            "its data differs from that of the other members: " + comparison.answers(),
-            "Nothing was changed. Compare all members (etcdctl endpoint hashkv --cluster),"
-                + " remove the one that differs from the majority and add a new one with an empty"
-                + " data directory.");
+            "its data differs from that of another member: " + comparison.describe(),
+            "Nothing was changed. Stop the member whose hash differs from the majority, and start"
+                + " all others. Then remove it and add a new one with an empty data directory. For"
+                + " a hash that is missing here, run etcdctl endpoint hashkv --cluster"
+                + " --rev=REVISION.");
       }
       LOG.atInfo()
           .addKeyValue("answered", comparison.answers().size())

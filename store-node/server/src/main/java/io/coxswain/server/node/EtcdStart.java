@@ -195,8 +195,10 @@ final class EtcdStart implements EtcdDirectory.Converter {
         FaultCode.DATA_DIR_FOREIGN,
         "etcd's data directory %s cannot be converted".formatted(dataDir),
         because,
-        "Nothing was changed. Start etcd 3.5, 3.6 or 3.7 in it, stop it with SIGTERM, and try"
-            + " again. If the other members are converted, remove this one and add a new one.",
+        "Nothing was changed. Start the etcd that last ran in it, stop it with SIGTERM, and try"
+            + " again. For data of etcd 3.4, upgrade etcd to 3.5 and start it once with"
+            + " --snapshot-count=1. If the other members are converted, remove this one and add a"
+            + " new one.",
         cause);
   }
 }

@@ -75,7 +75,8 @@ public final class DataDirectoryLock implements Closeable {
           FaultCode.DATA_DIR_UNUSABLE,
           "The directory " + directory + " cannot be used",
           "it cannot be created or written (" + FileFailures.describe(refused) + ")",
-          "Set --data-dir and --wal-dir to directories that this user can write to.",
+          "If it holds data, correct its owner and permissions. Otherwise set --data-dir and"
+              + " --wal-dir to directories that this user can write to.",
           refused);
     }
   }

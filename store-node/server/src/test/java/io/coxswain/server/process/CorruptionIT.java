@@ -8,6 +8,8 @@ import io.coxswain.api.etcd.AlarmType;
 import io.coxswain.api.etcd.MemberRemoveRequest;
 import io.coxswain.harness.MemberProcess;
 import io.coxswain.harness.ProcessCluster;
+import io.coxswain.harness.Programs;
+import io.coxswain.harness.RealEtcd;
 import io.coxswain.server.rocks.MemoryBudget;
 import io.coxswain.server.rocks.RocksStateStores;
 import io.coxswain.server.world.StateStore;
@@ -15,8 +17,11 @@ import io.coxswain.server.world.StateStore.Family;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -88,6 +93,55 @@ class CorruptionIT {
     long revision = victim.put("key", "value");
     assertThat(members.settle()).isEqualTo(revision);
     assertThat(healthy.alarms()).isEmpty();
+  }
+
+  @Test
+  void anIntactMemberThatExitsShowsWhichMemberToReplace() throws Exception {
+    String etcdctl = RealEtcd.program().resolveSibling("etcdctl").toString();
+    String check = "--feature-gates=InitialCorruptCheck=true";
+    ProcessCluster members = cluster.orElseThrow();
+    MemberProcess running = members.member("a");
+    MemberProcess intact = members.member("b");
+    MemberProcess victim = members.member("c");
+    long id = victim.status().getHeader().getMemberId();
+    long last = members.settle();
+    victim.kill();
+    changeARecord(victim.data());
+    victim.start();
+    victim.await("to serve", () -> victim.readIndex() == last);
+    intact.stop();
+    Remedies.requireExit(intact, "[STATE_DIFFERS]", check);
+
+    List<MatchResult> hashes =
+        Pattern.compile("(\\w+) has hash (\\d+) at revision (\\d+)")
+            .matcher(intact.log())
+            .results()
+            .limit(3)
+            .toList();
+    List<String> values = hashes.stream().map(hash -> hash.group(2)).toList();
+    List<MatchResult> minority =
+        hashes.stream().filter(hash -> Collections.frequency(values, hash.group(2)) == 1).toList();
+    assertThat(minority).extracting(hash -> hash.group(1)).containsExactly(Long.toHexString(id));
+    running.await("a quorum", () -> running.readIndex() == last);
+    assertThat(
+            Programs.output(
+                etcdctl,
+                "--endpoints=" + running.clientUrl(),
+                "--dial-timeout=15s",
+                "--command-timeout=15s",
+                "endpoint",
+                "hashkv",
+                "--cluster",
+                "--rev=" + minority.getFirst().group(3)))
+        .contains(values)
+        .contains(victim.clientUrl() + ", " + minority.getFirst().group(2));
+    MemberRemoveRequest remove = MemberRemoveRequest.newBuilder().setID(id).build();
+
+    victim.kill();
+    intact.start(check);
+    running.await("to remove the member", () -> running.cluster().memberRemove(remove).hasHeader());
+    Remedies.rejoin(members, running, victim, check);
+    assertThat(members.settle()).isEqualTo(last);
   }
 
   private void restartAllWith(String flag) throws Exception {

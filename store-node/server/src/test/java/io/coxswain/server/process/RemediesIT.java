@@ -9,8 +9,10 @@ import com.google.protobuf.ByteString;
 import io.coxswain.api.error.WireError;
 import io.coxswain.api.etcd.CompactionRequest;
 import io.coxswain.api.etcd.DeleteRangeRequest;
+import io.coxswain.harness.Checkout;
 import io.coxswain.harness.MemberProcess;
 import io.coxswain.harness.ProcessCluster;
+import io.coxswain.harness.Programs;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -140,6 +142,78 @@ class RemediesIT {
       holder.stop();
       second.start();
       requireData(second.member("a"));
+    }
+  }
+
+  /// As root, the files get another owner and the member may not override permissions. Other users can only change the permissions.
+  @Test
+  void accessToTheFilesIsGrantedAgain() throws Exception {
+    boolean root = Files.getAttribute(directory, "unix:uid").equals(0);
+    try (ProcessCluster cluster = cluster("a")) {
+      MemberProcess member = cluster.member("a");
+      if (root) {
+        member.useProgram(
+            List.of(
+                "setpriv",
+                "--inh-caps=-dac_override",
+                "--bounding-set=-dac_override",
+                Checkout.launcher().toString()));
+      }
+      startAndWrite(cluster).stop();
+      for (String part : List.of("", "member", "member/wal", "member/state")) {
+        String path = member.data().resolve(part).toString();
+        var _ =
+            root ? Programs.run("chown", "-R", "65534", path) : Programs.run("chmod", "0", path);
+        Remedies.requireExit(member, "[DATA_DIR_UNUSABLE]");
+        assertThat(member.logTail(200)).as(path).containsPattern("(its|the) owner");
+        var _ = root ? Programs.run("chown", "-R", "0", path) : Programs.run("chmod", "700", path);
+      }
+      member.start();
+      requireData(member);
+    }
+  }
+
+  /// Step 3 and "Roll back" in `docs/runbooks/quorum-lost.md`.
+  @Test
+  void aQuorumRecoveryIsRolledBackToTheSurvivorsCopy() throws Exception {
+    try (ProcessCluster cluster = cluster("a", "b")) {
+      MemberProcess survivor = startAndWrite(cluster);
+      long clusterId = survivor.status().getHeader().getClusterId();
+      cluster.members().forEach(MemberProcess::kill);
+      Path copy = directory.resolve("copy");
+      var _ = Programs.run("cp", "-a", survivor.data().toString(), copy.toString());
+      survivor.start("--recover-quorum");
+      survivor.await("a write", () -> survivor.put("key", "after the recovery") > 0);
+
+      survivor.stop();
+      Files.move(survivor.data(), directory.resolve("aside"));
+      Files.move(copy, survivor.data());
+      cluster.start();
+      requireData(survivor);
+      requireData(cluster.member("b"));
+      assertThat(survivor.status().getHeader().getClusterId()).isEqualTo(clusterId);
+    }
+  }
+
+  @Test
+  void aRestoreIsRepeatedWithMoreMemory() throws Exception {
+    try (ProcessCluster cluster = cluster("a")) {
+      MemberProcess member = cluster.member("a");
+      member.limitMemory(512, 128);
+      startAndWrite(cluster);
+      IntStream.range(0, 60).forEach(key -> member.put("x" + key + "x".repeat(1_000_000), ""));
+      Path snapshot =
+          SavedSnapshot.of(member.maintenance().getChannel(), directory.resolve("saved.db"));
+      member.kill();
+      member.wipe();
+      member.squeeze();
+      assertThat(member.restore(snapshot)).as(member.logTail()).isOne();
+      assertThat(member.logTail()).contains("Raise the memory limit");
+
+      member.limitMemory(512, 128);
+      assertThat(member.restore(snapshot)).as(member.logTail()).isZero();
+      member.start();
+      requireData(member);
     }
   }
 

@@ -20,6 +20,15 @@ public final class PoisonEntry {
 
   /// Appends it to the WALs of all members, which must be stopped, as if a leader had replicated it. Returns the entry.
   public static Entry append(List<Path> dataDirs) throws IOException {
+    return append(dataDirs, invalidTransaction());
+  }
+
+  /// As [#append(List)], with bytes that are no request.
+  public static Entry appendUnreadable(List<Path> dataDirs) throws IOException {
+    return append(dataDirs, new Payload.Command(Bytes.wrap(new byte[] {0x0f})));
+  }
+
+  private static Entry append(List<Path> dataDirs, Payload payload) throws IOException {
     List<WriteAheadLog.Opened> members = new ArrayList<>();
     for (Path dataDir : dataDirs) {
       members.add(WriteAheadLog.reopen(new FileDisk(dataDir), DataLayout.WAL, 1000));
@@ -28,7 +37,7 @@ public final class PoisonEntry {
         members.stream().max(Comparator.comparingLong(one -> one.recovered().lastIndex())).get();
     long term =
         members.stream().mapToLong(one -> one.recovered().hardState().term()).max().getAsLong() + 1;
-    Entry poison = new Entry(term, longest.recovered().lastIndex() + 1, invalidTransaction());
+    Entry poison = new Entry(term, longest.recovered().lastIndex() + 1, payload);
     for (WriteAheadLog.Opened member : members) {
       long commit = member.recovered().hardState().commit();
       List<Entry> missing = new ArrayList<>(longest.log().read(commit + 1, Long.MAX_VALUE));

@@ -85,6 +85,28 @@ class ApplyFailedIT {
   }
 
   @Test
+  void theDataBeforeAnUnreadableEntryIsExported() throws Exception {
+    try (ProcessCluster cluster = new ProcessCluster(directory, List.of("a"), List.of())) {
+      cluster.start();
+      MemberProcess member = cluster.member("a");
+      long revision = member.put("key", "value");
+      member.kill();
+      long index = PoisonEntry.appendUnreadable(List.of(member.data())).index();
+      member.start();
+      assertThat(member.awaitExit()).isOne();
+      assertThat(member.log())
+          .contains("entry " + index + " cannot", "export the data", "[ENTRY_UNREADABLE]");
+
+      export(member, "--before-index=" + index).succeedsWith("at revision " + revision);
+      member.wipe();
+      assertThat(member.restore(snapshot())).as(member.log()).isZero();
+      cluster.start();
+      assertThat(member.pairs("a", "z")).isEqualTo(Map.of("key", "value"));
+      assertThat(member.put("after", "1")).isEqualTo(revision + 1);
+    }
+  }
+
+  @Test
   void aMemberWithItsOwnWalDirectoryIsRebuilt() throws Exception {
     String wal = "--wal-dir=" + directory.resolve("wal");
     try (ProcessCluster old =
