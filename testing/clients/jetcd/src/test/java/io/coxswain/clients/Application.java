@@ -40,16 +40,16 @@ public final class Application {
       long lease = client.getLeaseClient().grant(LEASE_SECONDS).get().getID();
       client.getLeaseClient().keepAlive(lease, Observers.observer(_ -> {}));
 
-      CompletableFuture<String> input = CompletableFuture.supplyAsync(IO::readln, Thread.ofPlatform().daemon()::start);
+      Thread input = Thread.ofPlatform().daemon().start(IO::readln);
       List<CompletableFuture<Boolean>> requests = new ArrayList<>();
-      for (int round = 0; !input.isDone(); round++) {
+      for (int round = 0; input.isAlive(); round++) {
         requests.add(put(client, prefix + (round + 1) % KEYS));
         requests.add(get(client, prefix + round % KEYS));
-        Thread.sleep(INTERVAL_MILLIS);
+        input.join(INTERVAL_MILLIS);
       }
       requests.forEach(CompletableFuture::join);
       while (!put(client, prefix + LAST_KEY).join()) {
-        Thread.sleep(INTERVAL_MILLIS);
+        var _ = watching.await(INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
       }
       // A watch that is still behind after this counts as having a gap.
       var _ = watching.await(CATCH_UP_SECONDS, TimeUnit.SECONDS);
