@@ -17,7 +17,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// Consecutive seeds go through each fault at a leader and at a follower, then with five members, and then with shorter timeouts.
 class PartialFailureTest {
 
-  private static final int CASES = 2 * PartialFault.values().length;
+  private static final List<PartialFault> FAULTS = List.of(PartialFault.values());
+  private static final int CASES = 2 * FAULTS.size();
   private static final List<Integer> ELECTION_MILLIS = List.of(1000, 500, 300);
 
   /// For the mutation tests.
@@ -25,8 +26,8 @@ class PartialFailureTest {
     @Override
     public void accept(long seed) {
       new PartialFailureTest().requestsSucceedSoonAfterAFaultAndLeadershipThenStays(seed);
-      new SharedFailureTest(seed).anElectionMakesNoFollowerSick();
-      new SharedFailureTest(seed).aWrongMtuEverywhereKeepsTheLeaderAndReads();
+      new SharedFailureTest(seed).checkElection();
+      new SharedFailureTest(seed).checkWrongMtuEverywhere();
     }
   }
 
@@ -37,7 +38,7 @@ class PartialFailureTest {
   @ParameterizedTest
   @MethodSource("seeds")
   void requestsSucceedSoonAfterAFaultAndLeadershipThenStays(long seed) {
-    PartialFault fault = PartialFault.values()[(int) (seed % CASES / 2)];
+    PartialFault fault = FAULTS.get((int) (seed % CASES / 2));
     boolean atLeader = seed % 2 == 0;
     int size = seed / CASES % 2 == 0 ? 3 : 5;
     long election = ELECTION_MILLIS.get((int) (seed / CASES / 2 % ELECTION_MILLIS.size()));

@@ -43,6 +43,10 @@ class SharedFailureTest {
 
   @Test
   void anElectionMakesNoFollowerSick() {
+    checkElection();
+  }
+
+  void checkElection() {
     world.use(Duration.ofSeconds(1));
     TunedCluster.pause(leader, 10_000);
     world.use(Duration.ofSeconds(8));
@@ -79,6 +83,10 @@ class SharedFailureTest {
 
   @Test
   void aWrongMtuEverywhereKeepsTheLeaderAndReads() {
+    checkWrongMtuEverywhere();
+  }
+
+  void checkWrongMtuEverywhere() {
     for (SimulatedHost host : world.cluster.hosts()) {
       PartialFault.MTU_OUTGOING.inject(world.cluster.network(), host, world.others(host));
     }
