@@ -34,6 +34,7 @@ final class RedirectPolicy {
   private static final Duration GRACE = Duration.ofSeconds(1);
 
   private final MemberFacts facts;
+  private final RecoveryWindow recovery;
   private final Retries retries = new Retries();
   private final SingleRetries singleRetries = new SingleRetries();
 
@@ -48,8 +49,13 @@ final class RedirectPolicy {
     record NoLeader() implements Verdict {}
   }
 
-  RedirectPolicy(MemberFacts facts) {
+  RedirectPolicy(MemberFacts facts, long nowNanos) {
     this.facts = facts;
+    this.recovery = new RecoveryWindow(facts, nowNanos);
+  }
+
+  void tick(long nowNanos) {
+    recovery.observe(nowNanos);
   }
 
   boolean isSick() {
@@ -57,7 +63,7 @@ final class RedirectPolicy {
   }
 
   /// Whether a rejection can lead this client to a member that serves the call.
-  boolean helps(ClientKind client, CallKind kind, boolean requiresLeader) {
+  boolean helps(ClientKind client, CallKind kind, boolean requiresLeader, long nowNanos) {
     boolean quorumDown = facts.health().getQuorumRefuses();
     // A firewall can refuse connections too, and "no leader" ends a Go watch permanently.
     if (quorumDown && requiresLeader && kind != CallKind.LOGIN && kind != CallKind.WATCH) {
@@ -65,8 +71,8 @@ final class RedirectPolicy {
     }
     return switch (client) {
       case GO -> true;
-      // jetcd reports each end of a stream to the application.
-      case JAVA -> !quorumDown;
+      // Java retries at most once, so a needless rejection can reach the application.
+      case JAVA -> !recovery.isOpen(nowNanos);
       // Patroni reopens a watch on the same member, and moves it when another request has moved.
       case PATRONI -> kind != CallKind.WATCH;
       case OTHER -> false;
@@ -76,7 +82,7 @@ final class RedirectPolicy {
   Verdict onArrival(Attempt attempt, long nowNanos) {
     if (!isSick()
         || attempt.kind() == CallKind.LOCAL_READ
-        || !helps(attempt.client(), attempt.kind(), attempt.requiresLeader())) {
+        || !helps(attempt.client(), attempt.kind(), attempt.requiresLeader(), nowNanos)) {
       return new Verdict.Serve(false);
     }
     if (attempt.client() != ClientKind.GO && singleRetries.isRetry(attempt, nowNanos)) {
@@ -133,7 +139,7 @@ final class RedirectPolicy {
   /// @param waited how long the call has waited while the member was sick
   /// @param draining the call's connection is being closed
   boolean ends(
-      Attempt.Call call, CallKind kind, boolean readmitted, Duration waited, boolean draining) {
+      Attempt.Call call, CallKind kind, boolean readmitted, Duration waited, boolean draining, long nowNanos) {
     boolean graceOver = waited.compareTo(GRACE) >= 0;
     if (canForward(kind) && !graceOver) {
       return false;
@@ -141,7 +147,7 @@ final class RedirectPolicy {
     if (draining) {
       return true;
     }
-    if (!helps(call.client(), kind, call.requiresLeader())) {
+    if (!helps(call.client(), kind, call.requiresLeader(), nowNanos)) {
       return false;
     }
     if (readmitted) {

@@ -119,7 +119,7 @@ final class RedirectedCall<Q, R> extends DeferredCall<Q, R> {
   }
 
   private boolean redirectHelps() {
-    return shared.policy().helps(call.client(), call.kind(), call.requiresLeader());
+    return shared.policy().helps(call.client(), call.kind(), call.requiresLeader(), now());
   }
 
   private boolean delaysNoLeader() {
@@ -163,7 +163,7 @@ final class RedirectedCall<Q, R> extends DeferredCall<Q, R> {
       responsesSeen = responses();
       waiting.reset();
     }
-    if (!shared.policy().ends(call, kind, readmitted, waiting.observe(now()), draining)
+    if (!shared.policy().ends(call, kind, readmitted, waiting.observe(now()), draining, now())
         || !fitsRetryBuffer()) {
       return;
     }

@@ -50,7 +50,7 @@ public final class Redirects implements ServerInterceptor {
     this.drained = metrics.count(LimitMetric.CLIENT_DRAINS);
     this.shared =
         new RedirectedCall.Shared(
-            new RedirectPolicy(facts),
+            new RedirectPolicy(facts, clock.nanoTime()),
             facts,
             loops,
             clock,
@@ -67,8 +67,7 @@ public final class Redirects implements ServerInterceptor {
   public <Q, R> ServerCall.Listener<Q> interceptCall(
       ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
     // The inner calls of locks and elections have no stream. A rejection of one would reach a
-    // client
-    // whose call has already written.
+    // client whose call has already written.
     ChunkSink stream = ChunkSink.OPENING.get();
     CallKind kind = CallKind.of(call.getMethodDescriptor());
     if (!enabled || stream == null || kind == CallKind.EXEMPT) {
@@ -81,6 +80,7 @@ public final class Redirects implements ServerInterceptor {
   ///
   /// @param drainConnections closes all client connections gracefully
   public void tick(Runnable drainConnections) {
+    shared.policy().tick(shared.clock().nanoTime());
     Health health = facts.health();
     boolean draining = enabled && drains.poll(health, shared.clock().nanoTime());
     if (health.getSickness() == Sickness.NONE) {

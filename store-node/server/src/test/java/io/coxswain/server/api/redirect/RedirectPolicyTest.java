@@ -20,7 +20,7 @@ class RedirectPolicyTest {
   private static final Verdict READMIT = new Verdict.Serve(true);
 
   private final FakeMember member = new FakeMember();
-  private final RedirectPolicy policy = new RedirectPolicy(member);
+  private final RedirectPolicy policy = new RedirectPolicy(member, 0);
   private long now;
 
   @BeforeEach
@@ -94,8 +94,8 @@ class RedirectPolicyTest {
         new Attempt.Call(ClientKind.GO, CallKind.KEEP_ALIVE, true, CallOrigin.INTERNAL, null);
 
     assertThat(policy.onArrival(call.attempt(null, now), now)).isEqualTo(SERVE);
-    assertThat(policy.ends(call, call.kind(), false, Duration.ZERO, true)).isFalse();
-    assertThat(policy.ends(call, call.kind(), false, Duration.ofSeconds(1), false)).isTrue();
+    assertThat(policy.ends(call, call.kind(), false, Duration.ZERO, true, now)).isFalse();
+    assertThat(policy.ends(call, call.kind(), false, Duration.ofSeconds(1), false, now)).isTrue();
   }
 
   @Test
@@ -118,5 +118,36 @@ class RedirectPolicyTest {
     now += Duration.ofSeconds(1).toNanos();
     policy.onRejected(read, true, now);
     assertThat(policy.onArrival(read, now)).isInstanceOf(Verdict.Reject.class);
+  }
+
+  @Test
+  void aStartingMemberLetsJavaCallsWait() {
+    assertJavaWaitsFor(new RedirectPolicy(member, now), Duration.ofSeconds(10));
+  }
+
+  @Test
+  void javaCallsKeepWaitingWhileTheOtherMembersRestart() {
+    member.health = member.health.toBuilder().setQuorumRefuses(true).build();
+    policy.tick(now);
+    member.health = member.health.toBuilder().setQuorumRefuses(false).build();
+    assertJavaWaitsFor(policy, Duration.ofSeconds(10));
+  }
+
+  @Test
+  void aMemberThatHasJustFoundALeaderLetsJavaCallsWait() {
+    policy.tick(now);
+    member.leaderId = 1;
+    assertJavaWaitsFor(policy, Duration.ofSeconds(2));
+  }
+
+  private void assertJavaWaitsFor(RedirectPolicy tested, Duration window) {
+    var call = new Attempt.Call(ClientKind.JAVA, CallKind.WRITE, false, CallOrigin.INTERNAL, null);
+    assertThat(tested.onArrival(call.attempt(null, now), now)).isEqualTo(SERVE);
+    assertThat(tested.onArrival(go(CallKind.WRITE, false, 1), now)).isEqualTo(REJECT);
+    now += window.toNanos() - 1;
+    assertThat(tested.ends(call, call.kind(), false, window, false, now)).isFalse();
+    now++;
+    assertThat(tested.ends(call, call.kind(), false, window, false, now)).isTrue();
+    assertThat(tested.onArrival(call.attempt(null, now), now)).isInstanceOf(Verdict.Reject.class);
   }
 }
