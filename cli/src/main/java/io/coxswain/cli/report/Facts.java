@@ -1,5 +1,6 @@
 package io.coxswain.cli.report;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import io.coxswain.api.admin.DescribeResponse;
 import io.coxswain.api.admin.RaftRole;
 import io.coxswain.api.telemetry.Finding;
@@ -51,7 +52,8 @@ public record Facts(
     CompletableFuture<List<Members.Address>> addresses =
         CompletableFuture.supplyAsync(cluster::addresses);
     CompletableFuture<List<Reply<DescribeResponse>>> replies =
-        addresses.thenApplyAsync(all -> cluster.members().describe(all));
+        addresses.thenApplyAsync(
+            all -> StallCheck.confirmed(() -> cluster.members().describe(all), Uninterruptibles::sleepUninterruptibly));
     List<StoreTask> tasks =
         kubernetes.map(found -> KubernetesCluster.ifAllowed(found::tasks)).orElse(List.of());
     Map<String, Instant> ends = cluster.certificateEnds();
@@ -88,10 +90,7 @@ public record Facts(
   /// Whether the member that knows best has a leader whose entries are not committed.
   boolean writesStall() {
     return stalls.stream().anyMatch(one -> one.getCause().equals(HealthFindings.WRITES_STALLED))
-        || informant()
-            .filter(member -> member.getRaft().getLeaderId() != 0)
-            .filter(member -> member.hasHealth() && !member.getHealth().getLeaderWorks())
-            .isPresent();
+        || StallCheck.isReported(replies);
   }
 
   /// Whether the member is managed by the StoreCluster of another site.

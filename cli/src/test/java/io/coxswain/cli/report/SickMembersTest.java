@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -166,5 +167,17 @@ class SickMembersTest {
     leader.setCommitIndex(10).getProgressBuilder(1).setMatchIndex(6);
 
     assertThat(OlderMembers.stalls(first, () -> Optional.of(members.getFirst().build()))).isEmpty();
+  }
+
+  @Test
+  void aNewLeaderIsAskedAgainAfterItsNextHealthCheck() {
+    var health = members.getFirst().getHealthBuilder().setLeaderWorks(false);
+    Supplier<List<Reply<DescribeResponse>>> describe =
+        () -> members.stream().map(this::reply).toList();
+
+    assertThat(StallCheck.isReported(StallCheck.confirmed(describe, _ -> {}))).isTrue();
+    assertThat(
+            StallCheck.isReported(StallCheck.confirmed(describe, _ -> health.setLeaderWorks(true))))
+        .isFalse();
   }
 }
