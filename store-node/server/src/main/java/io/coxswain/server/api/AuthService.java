@@ -64,9 +64,10 @@ import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/// Users and roles, and logging in.
+/// Implements etcd's `Auth` service: users, roles and logins.
 ///
-/// Questions are answered from this member's own state after a read round; etcd sends them through the log.
+/// Queries are linearizable reads of this member's state, whereas etcd sends them through the Raft
+/// log.
 final class AuthService extends AuthGrpc.AuthImplBase {
   private static final String HEADER = "header";
 
@@ -136,7 +137,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
             AuthenticateResponse.newBuilder().setHeader(headers.now()).setToken(token).build());
   }
 
-  /// What the caller sent as a hash counts for nothing.
+  /// Adds a user. A password hash in the request is ignored.
   @Override
   public void userAdd(AuthUserAddRequest request, StreamObserver<AuthUserAddResponse> client) {
     AuthUserAddRequest.Builder hashed = request.toBuilder().clearPassword().clearHashedPassword();
@@ -151,7 +152,8 @@ final class AuthService extends AuthGrpc.AuthImplBase {
     }
   }
 
-  /// Without a password the hash that the caller sent is taken; without that, too, nobody can log in.
+  /// Changes a password. If the request has no plain password, its hash is stored. If it has
+  /// neither, the user cannot log in with a password.
   @Override
   public void userChangePassword(
       AuthUserChangePasswordRequest request,
@@ -230,7 +232,8 @@ final class AuthService extends AuthGrpc.AuthImplBase {
     read(client, request, AuthReads::roles);
   }
 
-  /// A simple token is a write, so it waits in the share of the user whose password was verified.
+  /// Issuing a simple token is a write, so it is scheduled against the share of the user whose
+  /// password was verified.
   private Proposals scheduledProposals() {
     ChunkedCall<?, ?> call = ChunkedResponses.current();
     Executor loop = replies.loops().current();
@@ -247,7 +250,8 @@ final class AuthService extends AuthGrpc.AuthImplBase {
     return new PasswordCall(ChunkedResponses.current().origin(), Context.current());
   }
 
-  /// Proposes a request with the hash of a password; whoever may not is turned away before that is worked out.
+  /// Hashes the password and proposes the request with the hash. Authorizes the caller first,
+  /// because hashing is expensive.
   private <R extends Message> void hashed(
       StreamObserver<R> client,
       RequestKind kind,
@@ -290,13 +294,13 @@ final class AuthService extends AuthGrpc.AuthImplBase {
   }
 
   @SuppressWarnings(
-      "unchecked") // what applying answers is the response of the method that proposed
+      "unchecked") // Applying a request yields the response type of its method.
   private <R extends Message> void write(
       StreamObserver<R> client, CompletableFuture<Applied> applied) {
     replies.reply(client, applied, result -> withHeader((R) result.response(), headers.of(result)));
   }
 
-  @SuppressWarnings("unchecked") // the builder of a message builds that message
+  @SuppressWarnings("unchecked") // toBuilder().build() preserves the message type.
   private static <R extends Message> R withHeader(R answer, ResponseHeader header) {
     return (R)
         answer.toBuilder()

@@ -49,7 +49,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 
-/// etcd's services over one member, ready to be served by any gRPC server.
+/// Assembles one member's etcd gRPC services and their interceptors, for use with any gRPC server.
 public final class ClientApi {
   private final LeaderRequired leaderRequired;
   private final List<ServerServiceDefinition> services;
@@ -65,14 +65,14 @@ public final class ClientApi {
   private final Redirects redirects;
   private final HealthStatusManager grpcHealth = new HealthStatusManager();
 
-  /// What is measured of the clients' calls.
+  /// Metrics settings for client calls.
   ///
-  /// @param everyCall whether the duration of every call is, by method
+  /// @param everyCall whether to record the duration of every call, by method
   public record Measuring(Metrics metrics, Clock clock, boolean everyCall) {}
 
-  /// @param loops where answers are built and sent
-  /// @param randomness of lease ids
-  /// @param measuring what is counted and timed
+  /// @param loops the event loops on which responses are built and sent
+  /// @param randomness the source of lease IDs
+  /// @param measuring the metrics settings
   /// @param redirect whether clients are sent to other members while this one is sick
   public ClientApi(
       ApiBackend untimed,
@@ -136,7 +136,7 @@ public final class ClientApi {
     usage = new UsageService(backend, access, replies, measuring.clock());
     facts = backend.facts();
     redirects = new Redirects(redirect, facts, loops, metrics, measuring.clock());
-    // The last one named runs first: refused calls are counted, too.
+    // Interceptors run in reverse order, so calls that `gate` or `callers` reject are counted too.
     services =
         plain.stream()
             .map(service ->
@@ -150,18 +150,20 @@ public final class ClientApi {
     return services;
   }
 
-  /// `coxswain.admin.v1.Usage`, which tells of the calls to [#services()]; to be guarded.
+  /// Returns `coxswain.admin.v1.Usage`, which reports on the calls to [#services()]. The caller
+  /// must protect it with [#guard].
   public ServerServiceDefinition usage() {
     return usage.bindService();
   }
 
-  /// Already intercepts [#services()].
+  /// Returns the redirect interceptor, which is already installed on [#services()].
   public Redirects redirects() {
     return redirects;
   }
 
-  /// Guards another service as etcd's are: what needs no more than a name is answered at once, everything else when this member has caught up, and
-  /// knows who may.
+  /// Adds authorization to a service that is not one of [#services()]. Calls that require the root
+  /// role wait until this member has caught up, so that its users and roles are current. Other
+  /// calls start immediately.
   public ServerServiceDefinition guard(ServerServiceDefinition service) {
     ServerServiceDefinition.Builder guarded =
         ServerServiceDefinition.builder(service.getServiceDescriptor());
@@ -178,12 +180,13 @@ public final class ClientApi {
     return guarded.build();
   }
 
-  /// Count bytes and broken streams; give them to the server that gRPC clients reach.
+  /// Returns the tracers that count bytes and failed streams. Install them on the client-facing
+  /// gRPC server.
   public List<ServerStreamTracer.Factory> tracers() {
     return tracers;
   }
 
-  /// Bound of one message from a client.
+  /// Returns the maximum size of one message from a client.
   public int maxInboundMessageBytes() {
     return limits.maxInboundMessageBytes();
   }
@@ -193,17 +196,18 @@ public final class ClientApi {
     return answers;
   }
 
-  /// Waits for room for an answer that is not gRPC's.
+  /// Reserves memory for a response that is not sent over gRPC.
   ///
-  /// @param stalled takes the answer from a client that doesn't read it
-  /// @return fails if no turn comes in time
+  /// @param stalled aborts the response if the client does not read it
+  /// @return a future that fails if the memory is not granted in time
   public CompletableFuture<ResponsePermit> responsePermit(
       Holder holder, long bytes, Runnable stalled) {
     return answers.queueFor(bytes).take(holder, bytes, false, stalled).thenApply(turn -> turn);
   }
 
-  /// Refuses those who have waited too long for memory, and takes it from those who don't read their answers. To be called several times
-  /// a second.
+  /// Runs periodic work, such as rejecting requests that have waited too long for memory and
+  /// reclaiming memory from clients that do not read their responses. Call it several times a
+  /// second.
   public void tick() {
     answers.tick();
     scheduled.tick();
@@ -217,7 +221,7 @@ public final class ClientApi {
         serving ? ServingStatus.SERVING : ServingStatus.NOT_SERVING);
   }
 
-  /// Lets the writes of paced users proceed as far as their allowances go.
+  /// Releases the queued writes of paced users, up to each user's allowance.
   public void releasePacedWrites() {
     scheduled.releasePaced();
   }
@@ -236,8 +240,9 @@ public final class ClientApi {
     };
   }
 
-  /// Ends the streams of clients that demanded a leader (`hasleader`). To be called when none has been known for three election
-  /// timeouts: opening streams anew costs much more than refusing new ones, so etcd is that patient.
+  /// Closes the streams of clients that require a leader (`hasleader`). Call it when no leader has
+  /// been known for three election timeouts. etcd waits that long because reopening streams costs
+  /// much more than rejecting new ones.
   public void endStreamsThatRequireLeader() {
     leaderRequired.endAll();
   }

@@ -27,7 +27,8 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/// The member list. Answers carry no revision, as in etcd.
+/// Implements etcd's `Cluster` service, which lists and changes members. As in etcd, its responses
+/// carry no revision.
 final class ClusterService extends ClusterGrpc.ClusterImplBase {
   private final Membership membership;
   private final Reads reads;

@@ -17,11 +17,14 @@ import java.util.ArrayDeque;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongFunction;
 
-/// One client's renewals, answered in the order they came. Called on the client's loop only.
+/// Serves one `LeaseKeepAlive` stream and responds in request order. Called only on the client's
+/// event loop.
 ///
-/// etcd's clients renew all their leases on one stream, and each renewal takes a round trip to a quorum. So renewals overlap: one after the other,
-/// fifty leases at a round trip of 400 ms would take 20 s. A stream always has room for one renewal, and borrows room for more from a pool that all
-/// streams share. The pool bounds the memory of clients that do not read their responses.
+/// etcd's clients renew all their leases on one stream, and each renewal takes a round trip to a
+/// quorum. Renewals therefore run concurrently: in sequence, fifty leases at a round trip of 400 ms
+/// would take 20 s. A stream always has a slot for one renewal, and borrows more slots from a pool
+/// that all streams share. The pool bounds the memory held by clients that do not read their
+/// responses.
 final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
 
   static final int BORROWED_MAX = 1024;
@@ -36,7 +39,7 @@ final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
   private final Replies replies;
   private final ServerCallStreamObserver<LeaseKeepAliveResponse> client;
 
-  /// Whether gRPC was asked for a renewal that has not come.
+  /// Whether a message has been requested from gRPC and has not arrived yet.
   private boolean asked;
 
   /// Renewals whose response has not been sent, oldest first.
@@ -132,7 +135,8 @@ final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
             .build());
   }
 
-  /// The client has read all responses, so their room is free. Asks for another renewal if there is room for it.
+  /// Returns unused slots to the pool, and requests another renewal if there is a slot for it.
+  /// Called when the client has read all responses.
   private void takeNext() {
     int needed = renewals.size();
     if (borrowed > needed) {

@@ -41,7 +41,7 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;
 
-/// Reading and writing keys.
+/// Implements etcd's `KV` service.
 final class KvService extends KVGrpc.KVImplBase {
   private final MemberFacts facts;
   private final Reads reads;
@@ -57,7 +57,7 @@ final class KvService extends KVGrpc.KVImplBase {
   private final TxnAnswers txns;
   private final RequestTimes times;
 
-  /// @param answers what they may take in memory
+  /// @param answers the memory budget for responses
   KvService(
       ApiBackend backend,
       Access access,
@@ -211,8 +211,9 @@ final class KvService extends KVGrpc.KVImplBase {
         : linearizable(request);
   }
 
-  /// A cluster that follows another one lags behind it. The role is checked after the read has caught up, so that every member serves reads
-  /// as soon as the switchover is committed.
+  /// Waits for ReadIndex, and rejects the read unless this cluster is a primary, because a cluster
+  /// that follows another one lags behind it. The role is checked after the wait, so that every
+  /// member serves reads as soon as the switchover is committed.
   private CompletableFuture<Void> linearizable(Message request) {
     return reads
         .linearizable()
@@ -224,7 +225,8 @@ final class KvService extends KVGrpc.KVImplBase {
         });
   }
 
-  /// The one call a learner answers depending on its contents; the others are sorted out by `CallGate`.
+  /// A learner serves only serializable ranges. `CallGate` filters all other calls, for which the
+  /// method alone decides.
   private void refuseOnLearner(RangeRequest request) {
     if (facts.isLearner() && !request.getSerializable()) {
       throw new RequestFailed(WireError.NOT_SUPPORTED_FOR_LEARNER);

@@ -31,7 +31,7 @@ import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/// Granting, renewing and ending leases.
+/// Implements etcd's `Lease` service.
 final class LeaseService extends LeaseGrpc.LeaseImplBase {
   private final LeaseReads leases;
   private final Reads reads;
@@ -103,7 +103,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
   public void leaseTimeToLive(
       LeaseTimeToLiveRequest request, StreamObserver<LeaseTimeToLiveResponse> client) {
     ChunkedCall<?, ?> call = ChunkedResponses.current();
-    // The leader knows the time; the keys are those that this member has applied.
+    // The remaining TTL comes from the leader, but the keys come from this member's applied state.
     CompletableFuture<Void> readable =
         request.getKeys()
             ? RequestFailed.attempt(reads::linearizable)
@@ -132,7 +132,8 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
     replies.reply(client, allowed, () -> answers.all(call));
   }
 
-  /// Only a primary keeps the time of leases. A member that has yet to apply a promotion rejects the call, and the client retries.
+  /// Runs `call` only on a primary cluster, because only a primary tracks lease expiry. A member
+  /// that has yet to apply a promotion rejects the call, and the client retries.
   private <T> CompletableFuture<T> asPrimary(Supplier<CompletableFuture<T>> call) {
     return RequestFailed.attempt(() -> {
       facts.role().requirePrimary();
@@ -140,7 +141,8 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
     });
   }
 
-  /// A positive id: clients of other languages have signed 64-bit ids only. A collision is refused at apply.
+  /// Returns a random positive ID, because some client languages have only signed 64-bit integers.
+  /// A collision is rejected when the grant is applied.
   private long freshId() {
     long id;
     do {

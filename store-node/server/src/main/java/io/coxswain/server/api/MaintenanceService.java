@@ -38,7 +38,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
-/// Looking after one member.
+/// Implements etcd's `Maintenance` service.
 final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
   private static final Pattern MAJOR_MINOR = Pattern.compile("\\d+\\.\\d+(\\.\\d+)?");
 
@@ -80,7 +80,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
             .setRaftIndex(facts.committedIndex())
             .setRaftAppliedIndex(facts.appliedIndex())
             .setRaftTerm(facts.raftTerm())
-            // Both sizes are the logical one: there is nothing that defragmenting would give back.
+            // Both fields report the logical size, because defragmentation would free nothing.
             .setDbSize(facts.dbSizeInUseBytes())
             .setDbSizeInUse(facts.dbSizeInUseBytes())
             .setDbSizeQuota(facts.quotaBytes())
@@ -94,7 +94,8 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
     client.onCompleted();
   }
 
-  /// There is no fragmentation to remove: space comes back by compaction alone. Scripts that defragment every night go on working.
+  /// Does nothing, because compaction alone reclaims space. The call succeeds so that nightly
+  /// defragmentation scripts keep working.
   @Override
   public void defragment(DefragmentRequest request, StreamObserver<DefragmentResponse> client) {
     client.onNext(DefragmentResponse.getDefaultInstance());
@@ -142,7 +143,8 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
     replies.reply(client, moved, _ -> MoveLeaderResponse.getDefaultInstance());
   }
 
-  /// No earlier API level can be served, so no target is valid; cancelling finds nothing to cancel, which etcd does not report.
+  /// Rejects every downgrade target, because no earlier API version can be served. As in etcd,
+  /// cancelling succeeds even though no downgrade is in progress.
   @Override
   public void downgrade(DowngradeRequest request, StreamObserver<DowngradeResponse> client) {
     CompletableFuture<String> answer =
@@ -161,7 +163,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
         level -> DowngradeResponse.newBuilder().setHeader(headers.now()).setVersion(level).build());
   }
 
-  /// etcd prints the message as protocol-buffer text.
+  /// Formats an alarm as etcd does, in the protobuf text format.
   private static String describe(AlarmMember alarm) {
     return "memberID:" + Long.toUnsignedString(alarm.getMemberID()) + " alarm:" + alarm.getAlarm();
   }

@@ -21,11 +21,13 @@ import io.coxswain.server.mvcc.ReadCost;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/// Refuses writes that would exceed the storage quota, and then proposes the NOSPACE alarm, which makes every member refuse them
-/// until somebody disarms it. The local size only ever refuses before proposing; what is in the log is judged by replicated state.
+/// Rejects writes that would exceed the storage quota and proposes the NOSPACE alarm, which makes
+/// every member reject them until it is disarmed. The local size is checked only before proposing.
+/// The outcome of an entry in the Raft log depends only on replicated state.
 ///
-/// While the alarm stands, etcd lets every write through the log to be refused by all members: on a full disk that would use up
-/// what is left. Here it is refused at the door, after a linearizable read has shown that nobody has disarmed it meanwhile.
+/// While the alarm is active, etcd appends every write to the log and rejects it when it is
+/// applied, which would use up the rest of a full disk. This class rejects the write before
+/// proposing it, after a linearizable read has confirmed that the alarm is still active.
 ///
 /// Costs are etcd's estimates (`server/storage/quota.go`), in bytes, plus the values that
 /// `ignore_value` writes again.
@@ -43,7 +45,8 @@ final class Quota {
   private final Ledger memory;
   private final CallerLoop loops;
 
-  /// @param memory its share of the key index bounds the keys, as the quota bounds the bytes on disk
+  /// @param memory its key index share limits the keys in memory, as the quota limits the bytes on
+  ///     disk
   Quota(MemberFacts facts, Reads reads, Writes writes, Ledger memory, CallerLoop loops) {
     this.loops = loops;
     this.memory = memory;
@@ -83,7 +86,7 @@ final class Quota {
             .setMemberID(facts.memberId())
             .setAlarm(AlarmType.NOSPACE)
             .build();
-    // etcd answers when the alarm is in force, and with NOSPACE even if it could not be raised.
+    // Like etcd, respond after the alarm is applied, and with NOSPACE even if raising it failed.
     return writes
         .proposeOwn(RequestKind.ALARM, alarm)
         .handle((_, _) -> {

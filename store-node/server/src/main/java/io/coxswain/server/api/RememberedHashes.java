@@ -15,11 +15,12 @@ import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 import java.util.concurrent.CompletableFuture;
 
-/// Keeps a client's hash of a revision valid once that revision is compacted, as etcd does. etcd hashes all data in every compaction.
-/// A sweep here reads only what has changed, so this class remembers the hashes that clients have requested instead.
+/// Keeps the `HashKV` result for a revision unchanged after that revision is compacted, as etcd
+/// does. etcd hashes all data in every compaction. Compaction here reads only changed keys, so this
+/// class caches the hashes that clients have requested instead.
 ///
-/// Backup agents compare the hash with a snapshot's, and send [FreshHash]. Those of feature level 1 do not, so nothing is remembered
-/// at that level.
+/// Backup agents compare the hash with a snapshot's, so they bypass the cache with [FreshHash].
+/// Agents of feature level 1 do not send that header, so nothing is cached at that level.
 final class RememberedHashes implements Hashes, ServerInterceptor {
   private static final int REMEMBERED_MAX = 10;
   private static final Context.Key<Boolean> FRESH = Context.keyWithDefault("fresh hash", false);

@@ -3,8 +3,8 @@ package io.coxswain.server.api;
 import io.coxswain.server.memory.Holder;
 import io.coxswain.server.memory.Holdings;
 
-/// Bounds the lease renewals that overlap on all keep-alive streams. When it is full, a holder with few renewals still gets some from a reserve.
-/// Thread-safe.
+/// Limits the concurrent lease renewals of all keep-alive streams. When the pool is full, a holder
+/// with few renewals can still borrow from a reserve. Thread-safe.
 final class RenewalPool {
   static final int SIZE = 4096;
   static final int RESERVED_PER_HOLDER = 256;

@@ -49,13 +49,13 @@ final class ScheduledWrites {
     metrics.compute(LimitMetric.PACING_DUTY_CYCLE, facts.pacer()::dutyCycle);
   }
 
-  /// Runs `propose` on the caller's event loop when it is the request's turn.
+  /// Runs `propose` on the caller's event loop once the scheduler admits the request.
   CompletableFuture<Applied> inTurn(
       MessageLite request, ChunkedCall<?, ?> call, Supplier<CompletableFuture<Applied>> propose) {
     return inTurn(call.origin().holder(), request, call, propose);
   }
 
-  /// The same for a call that counts against someone other than its connection's user.
+  /// Schedules a write that is charged to `holder` instead of the connection's user.
   CompletableFuture<Applied> inTurn(
       Holder holder,
       MessageLite request,

@@ -64,7 +64,8 @@ final class TenantQuota {
         .thenRunAsync(() -> decide(excesses(caller, request)), loops.current());
   }
 
-  /// The applier counts the excesses of a request that is proposed, but it knows nothing of memory.
+  /// Counts the excesses, and rejects the write if one is enforced. For a write that will be
+  /// proposed, only key memory is counted here: the applier counts the other resources.
   private void decide(List<TenantExcess> excesses) {
     boolean rejected = TenantExcess.anyEnforced(excesses);
     for (TenantExcess excess : excesses) {
@@ -100,14 +101,16 @@ final class TenantQuota {
     return mayPass ? List.of() : inBranch(space, txn.getSuccessList());
   }
 
-  /// A nested transaction may delete enough keys to make room.
+  /// Skips a branch with a nested transaction, which may delete enough keys to stay within the
+  /// limit.
   private static List<TenantExcess> inBranch(TenantSpace space, List<RequestOp> branch) {
     return branch.stream().anyMatch(RequestOp::hasRequestTxn)
         ? List.of()
         : new TenantDemand(space, branch).excesses();
   }
 
-  /// Members differ in memory, so this cannot wait until a branch is chosen: `demand` holds the puts of all branches.
+  /// Adds the key memory excesses. Members differ in memory, so this check cannot run at apply
+  /// time, when the branch is known. `demand` therefore holds the puts of all branches.
   private List<TenantExcess> withKeyMemory(
       List<TenantExcess> excesses, TenantSpace space, Supplier<TenantDemand> demand) {
     long size = memory.bytesMax(Share.KEY_INDEX);

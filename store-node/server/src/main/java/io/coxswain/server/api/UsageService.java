@@ -36,7 +36,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// `coxswain.admin.v1.Usage`. As an interceptor it sees the calls of etcd's services, and passes them on untouched while no sample runs.
+/// Implements `coxswain.admin.v1.Usage`. It also intercepts the calls to etcd's services in order
+/// to sample them, and passes them on unchanged while no sample is running.
 final class UsageService extends UsageGrpc.UsageImplBase implements ServerInterceptor {
   private static final int AT_ONCE = 4;
   private static final int MILLIS_MAX = 60_000;
@@ -106,7 +107,7 @@ final class UsageService extends UsageGrpc.UsageImplBase implements ServerInterc
             replies.loops().current());
   }
 
-  /// Ends the samples whose time is over. To be called several times a second.
+  /// Finishes the samples whose duration has elapsed. Call it several times a second.
   void tick() {
     for (Running sample : List.copyOf(running)) {
       if (clock.nanoTime() - sample.endNanos() >= 0 && running.remove(sample)) {
@@ -128,7 +129,7 @@ final class UsageService extends UsageGrpc.UsageImplBase implements ServerInterc
         });
   }
 
-  /// Goes through the keys on the client's loop, which serves others between the steps.
+  /// Scans the keys in steps on the client's event loop, which serves other calls between steps.
   private final class Measurement {
     private final CompletableFuture<MeasureKeysResponse> done = new CompletableFuture<>();
     private final Executor loop = replies.loops().background(Holder.INTERNAL);

@@ -24,7 +24,7 @@ import io.coxswain.server.world.Clock;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 
-/// Following changes.
+/// Implements etcd's `Watch` service.
 final class WatchService extends WatchGrpc.WatchImplBase {
   private final WatchHub watches;
   private final KvReads kv;

@@ -38,7 +38,7 @@ final class Writes {
     this.times = times;
   }
 
-  /// What times the writes, for those who time reads beside them.
+  /// Returns the request timer, which reads use too.
   RequestTimes times() {
     return times;
   }
@@ -48,7 +48,7 @@ final class Writes {
     return propose(caller, kind, request, new WriteClaim());
   }
 
-  /// The same for the request of the current call, which a redirect can withdraw.
+  /// Like [#propose], for the request of the current call. A redirect can withdraw the request.
   CompletableFuture<Applied> proposeCurrent(RequestKind kind, MessageLite request) {
     return propose(CallerIdentity.current(), kind, request, ChunkedResponses.current().claim());
   }
@@ -80,7 +80,8 @@ final class Writes {
     return role.get().isPrimary() ? result : result.exceptionallyCompose(this::explain);
   }
 
-  /// The state machine decides whether the role allows a write, because this member may not have applied a promotion yet.
+  /// Replaces `NOT_CAPABLE` with the error for the cluster's role. The role is not checked before
+  /// proposing, because this member may not have applied a promotion yet.
   private CompletableFuture<Applied> explain(Throwable failure) {
     if (Causes.of(failure) instanceof RequestFailed failed
         && failed.error() == WireError.NOT_CAPABLE) {
@@ -89,7 +90,7 @@ final class Writes {
     return CompletableFuture.failedFuture(failure);
   }
 
-  /// Proposes what this member wants itself.
+  /// Proposes a request on behalf of this member, without authorization.
   CompletableFuture<Applied> proposeOwn(RequestKind kind, MessageLite request) {
     return RequestFailed.attempt(() -> proposals.propose(kind, request));
   }

@@ -19,10 +19,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/// Finds out who calls, and keeps from him what he may not do, by the users and roles that this member has applied. As it may lag behind, a refusal
-/// counts only after a read round.
+/// Authenticates callers and authorizes their requests against the users and roles that this member
+/// has applied. That state may be stale, so [#ifAllowed] denies a request only after a ReadIndex
+/// round.
 public final class Access {
-  /// How often a write is proposed again because users or roles have changed on its way.
+  /// Maximum retries of a write that was rejected because users or roles changed while it was in
+  /// flight.
   private static final int AGAIN_MAX = 10;
 
   private final Supplier<AuthReads> auth;
@@ -39,14 +41,13 @@ public final class Access {
     this.reads = backend.reads();
   }
 
-  /// Whether callers are judged at all.
   public boolean isOpen() {
     return !auth.get().isEnabled();
   }
 
-  /// Whose identity it is now.
+  /// Resolves credentials to a user, against the current auth state.
   ///
-  /// @throws RequestFailed if the token is none, or no longer
+  /// @throws RequestFailed if the token is invalid or has expired
   public Caller callerOf(CallerIdentity identity) {
     AuthReads now = auth.get();
     if (!now.isEnabled()) {
@@ -69,12 +70,12 @@ public final class Access {
     }
   }
 
-  /// @throws RequestFailed if the caller may not ask for it
+  /// @throws RequestFailed if the caller is not authorized for the request
   public void require(CallerIdentity identity, MessageLite request) {
     judge(identity, (rules, caller) -> rules.require(caller, request));
   }
 
-  /// @throws RequestFailed if the caller may not ask for it
+  /// @throws RequestFailed if the caller fails the check
   void judge(CallerIdentity identity, Judgement judgement) {
     if (!isOpen()) {
       judgement.judge(
@@ -82,19 +83,19 @@ public final class Access {
     }
   }
 
-  /// Throws what is wrong.
+  /// An authorization check, which throws [RequestFailed] to deny access.
   @FunctionalInterface
   public interface Judgement {
     void judge(AccessRules rules, Caller caller);
   }
 
-  /// Goes on if the caller may ask for it.
+  /// Runs `next` if the caller is authorized for the request.
   public <T> CompletableFuture<T> ifAllowed(
       CallerIdentity identity, MessageLite request, Supplier<CompletableFuture<T>> next) {
     return ifAllowed(identity, (rules, caller) -> rules.require(caller, request), next);
   }
 
-  /// Goes on if the judgement is good: at once, or after a read round if it was not, but is then.
+  /// Runs `next` if the check passes. A failed check is repeated once after a ReadIndex round.
   public <T> CompletableFuture<T> ifAllowed(
       CallerIdentity identity, Judgement judgement, Supplier<CompletableFuture<T>> next) {
     try {
@@ -111,7 +112,8 @@ public final class Access {
     return next.get();
   }
 
-  /// Reads if the caller may, and gives nothing away that was written after he no longer might.
+  /// Authorizes the caller before and after the read, so that the response holds no data written
+  /// after a permission was revoked.
   public <T> CompletableFuture<T> reading(
       CallerIdentity identity, MessageLite request, Supplier<CompletableFuture<T>> read) {
     if (isOpen()) {
@@ -127,7 +129,8 @@ public final class Access {
     });
   }
 
-  /// Proposes for the caller, and again if it was refused only because users or roles had changed since he was known.
+  /// Proposes as the caller. Retries if the proposal was rejected only because users or roles
+  /// changed after the caller was authenticated.
   public CompletableFuture<Applied> proposing(
       CallerIdentity identity, Function<Caller, CompletableFuture<Applied>> proposal) {
     return proposing(identity, proposal, AGAIN_MAX);
@@ -150,7 +153,8 @@ public final class Access {
     });
   }
 
-  /// Whether the request was refused for who asked, not for what was asked. Nothing has changed then.
+  /// Whether the request was rejected because of stale caller information. Such a request has had
+  /// no effect.
   private static boolean isOutdated(Throwable failure) {
     return Causes.of(failure) instanceof RequestFailed refused
         && (refused.error() == WireError.AUTH_OLD_REVISION

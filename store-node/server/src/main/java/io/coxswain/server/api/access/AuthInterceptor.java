@@ -11,8 +11,8 @@ import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 
-/// Finds out who calls, and turns away whom the method isn't for. A token may be so new that this member has not heard of it: who is turned away is
-/// looked at again after a read round.
+/// Authenticates each call and rejects callers who may not use its method. This member may not have
+/// applied a new token yet, so a rejected caller is checked again after a ReadIndex round.
 public final class AuthInterceptor implements ServerInterceptor {
   private final Access access;
   private final Reads reads;
@@ -42,7 +42,7 @@ public final class AuthInterceptor implements ServerInterceptor {
           loops,
           call,
           () -> {
-            if (who != MethodAccess.BY_REQUEST) { // those tell their clients in their own way
+            if (who != MethodAccess.BY_REQUEST) { // Those methods report auth errors themselves.
               admit(identity, who);
             }
             return identity.start(call, headers, next);

@@ -22,23 +22,27 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Stands before every etcd call: what a learner or a tie-breaker serves, what a client demands of the cluster, what it says of itself. The order is
-/// etcd's (`v3rpc/interceptor.go`).
+/// Checks every etcd call before it starts: whether a learner or tie-breaker may serve it, whether
+/// the client's API version is valid, and whether there is a leader if the client requires one. The
+/// order of the checks is etcd's (`v3rpc/interceptor.go`).
 public final class CallGate implements ServerInterceptor {
   public static final Metadata.Key<String> REQUIRE_LEADER =
       Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER);
 
-  /// Raw bytes: whether they are UTF-8 is checked here, with etcd's error.
+  /// The client's API version as raw bytes, so that invalid UTF-8 can be rejected with etcd's
+  /// error.
   public static final Metadata.Key<byte[]> CLIENT_API_VERSION = RawHeader.CLIENT_API_VERSION;
 
-  /// A serializable range is served, too; its contents decide, so `KvService` does.
+  /// The methods that a learner serves. `KvService` further restricts `Range` to serializable
+  /// reads.
   private static final Set<String> SERVED_BY_LEARNER =
       Set.of(
           MaintenanceGrpc.getStatusMethod().getFullMethodName(),
           MaintenanceGrpc.getSnapshotMethod().getFullMethodName(),
           KVGrpc.getRangeMethod().getFullMethodName());
 
-  /// A tie-breaker still serves the calls that administer it. Locks and elections are built on these services.
+  /// The services that a tie-breaker rejects, which also disables the locks and elections built on
+  /// them. It still serves administrative calls.
   private static final Set<String> DATA_SERVICES =
       Set.of(KVGrpc.SERVICE_NAME, WatchGrpc.SERVICE_NAME, LeaseGrpc.SERVICE_NAME);
 
@@ -87,8 +91,8 @@ public final class CallGate implements ServerInterceptor {
     if (!"true".equals(headers.get(REQUIRE_LEADER))) {
       return next.startCall(call, headers);
     }
-    // An election is soon over. A stream that began in it ends if it is not; a Go client never
-    // opens a refused watch again.
+    // Accept streams without a leader, because elections are short and a Go client never reopens a
+    // rejected watch. The stream is closed later if no leader is elected.
     if (!leaderRequired.hasLeader() && unary) {
       return refuse(call, leaderRequired.refusal());
     }
@@ -100,7 +104,7 @@ public final class CallGate implements ServerInterceptor {
     return new ServerCall.Listener<>() {};
   }
 
-  /// Empty: it is not text.
+  /// Returns empty if the header is not valid UTF-8.
   private static Optional<String> versionOf(Metadata headers) {
     byte @Nullable [] raw = headers.get(CLIENT_API_VERSION);
     if (raw == null) {

@@ -21,16 +21,18 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
-/// What a client shows of who it is. Whose that is is found out by [Access] whenever it matters: a stream may outlive its token.
+/// The credentials that a client presents. [Access] resolves them to a user at every check, because
+/// a stream may outlive its token.
 ///
-/// @param token of a login; it alone counts if it is there
-/// @param commonName of the certificate; null: there is none that counts
+/// @param token the login token, which takes precedence over the certificate
+/// @param commonName the common name of the client certificate, or null if no certificate is used
+///     for authentication
 public record CallerIdentity(@Nullable String token, @Nullable String commonName) {
   static final CallerIdentity NONE = new CallerIdentity(null, null);
 
   private static final Context.Key<CallerIdentity> CURRENT = Context.keyWithDefault("caller", NONE);
 
-  /// Whose call is being opened on this thread, inside the process.
+  /// The identity for the in-process call that this thread is starting.
   private static final ThreadLocal<@Nullable CallerIdentity> PASSED_ON = new ThreadLocal<>();
 
   private static final Metadata.Key<String> TOKEN =
@@ -39,15 +41,16 @@ public record CallerIdentity(@Nullable String token, @Nullable String commonName
       Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
   private static final String BEARER = "Bearer ";
 
-  /// Where a connection keeps the name, so that it is read out of the certificate once.
+  /// The key under which the TLS session caches the common name, so that it is parsed only once.
   private static final String NAME_OF_SESSION = "coxswain.common-name";
 
-  /// Of the call that is being served on this thread.
+  /// Returns the identity of the call that this thread is serving.
   public static CallerIdentity current() {
     return CURRENT.get();
   }
 
-  /// The member's own services, asked under this identity. The channel has to open its calls on the thread that makes them.
+  /// Returns a channel that calls the member's own services with this identity. `services` must
+  /// start its calls on the calling thread.
   public Channel on(Channel services) {
     return ClientInterceptors.intercept(
         services,
@@ -78,7 +81,7 @@ public record CallerIdentity(@Nullable String token, @Nullable String commonName
         : Contexts.interceptCall(Context.current().withValue(CURRENT, this), call, headers, next);
   }
 
-  /// @param byCertificate whether a certificate names its user
+  /// @param byCertificate whether client certificates authenticate users
   static CallerIdentity of(Metadata headers, Attributes connection, boolean byCertificate) {
     CallerIdentity passedOn = PASSED_ON.get();
     if (passedOn != null) {
@@ -87,7 +90,7 @@ public record CallerIdentity(@Nullable String token, @Nullable String commonName
     return of(headers, byCertificate ? connection.get(Grpc.TRANSPORT_ATTR_SSL_SESSION) : null);
   }
 
-  /// @param session of the connection, if its certificate names a user
+  /// @param session the TLS session, or null unless client certificates authenticate users
   public static CallerIdentity of(Metadata headers, @Nullable SSLSession session) {
     String token = first(headers, TOKEN);
     if (token == null) {
@@ -97,7 +100,7 @@ public record CallerIdentity(@Nullable String token, @Nullable String commonName
   }
 
   /// @param token the value of the header that carries the token
-  /// @param session of the connection, if its certificate names a user
+  /// @param session the TLS session, or null unless client certificates authenticate users
   public static CallerIdentity ofCredentials(@Nullable String token, @Nullable SSLSession session) {
     if (token != null) {
       return new CallerIdentity(
@@ -115,7 +118,8 @@ public record CallerIdentity(@Nullable String token, @Nullable String commonName
     return all == null ? null : all.iterator().next();
   }
 
-  /// As in etcd, somebody with a certificate that names nobody is somebody all the same.
+  /// Returns null without a client certificate. As in etcd, a certificate without a common name
+  /// still counts as credentials, with an empty name.
   private static @Nullable String nameOf(SSLSession session) {
     if (session.getValue(NAME_OF_SESSION) instanceof String known) {
       return known;

@@ -7,8 +7,8 @@ import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import java.util.concurrent.CompletableFuture;
 
-/// Holds calls back until this member has caught up with what was committed when it started. A member that still
-/// replays its log would answer from the past, which no client can see.
+/// Delays calls until this member has applied the entries that were committed when it started. A
+/// member that is still replaying its log would return stale data, and clients could not tell.
 public final class CatchUpInterceptor implements ServerInterceptor {
   private final CompletableFuture<Void> caughtUp;
   private final CallerLoop loops;

@@ -14,14 +14,16 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Keeps what a call hears until its handler is there. The lock is for cancellation, which may come on any thread.
+/// Buffers a call's listener events until its handler has started. It needs a lock because
+/// cancellation may arrive on any thread.
 final class HeldCall<Q> extends ServerCall.Listener<Q> {
   private final List<Consumer<ServerCall.Listener<Q>>> missed = new ArrayList<>();
   private ServerCall.@Nullable Listener<Q> handler;
 
-  /// Starts a call when a future is done, on the client's loop; closes it with the failure if there is one.
+  /// Starts the call on the client's event loop when `ready` completes, or closes it if `ready`
+  /// fails.
   ///
-  /// @param start the handler; may refuse by an exception
+  /// @param start starts the handler, and may throw [RequestFailed] to reject the call
   static <Q, R> ServerCall.Listener<Q> until(
       CompletableFuture<Void> ready,
       CallerLoop loops,
@@ -57,7 +59,7 @@ final class HeldCall<Q> extends ServerCall.Listener<Q> {
 
   private synchronized void begin(Supplier<ServerCall.Listener<Q>> start) {
     ServerCall.Listener<Q> started = start.get();
-    // In-process calls speak while their handler starts.
+    // An in-process call can add events while its handler starts.
     for (int i = 0; i < missed.size(); i++) {
       missed.get(i).accept(started);
     }

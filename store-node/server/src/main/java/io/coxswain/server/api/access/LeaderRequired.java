@@ -13,8 +13,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 
-/// The open streams whose clients want them to end when the cluster has lost its leader: a watch that hears nothing can't tell quiet
-/// from cut off.
+/// Tracks the streams whose clients want them closed when the leader is lost. Without that, a watch
+/// client cannot tell an idle cluster from a partitioned member.
 public final class LeaderRequired {
   /// Returns true while a stream is exempt from [#endAll], because its client may yet be redirected.
   public static final Context.Key<BooleanSupplier> EXEMPT =
@@ -37,7 +37,9 @@ public final class LeaderRequired {
     return has;
   }
 
-  /// etcd opens its client port only once it has had a leader. Until then its clients retry, while "no leader" would end their watches.
+  /// Returns the status for a call that requires a leader. etcd opens its client port only after it
+  /// has had a leader, and clients retry until then. A starting member therefore avoids the "no
+  /// leader" error, which would end their watches.
   Status refusal() {
     return hadLeader
         ? WireError.NO_LEADER.status()
@@ -63,7 +65,7 @@ public final class LeaderRequired {
     };
   }
 
-  /// Ends all that are not exempt. Thread-safe.
+  /// Closes all streams that are not exempt. Thread-safe.
   public void endAll() {
     Status refusal = refusal();
     open.stream()
@@ -71,7 +73,7 @@ public final class LeaderRequired {
         .forEach(call -> call.close(refusal, new Metadata()));
   }
 
-  /// Closed by its handler or from here. The handler hears of it as of any closed call.
+  /// A call that either its handler or [#endAll] may close. The handler sees an ordinary close.
   private static final class Guarded<Q, R> extends ClosedOnce<Q, R> {
     private final BooleanSupplier exempt = EXEMPT.get();
 

@@ -21,11 +21,11 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Gives out tokens for passwords.
+/// Verifies passwords and issues tokens.
 ///
 /// Source: etcd `server/etcdserver/v3_server.go`, `Authenticate`.
 public final class Logins {
-  /// How often a password is compared again because users or roles have changed meanwhile.
+  /// Maximum retries of a login during which users or roles changed.
   private static final int AGAIN_MAX = 10;
 
   private final Supplier<AuthReads> auth;
@@ -43,7 +43,7 @@ public final class Logins {
   }
 
   /// @param proposals replicates a simple token
-  /// @return the token; fails alike for a wrong name and a wrong password
+  /// @return the token; fails with the same error for a wrong name and a wrong password
   public CompletableFuture<String> logIn(
       PasswordCall call, AuthenticateRequest request, Proposals proposals) {
     return logIn(call, request, proposals, AGAIN_MAX);
@@ -52,7 +52,8 @@ public final class Logins {
   private CompletableFuture<String> logIn(
       PasswordCall call, AuthenticateRequest request, Proposals proposals, int againMax) {
     CompletableFuture<Void> readable = RequestFailed.attempt(reads::linearizable);
-    // One read round can release a thousand logins, on a lane that serves all clients.
+    // Continue in the background: one ReadIndex round can release a thousand logins, and it
+    // completes on a lane that serves all clients.
     Executor steps =
         readable.isDone() ? Runnable::run : loops.background(call.origin().connection());
     return readable

@@ -13,17 +13,17 @@ import io.grpc.MethodDescriptor;
 import io.grpc.health.v1.HealthGrpc;
 import java.util.Map;
 
-/// Who may call a method, as far as its name tells.
+/// The access level that a gRPC method requires, regardless of the request.
 ///
 /// Source: etcd `server/etcdserver/api/v3rpc/{maintenance,member}.go`.
 public enum MethodAccess {
-  /// Anybody; even a wrong token does no harm.
+  /// Any caller, even one with an invalid token.
   ANYBODY,
-  /// Whoever has a name.
+  /// Any authenticated user.
   SOMEBODY,
-  /// What is asked for decides ([io.coxswain.server.auth.AccessRules]).
+  /// Each request is authorized separately by [io.coxswain.server.auth.AccessRules].
   BY_REQUEST,
-  /// Holders of the role `root`; so is every method that nobody has thought of here.
+  /// Users with the `root` role. This is the default for methods that are not listed here.
   ROOT;
 
   private static final Map<String, MethodAccess> BY_SERVICE =

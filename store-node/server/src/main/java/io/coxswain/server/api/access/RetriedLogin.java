@@ -6,11 +6,11 @@ import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.Status;
 
-/// A login whose temporary failures do not end the watch that it was made for.
+/// Rewords the temporary failures of a login, so that they do not end the client's watch.
 ///
-/// etcd's Go client logs in whenever it opens a watch stream again. It turns each of etcd's error
-/// texts into an error without a gRPC code, and then gives up the watch. With any other text, it
-/// retries an `UNAVAILABLE`, also on its other endpoints.
+/// etcd's Go client logs in whenever it reopens a watch stream. It turns each of etcd's error texts
+/// into an error without a gRPC code, and then gives up the watch. With any other text, it retries
+/// an `UNAVAILABLE`, also on its other endpoints.
 final class RetriedLogin<Q, R> extends SimpleForwardingServerCall<Q, R> {
   RetriedLogin(ServerCall<Q, R> call) {
     super(call);

@@ -16,10 +16,10 @@ import io.coxswain.server.mvcc.KvReads;
 import io.coxswain.server.watch.WatchHub;
 import java.util.function.Supplier;
 
-/// Everything of a member that its clients' services ask.
+/// The components of a member that the client services depend on.
 ///
-/// @param auth answers those users and roles that are in force: an installed snapshot brings others
-/// @param authentication how callers are known
+/// @param auth supplies the current users and roles; installing a snapshot replaces the instance
+/// @param authentication verifies callers' passwords and tokens
 public record ApiBackend(
     MemberFacts facts,
     WriteScheduler scheduler,

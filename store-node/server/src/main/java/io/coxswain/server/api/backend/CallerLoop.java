@@ -4,20 +4,23 @@ import io.coxswain.server.memory.Holder;
 import java.time.Duration;
 import java.util.concurrent.Executor;
 
-/// The event loop that the present call came in on; its answer is built and written there.
+/// Finds the event loop of the current call, on which its response is built and written.
 ///
-/// Proposals and read rounds complete on lanes that serve everybody; encoding one client's answer there would make all others wait.
+/// Proposals and ReadIndex rounds complete on lanes that all clients share. Encoding one client's
+/// response there would delay all the others.
 @FunctionalInterface
 public interface CallerLoop {
   /// The executor of the calling thread: the client's event loop in production, the scheduler in the simulation.
   Executor current();
 
-  /// The same loop, for the steps of long work such as a large range. They yield to other calls, and holders take turns.
+  /// Returns an executor on the current loop for the steps of long work, such as a large range. The
+  /// steps yield to other calls, and holders are served round-robin.
   default Executor background(Holder holder) {
     return current();
   }
 
-  /// The same loop, which runs each task after a delay. A loop without timers does not wait.
+  /// Returns an executor that runs each task on the current loop after `delay`. A loop without
+  /// timers ignores the delay.
   default Executor after(Duration delay) {
     return current();
   }

@@ -13,7 +13,7 @@ public final class ByteCounts extends ServerStreamTracer.Factory {
   public ByteCounts(Metrics metrics) {
     Count sent = metrics.count(Metric.CLIENT_SENT_BYTES);
     Count received = metrics.count(Metric.CLIENT_RECEIVED_BYTES);
-    // It keeps nothing of a stream, so one serves all.
+    // The tracer has no per-stream state, so all streams share it.
     tracer =
         new ServerStreamTracer() {
           @Override

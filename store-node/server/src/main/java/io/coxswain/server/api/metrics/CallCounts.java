@@ -25,15 +25,16 @@ import java.util.function.DoubleConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/// Counts calls and messages under the names of the Go gRPC middleware, for every method from zero on, as etcd does; times them, too,
-/// if asked to (`--metrics=extensive`).
+/// Counts calls and messages under the metric names of the Go gRPC middleware. As in etcd, every
+/// method's counters are exported from the start, at zero. With `--metrics=extensive` it also times
+/// calls.
 public final class CallCounts implements ServerInterceptor {
   private static final double NANOS_PER_SECOND = 1e9;
 
   private final Map<String, MethodCounts> byMethod;
 
-  /// @param services whose methods are counted; calls of others pass uncounted
-  /// @param clock of the durations; empty: they are not measured
+  /// @param services the services to count; calls to other services are ignored
+  /// @param clock times the calls, or empty to disable timing
   public CallCounts(
       Metrics metrics, List<ServerServiceDefinition> services, Optional<Clock> clock) {
     byMethod =
@@ -62,7 +63,7 @@ public final class CallCounts implements ServerInterceptor {
         super.onMessage(message);
       }
 
-      // Nothing closes a call that the client has given up, which is how most watches end.
+      // close() is not called when the client cancels, which is how most watches end.
       @Override
       public void onCancel() {
         Deadline deadline = Context.current().getDeadline();
@@ -145,7 +146,7 @@ public final class CallCounts implements ServerInterceptor {
       };
     }
 
-    /// Starts to time a call; to be run when it ends.
+    /// Starts timing a call. Run the result when the call ends.
     Runnable timer() {
       return timers.get();
     }
@@ -165,7 +166,7 @@ public final class CallCounts implements ServerInterceptor {
     };
   }
 
-  /// Go's spelling: `InvalidArgument`.
+  /// Returns the code as Go spells it, such as `InvalidArgument`.
   static String codeName(Status.Code code) {
     return switch (code) {
       case OK -> "OK";

@@ -9,11 +9,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.DoubleConsumer;
 import java.util.function.Supplier;
 
-/// Times requests of clients from the moment they were taken in until they were applied, or their answer was read. Thread-safe.
+/// Times client requests from their acceptance until the write is applied or the read is done.
+/// Thread-safe.
 public final class RequestTimes {
   private static final double NANOS_PER_SECOND = 1e9;
 
-  /// What etcd calls a range, and a transaction that only reads.
+  /// etcd's label values for a range and for a read-only transaction.
   public static final String RANGE = "Range";
 
   public static final String READ_ONLY_TXN = "ReadonlyTxn";
@@ -36,9 +37,9 @@ public final class RequestTimes {
     return answer;
   }
 
-  /// A read that waits for `readable` before its answer is built.
+  /// Times a read, including its wait for `readable`.
   ///
-  /// @param answer may throw instead of failing
+  /// @param answer builds the response; an exception that it throws becomes a failed future
   public <T> Supplier<CompletableFuture<T>> read(
       String type, CompletableFuture<Void> readable, Supplier<CompletableFuture<T>> answer) {
     long begun = clock.nanoTime();

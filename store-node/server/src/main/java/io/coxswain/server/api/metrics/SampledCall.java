@@ -22,7 +22,8 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// A call with one request, which is counted in traffic samples when it is answered. Confined to the client's loop.
+/// A single-request call that is recorded in the traffic samples when it closes. Confined to the
+/// client's event loop.
 public final class SampledCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
   private final List<TrafficSample> samples;
   private final TrafficSample.Client client;
@@ -32,7 +33,7 @@ public final class SampledCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
   private long requestBytes;
   private long answerBytes;
 
-  /// To be made while the call is being opened.
+  /// Must be constructed while the call is being opened.
   public SampledCall(ServerCall<Q, R> call, String user, List<TrafficSample> samples) {
     super(call);
     this.samples = samples;
@@ -40,7 +41,7 @@ public final class SampledCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
     this.method = Objects.requireNonNull(call.getMethodDescriptor().getBareMethodName());
   }
 
-  /// Without the port; empty unless the call came by TCP.
+  /// Returns the client's host without the port, or the empty string if the call is not over TCP.
   public static String addressOf(ServerCall<?, ?> call) {
     return call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR)
             instanceof InetSocketAddress remote

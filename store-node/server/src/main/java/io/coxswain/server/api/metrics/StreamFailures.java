@@ -11,9 +11,9 @@ import io.grpc.Status;
 import java.util.Map;
 import java.util.Set;
 
-/// Counts the watches and keep-alives that ended because what the client sent could not be read: too large, or no request at all.
-/// A client that goes away is no failure, in etcd neither; and a stream to a client that is gone is told to us in no other way, so
-/// failures to send are not counted.
+/// Counts the watch and keep-alive streams that failed because a client message was too large or
+/// malformed. As in etcd, a client disconnect is not a failure. Send failures are not counted,
+/// because gRPC reports them only as disconnects.
 public final class StreamFailures extends ServerStreamTracer.Factory {
   private static final Set<Status.Code> CLIENT_WENT =
       Set.of(

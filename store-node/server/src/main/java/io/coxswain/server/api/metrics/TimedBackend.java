@@ -20,7 +20,7 @@ import java.util.function.DoubleConsumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// The rooms of a member, with clocks in the doors through which ranges are read and watches answered.
+/// Decorates an [ApiBackend] to record the duration of range reads and of watch sends.
 public final class TimedBackend {
   private static final double NANOS_PER_SECOND = 1e9;
 

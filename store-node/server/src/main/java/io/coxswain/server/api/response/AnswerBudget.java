@@ -21,31 +21,34 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The bytes that answers may take at a time, from when they are built until their clients have taken them. Small answers and large
-/// ones have half of the share each, so that neither waits for the other; within a half those who find it taken wait in turn. While
-/// somebody waits, a client that has stopped reading loses its answer soon. Thread-safe, never blocks.
+/// Bounds the memory that responses hold from when they are built until their clients have read
+/// them. Small and large responses each have a pool of half the share, so that neither waits for
+/// the other. Requests queue when their pool is full. While requests wait, responses whose clients
+/// have stopped reading are aborted sooner. Thread-safe and non-blocking.
 ///
-/// Holders take turns. One that holds more than an eighth of a half cannot use its last quarter, so the others rarely wait for it.
+/// Holders are served round-robin. A holder with more than an eighth of a pool cannot use the
+/// pool's last quarter, so other holders rarely wait for it.
 public final class AnswerBudget {
-  /// Answers up to this size are built whole.
+  /// Responses up to this size are built in one piece.
   static final int SMALL_BYTES_MAX = 256 << 10;
 
-  /// Smaller ones take no more than the stream that carries them: they are not counted.
+  /// Responses up to this size are not counted, because they use no more memory than their stream.
   static final int TINY_BYTES_MAX = 4 << 10;
 
-  /// Who waits longer for a turn is told to come back later.
+  /// A request that waits this long for memory is rejected with `TOO_MANY_REQUESTS`.
   private static final long WAIT_NANOS_MAX = Duration.ofSeconds(10).toNanos();
 
-  /// Who takes nothing for so long loses the answer.
+  /// A response is aborted if its client reads nothing for this long.
   private static final long STALL_NANOS_MAX = Duration.ofSeconds(30).toNanos();
 
-  /// The same while others wait. TCP sends lost packets again after 0.2, 0.6, 1.4 and 3 s: their client reads, and has nothing yet.
+  /// The stall timeout while other requests wait. It outlasts TCP's retransmissions at 0.2, 0.6,
+  /// 1.4 and 3 s, during which a healthy client receives nothing.
   private static final long STALL_NANOS_MAX_IF_FULL = Duration.ofSeconds(4).toNanos();
 
-  /// Who was given more at once has so long for each [#SMALL_BYTES_MAX].
+  /// The stall timeout of a large write is this long per [#SMALL_BYTES_MAX].
   private static final long NANOS_PER_STEP = Duration.ofSeconds(1).toNanos();
 
-  /// Others must have waited for so long.
+  /// A pool counts as congested once a request has waited this long.
   private static final long CROWDED_NANOS = Duration.ofSeconds(1).toNanos();
 
   private final Ledger ledger;
@@ -68,22 +71,24 @@ public final class AnswerBudget {
     return large;
   }
 
-  /// Where an answer of this size belongs.
+  /// Returns the pool for a response of this size.
   public Queue queueFor(long bytes) {
     return bytes <= SMALL_BYTES_MAX ? small : large;
   }
 
-  /// Refuses those who have waited too long and takes the answers from those who don't read them. To be called several times a second.
+  /// Rejects requests that have waited too long, and aborts responses that their clients do not
+  /// read. Call it several times a second.
   public void tick() {
     small.tick();
     large.tick();
   }
 
-  /// Those who share one half.
+  /// One of the two pools, with the requests that wait for it.
   public final class Queue {
     private final long bytesMax;
 
-    /// Those whose answer has begun and those whose has not take turns: neither can hold up the others, however many there are.
+    /// Partly sent responses and new responses are served alternately, so that neither group can
+    /// starve the other.
     private final FairQueue<Waiting> begun = new FairQueue<>();
 
     private final FairQueue<Waiting> newcomers = new FairQueue<>();
@@ -97,7 +102,7 @@ public final class AnswerBudget {
       this.bytesMax = bytesMax;
     }
 
-    /// The most that one answer can have.
+    /// Returns the pool's capacity, which is also the most that one response can reserve.
     long bytesMax() {
       return bytesMax;
     }
@@ -114,12 +119,12 @@ public final class AnswerBudget {
       return taken.total() + more > bytesMax / 4 * 3 && taken.heldBy(holder) > bytesMax / 8;
     }
 
-    /// Takes bytes that are there already.
+    /// Accounts for a response that is already in memory, without waiting or checking the limit.
     Grant takeNow(long bytes, ChunkedCall<?, ?> call) {
       return grant(call.origin().holder(), bytes, call::reset);
     }
 
-    /// Waits for a turn for a call, or until the call ends.
+    /// Reserves memory for a call's response. A new response stops waiting when the call ends.
     public CompletableFuture<Grant> take(long bytes, boolean hasBegun, ChunkedCall<?, ?> call) {
       Waiting next = enqueue(call.origin().holder(), bytes, hasBegun, call::reset);
       if (!hasBegun && !next.future.isDone()) {
@@ -132,11 +137,11 @@ public final class AnswerBudget {
       return next.future;
     }
 
-    /// Waits for a turn.
+    /// Reserves memory, and queues the request if the pool is full.
     ///
-    /// @param hasBegun whether the client has a part of the answer already: it waits for as long as it takes
-    /// @param stalled takes the answer from a client that doesn't read it
-    /// @return fails with [WireError#TOO_MANY_REQUESTS] if no turn comes in time
+    /// @param hasBegun whether part of the response has been sent; if so, the wait has no timeout
+    /// @param stalled aborts the response if the client does not read it
+    /// @return a future that fails with [WireError#TOO_MANY_REQUESTS] if the wait times out
     public CompletableFuture<Grant> take(
         Holder holder, long bytes, boolean hasBegun, Runnable stalled) {
       return enqueue(holder, bytes, hasBegun, stalled).future;
@@ -161,7 +166,7 @@ public final class AnswerBudget {
 
     private void serve() {
       for (Waiting next = nextThatFits(); next != null; next = nextThatFits()) {
-        // An answer that nobody waits for any more gives back what it gets.
+        // If the call has ended meanwhile, the recipient releases the grant.
         next.future.complete(next.grant);
       }
     }
@@ -183,7 +188,7 @@ public final class AnswerBudget {
       return next;
     }
 
-    /// The line of the next holder that is within its share.
+    /// Returns the waiting requests of the next holder that is within its share.
     private @Nullable SequencedSet<Waiting> nextLine(FairQueue<Waiting> queue) {
       for (SequencedSet<Waiting> line : queue.lines()) {
         if (!exceedsShare(line.getFirst().holder, line.getFirst().bytes)) {
@@ -193,8 +198,10 @@ public final class AnswerBudget {
       return null;
     }
 
-    /// The first come, unless they wait for long: then many are likely to be of the kind that doesn't read, and who comes behind them
-    /// would be refused before its turn. Those may be many holders, so every second turn then goes to the newest of all.
+    /// Picks the next new request: FIFO normally, and LIFO under congestion. Under congestion, many
+    /// of the older requests probably belong to clients that do not read, and a request queued
+    /// behind them would time out. Those clients may be many holders, so every second pick is the
+    /// newest request of any holder.
     private @Nullable Waiting nextNewcomer() {
       SequencedSet<Waiting> line = nextLine(newcomers);
       if (line == null) {
@@ -229,7 +236,8 @@ public final class AnswerBudget {
       serve();
     }
 
-    /// A client that reads very slowly is never silent. The largest holder loses such responses before a holder with nothing is rejected.
+    /// Selects long-running responses of the largest holder to abort, before a holder without any
+    /// memory times out. This catches clients that read very slowly but never stall.
     private List<Grant> slowOfLargestHolder(long now) {
       Optional<Waiting> starved =
           newcomersByAge.stream()
@@ -254,8 +262,8 @@ public final class AnswerBudget {
       return slow;
     }
 
-    /// Grants to be taken back: those that were silent for too long, and as many others as it takes to serve those who wait, the most
-    /// silent first.
+    /// Selects the grants to revoke, longest stalled first: all that exceed the stall timeout, and
+    /// as many that exceed the shorter timeout as the waiting requests need.
     private List<Grant> unread(long now) {
       long wanted =
           Stream.concat(begun.stream(), newcomers.stream())
@@ -277,14 +285,14 @@ public final class AnswerBudget {
           unread.add(grant);
         }
         if (grant.takenBack) {
-          wanted -= grant.bytes; // it comes soon
+          wanted -= grant.bytes; // This memory is about to be released.
         }
       }
       return unread;
     }
   }
 
-  /// Bytes that an answer has.
+  /// The memory reserved for one response.
   public final class Grant implements ResponsePermit {
     private final Queue queue;
     private final Holder holder;
@@ -293,7 +301,7 @@ public final class AnswerBudget {
     private long sinceNanos;
     private long bytes;
 
-    /// What the client is given at once: it shows no sign of life before it has taken that; 0 = everything.
+    /// The size of the current write, during which no progress is visible. 0 means the whole grant.
     private long stepBytes;
 
     private boolean building;
@@ -308,16 +316,16 @@ public final class AnswerBudget {
       this.sinceNanos = sinceNanos;
     }
 
-    /// The answer is still being made: the client can't read it before [#step(long)].
+    /// Suspends the stall timeout until [#step(long)], because the response is still being built.
     void building() {
       synchronized (queue) {
         building = true;
       }
     }
 
-    /// The client has taken what it was given before, and is given so many bytes now.
+    /// Restarts the stall timeout for the next write.
     ///
-    /// @param next 0 = all that there are
+    /// @param next the size of that write, or 0 for the whole grant
     @Override
     public void step(long next) {
       synchronized (queue) {
@@ -335,7 +343,7 @@ public final class AnswerBudget {
           STALL_NANOS_MAX);
     }
 
-    /// The answer turned out to have another size.
+    /// Adjusts the grant to the response's actual size.
     void resize(long now) {
       synchronized (queue) {
         if (!released) {
@@ -345,12 +353,11 @@ public final class AnswerBudget {
       queue.serve();
     }
 
-    /// Waits for a turn with more of the same answer, for as long as it takes.
+    /// Reserves memory for the next chunk of the same response, without a timeout.
     CompletableFuture<Grant> another(long bytes) {
       return queue.take(holder, bytes, true, stalled);
     }
 
-    /// The client has taken it, or has gone. More than once is fine.
     @Override
     public void release() {
       synchronized (queue) {

@@ -5,7 +5,8 @@ import io.coxswain.server.memory.CallOrigin;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// The stream of one gRPC call, below gRPC: that would take a message whole, and keep all of it until the client has read it.
+/// Direct access to the transport stream of one gRPC call. It bypasses gRPC, which accepts only
+/// whole messages and keeps each in memory until the client has read it.
 public interface ChunkSink {
   /// The stream whose call is being opened on this thread.
   ThreadLocal<@Nullable ChunkSink> OPENING = new ThreadLocal<>();
@@ -21,28 +22,32 @@ public interface ChunkSink {
 
   CallOrigin origin();
 
-  /// Sends a piece of a message, after everything that gRPC has written. On the client's loop only.
+  /// Sends a chunk of a message, after everything that gRPC has written. Call it only on the
+  /// client's event loop.
   ///
-  /// @param sent told whether it has left: then the client has read all but what fits its window
+  /// @param sent notified when the write completes; the client has then read all but one
+  ///     flow-control window
   void send(ByteString piece, Sent sent);
 
-  /// Whether it passes bytes on as they are. If not, it takes the pieces of a `RangeResponse` alone.
+  /// Whether the sink forwards bytes unchanged. If not, it accepts only the chunks of a
+  /// `RangeResponse`.
   default boolean takesAnyMessage() {
     return true;
   }
 
-  /// The most that should be sent at once, so that a client that reads slowly can be told from one that doesn't read. Pieces may be cut
-  /// anywhere for it.
+  /// Returns the maximum size of one write. Small writes make a slow client distinguishable from a
+  /// stalled one. A chunk may be split at any byte to meet this limit.
   default int sliceBytesMax() {
     return 64 << 10;
   }
 
-  /// Runs something when the client has the whole answer, or has gone, of which gRPC says that it is over.
+  /// Runs `action` once the client has read the whole response or has disconnected. Called after
+  /// gRPC reports the call as complete.
   default void whenTaken(Runnable action) {
     action.run();
   }
 
-  /// Ends the stream at once, whatever still waits on it. Any thread.
+  /// Resets the stream immediately and drops its unsent data. May be called from any thread.
   void reset();
 
   /// Ends the stream so that the client's transport may repeat the request, which must have had no effect. Any thread.
@@ -55,19 +60,20 @@ public interface ChunkSink {
     return Optional.empty();
   }
 
-  /// Whether the connection itself takes more: then what has not left waits for the window of its client. Any thread.
+  /// Whether the connection is writable. If it is, unsent data waits only for the client's
+  /// flow-control window. May be called from any thread.
   default boolean takesMore() {
     return false;
   }
 
-  /// What became of a piece.
+  /// Receives the outcome of writing a chunk.
   @FunctionalInterface
   interface Sent {
     void done(boolean success);
 
-    /// A part of it has left.
+    /// Reports that part of the chunk has been written.
     ///
-    /// @param next how many bytes are to leave next
+    /// @param next the size of the next write in bytes
     default void progress(long next) {}
   }
 }

@@ -13,7 +13,8 @@ import java.util.List;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/// A call whose one message may be sent in pieces, and that tells when it is over. Sends on the client's loop only.
+/// A call that can send its single response in chunks, and that runs callbacks when it ends. It
+/// sends only on the client's event loop.
 public final class ChunkedCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
   private final MethodDescriptor<Q, R> method;
   private final @Nullable ChunkSink outlet;
@@ -24,20 +25,20 @@ public final class ChunkedCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
   private @Nullable Pieces pieces;
   private volatile boolean ended;
 
-  /// The bytes of a message, prefix included, on their way.
+  /// Produces the chunks of one message, including its gRPC length prefix.
   public interface Pieces {
-    /// Sends them.
+    /// Sends all chunks.
     ///
-    /// @param over told whether all have left
+    /// @param over notified of whether all chunks were written
     void send(ChunkSink outlet, ChunkSink.Sent over);
 
-    /// Length of the message.
+    /// Returns the length of the message, without the prefix.
     long messageBytes();
   }
 
-  /// @param method as it is seen from inside
-  /// @param outlet null: the call came from inside the process
-  /// @param sentBytes counts what gRPC doesn't see
+  /// @param method the method's original descriptor, which interceptors and the service see
+  /// @param outlet the transport stream, or null for an in-process call
+  /// @param sentBytes counts the bytes that bypass gRPC
   ChunkedCall(
       ServerCall<Q, R> call,
       MethodDescriptor<Q, R> method,
@@ -73,7 +74,7 @@ public final class ChunkedCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
     return origin;
   }
 
-  /// The claim on this call's write.
+  /// Returns the claim through which a redirect can withdraw this call's write.
   public WriteClaim claim() {
     return claim;
   }
@@ -88,12 +89,13 @@ public final class ChunkedCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
     actions.forEach(Runnable::run);
   }
 
-  /// Whether the client has the whole answer, or has gone.
+  /// Whether the client has read the whole response or has disconnected.
   boolean hasEnded() {
     return ended;
   }
 
-  /// Runs something when the client has the whole answer, or has gone; at once if it has gone already.
+  /// Runs `action` when the client has read the whole response or has disconnected. Runs it
+  /// immediately if the call has already ended.
   public void whenEnded(Runnable action) {
     synchronized (whenEnded) {
       if (!ended) {
@@ -115,12 +117,12 @@ public final class ChunkedCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
     sendHeaders(new Metadata());
   }
 
-  /// Of the message that is sent in pieces; 0: none is.
+  /// Returns the size of the chunked message, or 0 if there is none.
   public long bytesInPieces() {
     return pieces == null ? 0 : pieces.messageBytes();
   }
 
-  /// Ends the stream at once: its client doesn't read.
+  /// Resets the stream immediately. Used when the client does not read its response.
   public void reset() {
     if (outlet != null) {
       outlet.reset();
@@ -132,7 +134,7 @@ public final class ChunkedCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
     return method;
   }
 
-  /// The trailers follow the last piece.
+  /// Sends the chunked message, if there is one, and then the trailers.
   @Override
   public void close(Status status, Metadata trailers) {
     Pieces message = pieces;
@@ -147,7 +149,7 @@ public final class ChunkedCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
             sentBytes.accept(message.messageBytes());
             super.close(status, trailers);
           } else if (!ended) {
-            // Half a message can't be taken back.
+            // The client has a partial message, so the stream must be reset.
             super.close(
                 Status.UNAVAILABLE.withDescription("the response was aborted; retry the request"),
                 new Metadata());

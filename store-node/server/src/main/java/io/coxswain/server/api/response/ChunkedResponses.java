@@ -9,20 +9,23 @@ import io.grpc.ServerMethodDefinition;
 import io.grpc.ServerServiceDefinition;
 import java.util.function.LongConsumer;
 
-/// Serves a service with calls that know their [ChunkSink], and lets `Range` send its one message in pieces: to
-/// gRPC that is a method that answers with a stream. On the wire it looks the same, and headers and trailers may be sent without a
-/// message between them. Everything inside sees the method as it is.
+/// Wraps each call of a service in a [ChunkedCall], so that `Range` can send its response in
+/// chunks.
+///
+/// `Range` is registered with gRPC as a server-streaming method, because only then does gRPC allow
+/// headers and trailers without a message between them. The wire format is the same, and inner
+/// interceptors and the service still see a unary method.
 public final class ChunkedResponses {
   private static final Context.Key<ChunkedCall<?, ?>> CALL = Context.key("piecewise call");
 
   private ChunkedResponses() {}
 
-  /// The call of such a service that is being served on this thread.
+  /// Returns the wrapped call that this thread is serving.
   public static ChunkedCall<?, ?> current() {
     return CALL.get();
   }
 
-  /// @param sentBytes counts what is sent in pieces
+  /// @param sentBytes counts the bytes that are sent in chunks
   public static ServerServiceDefinition in(
       ServerServiceDefinition service, LongConsumer sentBytes) {
     ServerServiceDefinition.Builder all =

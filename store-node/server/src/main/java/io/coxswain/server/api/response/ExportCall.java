@@ -6,11 +6,12 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.function.UnaryOperator;
 
-/// A gRPC call that receives an export.
+/// Sends an export, such as a snapshot, to a gRPC client.
 ///
-/// @param <R> its answers
+/// @param <R> the response type
 public final class ExportCall<R> implements Exports.Receiver<R> {
-  /// So much may wait for the client; with gRPC's 32 KiB every blob would cost two switches of threads.
+  /// The send buffer limit. With gRPC's default of 32 KiB, every blob would cost two thread
+  /// switches.
   private static final int UNSENT_BYTES_MAX = 256 << 10;
 
   private final ServerCallStreamObserver<R> call;
@@ -18,15 +19,15 @@ public final class ExportCall<R> implements Exports.Receiver<R> {
   private final ChunkedCall<?, ?> stream = ChunkedResponses.current();
   private volatile boolean gone;
 
-  /// To be made in the call's handler.
+  /// Must be constructed in the call's handler.
   ///
-  /// @param complete adds what an export does not know to an answer
+  /// @param complete fills in the response fields that the export does not know
   public ExportCall(StreamObserver<R> client, Exports exports, UnaryOperator<R> complete) {
     this.call = (ServerCallStreamObserver<R>) client;
     this.complete = complete;
     call.setOnReadyThreshold(UNSENT_BYTES_MAX);
     call.setOnReadyHandler(exports::wake);
-    // Without a handler a client that has gone would make the next message throw.
+    // Without a cancel handler, sending to a cancelled call throws.
     call.setOnCancelHandler(() -> {});
     stream.whenEnded(() -> {
       gone = true;

@@ -15,22 +15,22 @@ public final class Headers {
     this.kv = kv;
   }
 
-  /// For an answer that holds at `revision`.
+  /// Returns a header with the given revision.
   public ResponseHeader at(long revision) {
     return at(revision, facts.raftTerm());
   }
 
-  /// For the answer to a write.
+  /// Returns the header for an applied write.
   public ResponseHeader of(Applied applied) {
     return at(applied.revision(), applied.raftTerm());
   }
 
-  /// For an answer about now.
+  /// Returns a header with the current revision.
   public ResponseHeader now() {
     return at(kv.currentRevision());
   }
 
-  /// etcd's answers about members carry no revision.
+  /// Returns a header with revision 0, as in etcd's membership responses.
   public ResponseHeader withoutRevision() {
     return at(0);
   }

@@ -13,15 +13,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/// Answers questions about leases within an [AnswerBudget]: there may be very many of them, and very many keys under one. They are built
-/// whole. To be asked on the client's loop.
+/// Builds the responses to lease queries within the [AnswerBudget], because there may be very many
+/// leases, or very many keys on one lease. The responses are not chunked. Call it on the client's
+/// event loop.
 public final class LeaseAnswers {
   private static final long NO_SUCH_LEASE_TTL = -1;
 
-  /// What a lease takes while it is put into its place in the list and into the answer.
+  /// The memory per lease while the list is sorted and the response is built.
   private static final int BUILT_LEASE_BYTES = 128;
 
-  /// What surrounds a key in an answer.
+  /// The overhead per key in a response.
   private static final int BUILT_KEY_BYTES = 16;
 
   private final LeaseReads leases;
@@ -51,7 +52,8 @@ public final class LeaseAnswers {
         });
   }
 
-  /// How much is left of a lease, and the keys that it holds if they are wanted: so many that they can never fit are refused.
+  /// Returns a lease's remaining TTL and, if requested, its keys. Fails if the keys exceed the
+  /// capacity of the budget.
   public CompletableFuture<LeaseTimeToLiveResponse> timeToLive(
       LeaseTimeToLiveRequest request, ChunkedCall<?, ?> call) {
     var loop = loops.current();

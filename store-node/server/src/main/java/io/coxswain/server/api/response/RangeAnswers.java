@@ -12,13 +12,14 @@ import io.coxswain.server.txn.RangeTranslation;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
-/// Answers ranges of any size within an [AnswerBudget]: small ones that are soon found at once and whole, all others in pieces. The size is
-/// known before a value is read.
+/// Serves ranges of any size within the [AnswerBudget]. A range that is small and quick to read is
+/// built in one piece, and any other is sent in chunks. Its size is known before any value is read.
 public final class RangeAnswers {
   private static final ReadCost SMALL =
       new ReadCost(AnswerBudget.SMALL_BYTES_MAX, ReadCost.STEP_NANOS);
 
-  /// A range that costs more takes turns with other long work. One read round can release hundreds of ranges at once.
+  /// A range that costs more than this runs as background work, because one ReadIndex round can
+  /// release hundreds of ranges at once.
   private static final ReadCost QUICK = new ReadCost(SMALL.bytes() / 8, SMALL.nanos() / 8);
 
   private final KvReads kv;
@@ -35,7 +36,7 @@ public final class RangeAnswers {
 
   /// Reads a small range, or prepares a large one to be sent in chunks.
   ///
-  /// @param request already checked, and readable now
+  /// @param request a validated request whose ReadIndex wait, if any, is over
   public CompletableFuture<RangeResult> answer(RangeRequest request, ChunkedCall<?, ?> call) {
     RangeQuery query = RangeTranslation.query(request);
     if (request.getRangeEnd().isEmpty()) {
@@ -45,7 +46,7 @@ public final class RangeAnswers {
       try {
         return whole(query, QUICK, call);
       } catch (KvReads.AnswerTooLarge _) {
-        // It takes turns with other long work.
+        // Fall through and read the range as background work.
       }
     }
     return CompletableFuture.completedFuture(query)
@@ -57,7 +58,7 @@ public final class RangeAnswers {
     if (!budget.small().isFull(call.origin().holder())) {
       return small(query, call);
     }
-    // How small it is will only be known when it is built.
+    // Reserve the maximum, because the size is unknown until the response is built.
     return budget
         .small()
         .take(AnswerBudget.SMALL_BYTES_MAX, false, call)

@@ -18,13 +18,14 @@ import java.util.concurrent.Executor;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
-/// A range on its way to the client in chunks, all of one moment, the next one only when the client has taken the one before and the
-/// [AnswerBudget] has room for it. Called on the client's loop only.
+/// Serves a `RangeStream` call in chunks, all read at one revision. The next chunk is built only
+/// when the client has read the previous one and the [AnswerBudget] grants memory for it. Called
+/// only on the client's event loop.
 public final class RangeChunks {
-  /// A chunk ends behind the key that reaches it.
+  /// A chunk ends with the key that brings it to this size.
   static final int CHUNK_BYTES = 256 << 10;
 
-  /// Small, because no budget counts it.
+  /// The memory limit for sorting. It is small because no budget accounts for it.
   private static final int SORTED_BYTES_MAX = 32 << 10;
 
   private final KvReads kv;
@@ -36,24 +37,24 @@ public final class RangeChunks {
   private final ChunkedCall<?, ?> call;
   private final ServerCallStreamObserver<RangeStreamResponse> client;
 
-  /// There once the range may be read.
+  /// Null until the scan is prepared.
   private @Nullable RangeScan scan;
 
-  /// Of the keys and values that are not read yet.
+  /// The encoded size of the keys and values that remain to be read.
   private long bytesLeft;
 
-  /// What the present chunk has, until the client has taken it.
+  /// The memory for the current chunk, held until the client has read it.
   private AnswerBudget.@Nullable Grant grant;
 
-  /// Of the chunk that was sent last; 0 = none was.
+  /// The size of the last chunk sent, or 0 before the first.
   private long lastBytes;
 
   private boolean waiting;
   private boolean done;
 
-  /// @param request already checked
-  /// @param allowed throws if the caller may not read it
-  /// @param call the same as `client`
+  /// @param request a validated request
+  /// @param allowed throws if the caller may not read the range
+  /// @param call the call that underlies `client`
   public RangeChunks(
       KvReads kv,
       RangeRequest request,
@@ -75,7 +76,7 @@ public final class RangeChunks {
     client.setOnReadyHandler(this::sendWhenReady);
   }
 
-  /// The range may be read now, or has failed.
+  /// Starts reading the range, or fails the call if `failure` is not null.
   public void begin(@Nullable Throwable failure) {
     if (failure != null) {
       fail(failure);
@@ -88,10 +89,10 @@ public final class RangeChunks {
   private void scan(RangeRequest wanted) {
     boolean sorted = wanted.getSortTarget() != RangeRequest.SortTarget.KEY;
     try {
-      allowed.run(); // first: a stranger is not told which revisions there are
+      allowed.run(); // Authorize first, because the scan's errors reveal which revisions exist.
       RangeScan begun = kv.scan(RangeTranslation.query(wanted), sorted ? SORTED_BYTES_MAX : 0);
       call.whenEnded(begun::close);
-      allowed.run(); // nothing that is written from now on will be seen
+      allowed.run(); // Authorize again, after the scan has fixed its revision.
       replies.onLoop(
           SteppedScan.prepare(begun, replies.loops().background(call.origin().holder())),
           (found, failure) -> {

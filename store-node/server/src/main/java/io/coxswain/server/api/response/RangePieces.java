@@ -21,10 +21,11 @@ import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// A `RangeResponse` of any size as gRPC frames it, of which one piece is in memory at a time: the next is read when the one before has
-/// left, and in turn with all other large answers.
+/// Encodes a `RangeResponse` of any size as one gRPC message, with only one chunk in memory at a
+/// time. The next chunk is read after the previous one is written, and queues for memory with all
+/// other large responses.
 final class RangePieces implements ChunkedCall.Pieces {
-  /// A piece ends behind the key that reaches it.
+  /// A chunk ends with the key that brings it to this size.
   static final int PIECE_BYTES = 256 << 10;
 
   /// Covers gRPC's prefix, the header's tag and length, `more` and `count`.
@@ -42,9 +43,9 @@ final class RangePieces implements ChunkedCall.Pieces {
   private boolean begun;
   private boolean ended;
 
-  /// @param scan closed when this ends
-  /// @param grant for the first piece
-  /// @param loop the client's
+  /// @param scan is closed by [#end()]
+  /// @param grant the memory for the first chunk
+  /// @param loop the client's event loop
   RangePieces(RangeScan scan, ResponseHeader header, AnswerBudget.Grant grant, Executor loop) {
     this.scan = scan;
     this.header = header;
@@ -59,7 +60,7 @@ final class RangePieces implements ChunkedCall.Pieces {
             + computeInt64Size(RangeResponse.COUNT_FIELD_NUMBER, known.count());
   }
 
-  /// The client has all of it, or has gone: lets go of everything.
+  /// Releases the scan and the memory. Called when the call ends.
   void end() {
     ended = true;
     scan.close();
@@ -71,7 +72,8 @@ final class RangePieces implements ChunkedCall.Pieces {
     return messageBytes;
   }
 
-  /// gRPC sends the headers a moment later, on the same loop: the first piece has to come behind them.
+  /// Starts sending in a later task, because gRPC has queued the headers on the same event loop and
+  /// the first chunk must follow them.
   @Override
   public void send(ChunkSink outlet, ChunkSink.Sent over) {
     loop.execute(() -> {
@@ -136,9 +138,9 @@ final class RangePieces implements ChunkedCall.Pieces {
   private void waitForTurn(AnswerBudget.Grant before, ChunkSink outlet, ChunkSink.Sent over) {
     var _ =
         before
-            .another(lastBytes) // the next one will be about as large
+            .another(lastBytes) // The next chunk will be about the same size.
             .thenAccept(next -> {
-              next.building(); // The client is not to blame for the wait for a step.
+              next.building(); // Waiting for the event loop does not count as a client stall.
               loop.execute(() -> {
                 grant = next;
                 if (ended) {

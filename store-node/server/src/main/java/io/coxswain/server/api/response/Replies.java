@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Answers unary calls: waits for nothing, and speaks on the loop the call came in on.
+/// Sends the responses of unary calls on each call's event loop, without blocking.
 public final class Replies {
   private static final Logger LOG = LoggerFactory.getLogger(Replies.class);
 
@@ -28,19 +28,20 @@ public final class Replies {
     return loops;
   }
 
-  /// Answers with the future's value, translated; called in the handler itself. Translation runs on the caller's loop and may fail
-  /// like the future.
+  /// Responds with the translated value of the future. Call it in the call's handler. `translate`
+  /// runs on the caller's event loop, and an exception from it fails the call.
   public <A, R> void reply(
       StreamObserver<R> client, CompletableFuture<A> future, Function<? super A, R> translate) {
     ServerCallStreamObserver<R> call = (ServerCallStreamObserver<R>) client;
-    // Without a handler a client that has gone would make the answer throw.
+    // Without a cancel handler, responding to a cancelled call throws.
     call.setOnCancelHandler(() -> {});
     onLoop(
         future,
         (value, failure) -> finish(call, value, failure, translate, StreamObserver::onNext));
   }
 
-  /// Responds with what `answer` makes once `readable` is done. `answer` is called on the caller's loop, must not throw, and may take time.
+  /// Waits for `readable`, and then responds with the result of `answer`. `answer` is called on the
+  /// caller's event loop and must not throw.
   public <R> void reply(
       StreamObserver<R> client,
       CompletableFuture<Void> readable,
@@ -48,9 +49,9 @@ public final class Replies {
     reply(client, readable, answer, StreamObserver::onNext);
   }
 
-  /// The same for a result that is not itself the message.
+  /// Waits for `readable`, and then responds with a result that is not itself a gRPC message.
   ///
-  /// @param send sends the call's one message
+  /// @param send sends the result as the call's single message
   public <A, R> void reply(
       StreamObserver<R> client,
       CompletableFuture<Void> readable,
@@ -69,7 +70,8 @@ public final class Replies {
         });
   }
 
-  /// Calls back on the present loop; at once if the future is done.
+  /// Passes the future's outcome to a callback on the current event loop, immediately if the future
+  /// is done.
   public <A> void onLoop(CompletableFuture<A> future, Outcome<? super A> outcome) {
     if (future.isDone()) {
       var _ = future.whenComplete(outcome::take);
@@ -86,7 +88,7 @@ public final class Replies {
         });
   }
 
-  /// What became of a future: exactly one of the two is there (a value may be null for `Void`).
+  /// Receives a future's value or its failure. Both are null if a `Void` future succeeds.
   @FunctionalInterface
   public interface Outcome<A> {
     void take(@Nullable A value, @Nullable Throwable failure);

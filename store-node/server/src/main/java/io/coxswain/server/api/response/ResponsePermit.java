@@ -1,11 +1,12 @@
 package io.coxswain.server.api.response;
 
-/// Memory that an answer has while it is on its way to its client.
+/// The memory reserved for a response until its client has read it.
 public interface ResponsePermit {
 
-  /// The client has taken what it was given before, and is given so many bytes now. Who takes nothing for long loses the answer.
+  /// Records that the client has read the previous write, and that a write of `bytes` follows. A
+  /// response that makes no progress for too long is aborted.
   void step(long bytes);
 
-  /// The client has all of it, or has gone. Told again, nothing happens.
+  /// Releases the memory after the client has read the response or disconnected. Idempotent.
   void release();
 }

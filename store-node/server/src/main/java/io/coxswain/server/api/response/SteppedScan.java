@@ -5,14 +5,15 @@ import io.coxswain.server.mvcc.RangeScan;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
-/// Prepares a [RangeScan] on the loop of its client, which serves others between the steps: a range may have millions of keys, and a
-/// sorted one has to be read whole.
+/// Prepares a [RangeScan] in steps, so that the client's event loop can serve other calls in
+/// between. A range may have millions of keys, and a sorted range must be read completely.
 final class SteppedScan {
   private SteppedScan() {}
 
-  /// To be called on the loop, and completes there.
+  /// Prepares the scan. Call it on the event loop, where the result completes too.
   ///
-  /// @return fails with [TooLarge#SORTED_RANGE] if it can't be sorted within the memory it has; the scan is closed after any failure
+  /// @return a future that fails with [TooLarge#SORTED_RANGE] if sorting exceeds the scan's memory
+  ///     limit; the scan is closed after any failure
   static CompletableFuture<RangeScan> prepare(RangeScan scan, Executor loop) {
     CompletableFuture<RangeScan> prepared = new CompletableFuture<>();
     step(scan, loop, prepared);

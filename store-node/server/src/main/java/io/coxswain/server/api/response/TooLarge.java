@@ -3,9 +3,10 @@ package io.coxswain.server.api.response;
 import io.coxswain.api.error.WireError;
 import io.coxswain.server.contract.RequestFailed;
 
-/// Answers that can never fit, and what to ask for instead. A plain range is none of them before it outgrows a gRPC message.
+/// The errors for responses that can never fit, each with advice for the client. A plain range is
+/// limited only by the maximum size of a gRPC message.
 enum TooLarge {
-  /// Also a deletion that is to answer what it has deleted.
+  /// A transaction, or a put or delete with `prev_kv`.
   TXN(
       "the keys that the request reads and compares do not fit in memory; request fewer keys, use"
           + " keys_only, count_only or a limit, omit prev_kv, or read the ranges outside a"

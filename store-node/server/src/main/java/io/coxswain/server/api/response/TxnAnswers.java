@@ -10,8 +10,9 @@ import io.coxswain.server.txn.ReadOnlyTxn;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 
-/// Keeps the answers of transactions and writes within an [AnswerBudget]. They are built whole, so what can't fit, or would take every
-/// member too long, is refused before anything is done.
+/// Keeps the responses of transactions and writes within the [AnswerBudget]. They cannot be
+/// chunked, so a request is rejected up front if its response cannot fit or if it would take too
+/// long to apply.
 public final class TxnAnswers {
   private final KvReads kv;
   private final Headers headers;

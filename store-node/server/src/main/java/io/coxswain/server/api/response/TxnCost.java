@@ -13,24 +13,26 @@ import io.coxswain.server.txn.RangeTranslation;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// Cost of the reads in a write or a transaction, known before it is proposed. Every member carries it out, and applies nothing else
-/// meanwhile: what would take too long is never proposed, for once it is in the log it has to be done.
+/// Estimates the cost of the reads in a write or transaction before it is proposed. Once an entry
+/// is committed, every member must apply it and can apply nothing else meanwhile, so a request that
+/// would take too long is never proposed.
 final class TxnCost {
   private final KvReads kv;
 
-  /// Of one answer.
+  /// The limit for one request.
   private final ReadCost max;
 
-  /// @param bytesMax the most that one answer may take
+  /// @param bytesMax the maximum size of one response
   TxnCost(KvReads kv, long bytesMax) {
     this.kv = kv;
     this.max = new ReadCost(bytesMax, ReadCost.TXN_NANOS);
   }
 
-  /// How many bytes the answer takes: that of the branches that would be chosen now, if all together have much to say.
+  /// Estimates the response size. Sums all branches if that total is small, and otherwise only the
+  /// branches that the current state selects.
   ///
   /// @param spentNanos the part of the time limit that authorization takes
-  /// @throws KvReads.AnswerTooLarge if it would take more memory, or its reads more time, than it may
+  /// @throws KvReads.AnswerTooLarge if the transaction exceeds the memory or time limit
   long answerBytes(TxnRequest txn, long spentNanos) {
     ReadCost left = max.minus(new ReadCost(0, spentNanos));
     new Comparing(left.nanos()).all(txn);
@@ -43,17 +45,18 @@ final class TxnCost {
     }
   }
 
-  /// As above.
+  /// Estimates the size of the previous value that a put returns.
   long answerBytes(PutRequest put) {
     return new Reading(true, max).bytesOf(reading -> reading.add(put));
   }
 
-  /// As above.
+  /// Estimates the size of the previous values that a delete returns.
   long answerBytes(DeleteRangeRequest delete) {
     return new Reading(true, max).bytesOf(reading -> reading.add(delete));
   }
 
-  /// Goes through all comparisons: which of the nested ones count will only be known when the transaction is carried out.
+  /// Charges every comparison against the time limit, because it is unknown until apply time which
+  /// nested ones run.
   private final class Comparing {
     private long nanosLeft;
 
@@ -81,7 +84,7 @@ final class TxnCost {
     }
   }
 
-  /// Goes through the operations and takes from what is left.
+  /// Subtracts the read cost of each operation from the remaining limit.
   private final class Reading {
     private final boolean allBranches;
     private ReadCost left;
@@ -136,7 +139,7 @@ final class TxnCost {
       try {
         left = left.minus(kv.cost(query, left));
       } catch (KvReads.RevisionCompacted | KvReads.RevisionInFuture _) {
-        // It will be refused, or is there by then.
+        // At apply time the range is either rejected, or its revision exists by then.
       }
     }
   }

@@ -6,7 +6,7 @@ import io.grpc.Status;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/// Answers that are built whole, however large, within an [AnswerBudget].
+/// Builds responses that cannot be chunked, whatever their size, within the [AnswerBudget].
 public final class WholeAnswers {
   private final AnswerBudget budget;
   private final CallerLoop loops;
@@ -16,10 +16,11 @@ public final class WholeAnswers {
     this.loops = loops;
   }
 
-  /// Builds an answer once there is room for it, and keeps what it takes then until the client has it, or has gone. To be called on the
-  /// client's loop.
+  /// Builds a response once memory is available, and keeps its actual size reserved until the call
+  /// ends. Call it on the client's event loop.
   ///
-  /// @param bytes taken while it is built; more than there are wait until nobody else has any
+  /// @param bytes the memory to reserve while building; a request above the pool's capacity waits
+  ///     until the pool is empty
   public <R extends MessageLite> CompletableFuture<R> within(
       long bytes, ChunkedCall<?, ?> call, Supplier<CompletableFuture<R>> answer) {
     if (bytes <= AnswerBudget.TINY_BYTES_MAX) {
@@ -32,7 +33,7 @@ public final class WholeAnswers {
             turn -> {
               call.whenEnded(turn::release);
               if (call.hasEnded()) {
-                // The turn is somebody else's now.
+                // The grant has already been released.
                 return CompletableFuture.failedFuture(Status.CANCELLED.asRuntimeException());
               }
               return answer

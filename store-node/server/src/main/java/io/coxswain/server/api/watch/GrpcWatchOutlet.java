@@ -11,10 +11,10 @@ import io.grpc.stub.ServerCallStreamObserver;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Sends a watch stream's notices to a gRPC client. The hub sends from its own lane, the conversation from the client's loop; the lock
-/// keeps whole messages apart.
+/// Sends a watch stream's notices to a gRPC client. The hub sends from its own lane and
+/// [WatchConversation] from the client's event loop, so a lock serializes the messages.
 public final class GrpcWatchOutlet implements WatchOutlet {
-  /// Stands for no particular watch.
+  /// The watch ID of a response that belongs to no particular watcher.
   static final long NO_WATCH_ID = -1;
 
   private final ServerCallStreamObserver<WatchResponse> client;
@@ -28,7 +28,7 @@ public final class GrpcWatchOutlet implements WatchOutlet {
 
   private boolean closed;
 
-  /// To be made while the call is being opened.
+  /// Must be constructed while the call is being opened.
   public GrpcWatchOutlet(
       ServerCallStreamObserver<WatchResponse> client,
       Headers headers,
@@ -105,9 +105,9 @@ public final class GrpcWatchOutlet implements WatchOutlet {
     unread.cutOff();
   }
 
-  /// The client has taken all that was sent.
+  /// Records that the client has read everything that was sent.
   ///
-  /// @return whether the hub waits for that
+  /// @return whether the hub is waiting for the stream to become ready
   boolean taken() {
     return unread.taken();
   }
@@ -118,13 +118,13 @@ public final class GrpcWatchOutlet implements WatchOutlet {
       closed = true;
       client.onError(Faults.toStatus(failure).asRuntimeException());
       if (!unread.areFew()) {
-        unread.cutOff(); // it would not read the error either
+        unread.cutOff(); // A stalled client would not read the error either.
       }
       unread.taken();
     }
   }
 
-  /// The client has gone.
+  /// Drops later notices and releases the stream's memory. Called when the call has ended.
   synchronized void close() {
     closed = true;
     unread.taken();
@@ -138,7 +138,7 @@ public final class GrpcWatchOutlet implements WatchOutlet {
     return switch (notice) {
       case Notice.Created _ -> response.setCreated(true).build();
       case Notice.Cancelled cancelled when cancelled.compactRevision() > 0 ->
-          // As etcd says it: at no revision.
+          // As in etcd, the header of a compaction error has no revision.
           response
               .setHeader(headers.withoutRevision())
               .setCanceled(true)
@@ -146,7 +146,7 @@ public final class GrpcWatchOutlet implements WatchOutlet {
               .setCancelReason(cancelled.reason())
               .build();
       case Notice.Cancelled cancelled ->
-          // A watch that never began is announced and cancelled in one message, under no id.
+          // A rejected watcher is created and cancelled in one message, without an ID.
           response
               .setCreated(cancelled.watchId() == NO_WATCH_ID)
               .setCanceled(true)

@@ -10,9 +10,10 @@ import io.coxswain.server.memory.Share;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/// A large event as it stands in a `WatchResponse`. However many streams send it, it is encoded, in memory and booked once. Thread-safe.
+/// A large event, encoded as a field of a `WatchResponse`. It is encoded, stored and accounted for
+/// once, however many streams send it. Thread-safe.
 public final class SharedEvent {
-  /// Smaller ones are cheaper as a copy in each message.
+  /// Smaller events are cheaper to copy into each message.
   private static final int LARGE_BYTES = 32 * 1024;
 
   private final ByteString bytes;
@@ -32,7 +33,8 @@ public final class SharedEvent {
     return bytes;
   }
 
-  /// One more stream keeps it until it calls [#letGo(Ledger)]. The first one books it in [Share#WATCHES].
+  /// Adds a reference, which [#letGo(Ledger)] drops. The first reference charges the event to
+  /// [Share#WATCHES].
   void hold(Ledger memory) {
     if (holders.getAndIncrement() == 0) {
       memory.take(Share.WATCHES, memory.plan().onHeap(bytes.size()));
@@ -45,7 +47,8 @@ public final class SharedEvent {
     }
   }
 
-  /// Those that some stream still sends. The watch room makes each event once, so it is known by identity.
+  /// Caches the events that streams are still sending. The watch hub creates each event once, so
+  /// they are looked up by identity.
   public static final class Pool {
     private final ConcurrentMap<Event, SharedEvent> known =
         new MapMaker().weakKeys().weakValues().makeMap();

@@ -10,40 +10,43 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/// Bytes sent on one stream that its client has not taken yet, booked in [Share#WATCHES]. Thread-safe.
+/// Tracks the bytes sent on one stream that its client has not read yet, and charges them to
+/// [Share#WATCHES]. Thread-safe.
 ///
-/// gRPC tells when nothing waits any more; between two such moments everything sent counts. It puts every message into buffers of its
-/// own, so a small one costs a whole buffer, unless [WatchCall] packs it with others. Large events lie in memory once for all streams; each costs its stream what of it lies in
-/// the socket's buffers, and nearly nothing while the client's window is closed.
+/// gRPC reports only when a stream has drained completely, so everything sent since then counts.
+/// gRPC gives each message its own buffers, so a small message costs a whole buffer unless
+/// [WatchCall] packs it with others. A large event is stored once for all streams. A stream pays
+/// only for the part in its socket's buffers, which is almost nothing while the client's
+/// flow-control window is closed.
 public final class UnreadBytes {
-  /// So much may wait for a client that reads slowly; then it is sent nothing until it has taken all.
+  /// Once this many bytes are unread, the client is sent nothing until it has read them all.
   private static final long FEW = 32 * 1024;
 
   private static final int BUFFER_BYTES = 4096;
 
-  /// The objects around a message that waits to be packed.
+  /// The object overhead of a message that waits to be packed.
   private static final int PACKED_BYTES = 64;
 
-  /// A large event that waits for its client's window.
+  /// The cost of a large event that waits for the client's flow-control window.
   private static final long WAITING_BYTES = 1024;
 
   private final ServerCallStreamObserver<?> client;
   private final Ledger memory;
   private final Clock clock;
 
-  /// Null where the client can't be cut off: its call came from inside the process.
+  /// Null for an in-process call, which cannot be reset.
   private final @Nullable WatchCall<?, ?> call;
 
   private final AtomicLong bytes = new AtomicLong();
   private final Queue<SharedEvent> large = new ConcurrentLinkedQueue<>();
 
-  /// What large events take beside [#bytes] while they may lie in the socket's buffers.
+  /// The extra charge, on top of [#bytes], for large events that may be in the socket's buffers.
   private final AtomicLong socketBytes = new AtomicLong();
 
   private volatile long sinceNanos;
   private volatile boolean awaited;
 
-  /// To be made while the call is being opened.
+  /// Must be constructed while the call is being opened.
   public UnreadBytes(ServerCallStreamObserver<?> client, Ledger memory, Clock clock) {
     this.client = client;
     this.memory = memory;
@@ -52,7 +55,7 @@ public final class UnreadBytes {
     client.setOnReadyThreshold(1);
   }
 
-  /// Whether more may be sent. If not, [#taken()] will say that somebody waits.
+  /// Whether more may be sent. If not, the next [#taken()] returns true.
   boolean areFew() {
     if (client.isReady()) {
       return true;
@@ -62,10 +65,11 @@ public final class UnreadBytes {
       return true;
     }
     awaited = true;
-    return client.isReady(); // it may have become so meanwhile
+    return client.isReady(); // The stream may have drained before the flag was set.
   }
 
-  /// Books a message after it was handed to gRPC: then whatever gRPC says of it comes later, or is seen here.
+  /// Charges for a message. Call it after passing the message to gRPC, so that the drain either is
+  /// seen here or is reported later.
   void sent(int messageBytes, boolean packed) {
     book(
         packed
@@ -73,7 +77,7 @@ public final class UnreadBytes {
             : Math.ceilDiv(messageBytes + 1L, BUFFER_BYTES) * BUFFER_BYTES);
   }
 
-  /// The same for a message that ends with large events.
+  /// Charges for a message with large events, after it has been sent.
   void sent(List<SharedEvent> events) {
     events.forEach(event -> event.hold(memory));
     large.addAll(events);
@@ -92,9 +96,9 @@ public final class UnreadBytes {
     }
   }
 
-  /// Nothing waits for the client any more.
+  /// Releases all charges, because the stream has drained or ended.
   ///
-  /// @return whether somebody wanted to know
+  /// @return whether a sender is waiting for the stream to become ready
   boolean taken() {
     giveBack();
     boolean wanted = awaited;
@@ -102,7 +106,8 @@ public final class UnreadBytes {
     return wanted;
   }
 
-  /// For how long something has waited for the client. Whoever asks is short of memory: what costs less by now is given back.
+  /// Returns how long data has been unread. It is called under memory pressure, so it also releases
+  /// the charge for socket buffers that are not in use.
   long waitingNanos() {
     if (call != null && call.waitsForItsClient()) {
       memory.giveBack(Share.WATCHES, socketBytes.getAndSet(0));

@@ -29,14 +29,15 @@ import java.util.concurrent.Executor;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/// The call of a watch stream. It sends two kinds of messages past gRPC: large events, which that would copy for every stream, and small ones that
-/// come while others wait, to each of which it would give a buffer. Everything outside sees an ordinary call. Thread-safe.
+/// The call of a watch stream. Two kinds of messages bypass gRPC: large events, which gRPC would
+/// copy for every stream, and backlogged small messages, for each of which gRPC would allocate a
+/// buffer. Callers see an ordinary call. Thread-safe.
 public final class WatchCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
   private static final Context.Key<WatchCall<?, ?>> CURRENT = Context.key("watch call");
   private static final Context.Key<Holder> HOLDER = Context.key("watch holder");
   private static final int PREFIX_BYTES = 5;
 
-  /// Messages below this size may leave together.
+  /// Messages below this size may be packed into one write.
   private static final int SMALL_BYTES = 4096;
 
   private final ChunkSink outlet;
@@ -45,13 +46,14 @@ public final class WatchCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
   private final boolean fromGoClient;
   private Runnable onReady = () -> {};
 
-  /// Framed messages that wait until gRPC has sent all it was given. Guarded by `this`, as all below.
+  /// Framed messages that wait until gRPC's own queue is empty. This field and those below are
+  /// guarded by `this`.
   private final Queue<ByteString> waiting = new ArrayDeque<>();
 
-  /// Pieces that went past gRPC and have not left yet.
+  /// The number of incomplete writes that bypassed gRPC.
   private int leaving;
 
-  /// The first message goes through gRPC, behind the headers.
+  /// Whether the first message was sent. It must go through gRPC so that it follows the headers.
   private boolean begun;
 
   private boolean ended;
@@ -69,9 +71,10 @@ public final class WatchCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
     this.sentBytes = sentBytes;
   }
 
-  /// Makes such calls of all that come over a stream of their own. To be the interceptor next to the transport.
+  /// Returns an interceptor that wraps every call that has a transport stream. It must be the
+  /// outermost interceptor.
   ///
-  /// @param sentBytes counts what gRPC doesn't see
+  /// @param sentBytes counts the bytes that bypass gRPC
   public static ServerInterceptor interceptor(CallerLoop loops, LongConsumer sentBytes) {
     return new ServerInterceptor() {
       @Override
@@ -149,7 +152,8 @@ public final class WatchCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
     return outlet.takesAnyMessage();
   }
 
-  /// Sends a message that ends with large events. It can't be the first one of the stream: that brings the headers.
+  /// Sends a message followed by its large events. It must not be the stream's first message, which
+  /// triggers the headers.
   void sendLarge(WatchResponse own, List<SharedEvent> events) {
     add(framed(own, events));
   }
@@ -165,12 +169,13 @@ public final class WatchCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
     }
   }
 
-  /// Whether what has not left waits for its client alone: then it takes no buffers of the socket.
+  /// Whether unsent data waits only for the client's flow-control window, and so uses no socket
+  /// buffers.
   synchronized boolean waitsForItsClient() {
     return leaving > 0 && outlet.takesMore();
   }
 
-  /// Ends the stream at once: its client doesn't read.
+  /// Resets the stream immediately. Used when the client does not read.
   void reset() {
     outlet.reset();
   }
@@ -186,17 +191,19 @@ public final class WatchCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
     waiting.clear();
   }
 
-  /// On the client's loop, on which gRPC writes as well: what it is given from here on comes behind this.
+  /// Runs on the client's event loop. gRPC writes there too, so later messages cannot overtake
+  /// these.
   private void sendWaiting() {
     for (ByteString next = nextPiece(); next != null; next = nextPiece()) {
       outlet.send(next, _ -> hasLeft());
     }
   }
 
-  /// The next message, and if that is small, all small ones behind it; they gather until the piece before has left. Null: nothing may leave now.
+  /// Returns the next chunk to write, or null if nothing may be written yet. Consecutive small
+  /// messages accumulate until the previous write completes, and then form one chunk.
   private synchronized @Nullable ByteString nextPiece() {
-    // Under the lock, or gRPC could be given an earlier message in between. It says when it is
-    // ready.
+    // Check under the lock, or gRPC could be given an earlier message in between. If gRPC is not
+    // ready, its onReady callback retries.
     if (waiting.isEmpty() || !super.isReady()) {
       return null;
     }
@@ -218,9 +225,9 @@ public final class WatchCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
     return UnsafeByteOperations.unsafeWrap(packed.array());
   }
 
-  /// As gRPC frames it; the events are not copied.
+  /// Adds gRPC's message framing, without copying the events.
   ///
-  /// @param own comes first
+  /// @param own the fields that precede the events
   private static ByteString framed(MessageLite own, List<SharedEvent> events) {
     int length = own.getSerializedSize();
     for (SharedEvent event : events) {

@@ -33,7 +33,8 @@ public final class WatchConversation implements StreamObserver<WatchRequest> {
   private final WatchStream stream;
   private boolean closed;
 
-  /// @param keyBytesMax of a watcher's key and range end together: no longer key can ever be stored
+  /// @param keyBytesMax the maximum combined size of a watcher's key and range end; a longer key
+  ///     could never be stored
   public WatchConversation(
       WatchHub hub,
       KvReads kv,
@@ -76,7 +77,7 @@ public final class WatchConversation implements StreamObserver<WatchRequest> {
     close();
   }
 
-  /// The client has nothing more to ask; what it asked for goes on, until it cancels the call.
+  /// Ignores the client's half-close. Its watchers continue until it cancels the call.
   @Override
   public void onCompleted() {}
 
@@ -111,12 +112,12 @@ public final class WatchConversation implements StreamObserver<WatchRequest> {
 
   private void refuse(String reason) {
     if (!outlet.isReady()) {
-      throw new RequestFailed(WireError.TOO_MANY_REQUESTS); // it doesn't read what it is told
+      throw new RequestFailed(WireError.TOO_MANY_REQUESTS); // The client is not reading.
     }
     outlet.send(new Notice.Cancelled(GrpcWatchOutlet.NO_WATCH_ID, kv.currentRevision(), 0, reason));
   }
 
-  /// Clients look for these words: a refusal as Go prints an error of gRPC.
+  /// Formats the error as Go prints a gRPC error, because clients match on that text.
   private static String asInGo(RequestFailed denied) {
     String code = UPPER_UNDERSCORE.to(UPPER_CAMEL, denied.status().getCode().name());
     return "rpc error: code = " + code + " desc = " + denied.getMessage();
