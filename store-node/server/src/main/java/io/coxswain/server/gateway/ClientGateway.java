@@ -52,9 +52,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Everything that clients reach, over any number of ports: gRPC services, their JSON form, and the pages of the process.
+/// Serves the gRPC services, the JSON gateway and the HTTP endpoints for health and metrics, on any
+/// number of client ports.
 ///
-/// JSON requests become gRPC calls inside the process, so that checks, counts and the rules for learners exist once.
+/// JSON requests become in-process gRPC calls, so that validation, metrics and the rules for
+/// learners are implemented once.
 public final class ClientGateway {
   private static final long TICK_MILLIS = 250;
   private static final long BREAK_MILLIS_MAX = 500;
@@ -74,7 +76,7 @@ public final class ClientGateway {
   private final List<ClientPort> ports = new ArrayList<>();
   private final List<HttpPort> httpPorts = new ArrayList<>();
 
-  /// @param more services beside etcd's
+  /// @param more services to serve in addition to etcd's
   public ClientGateway(
       NettyLoops loops,
       ClientApi api,
@@ -115,7 +117,7 @@ public final class ClientGateway {
         .forEach(services::add);
     inProcess =
         InProcessServerBuilder.forName(name).directExecutor().addServices(services).build().start();
-    var _ = toServices.getState(true); // connects
+    var _ = toServices.getState(true); // Connect eagerly.
 
     MemberHealth health = new MemberHealth(backend.facts(), backend.reads(), backend.kv());
     Runnable tick =
@@ -175,8 +177,9 @@ public final class ClientGateway {
     metrics.compute(Metric.CLIENT_CONNECTIONS_MAX, inbound.connections()::max);
   }
 
-  /// A channel that opens every call on the thread that makes it: there `ChunkSink.OPENING` says whose it is. One that still connects,
-  /// or does so again after a time without calls, may open it on the thread of another client's.
+  /// Returns a channel that never goes idle, so that it opens every call on the calling thread,
+  /// where `ChunkSink.OPENING` identifies the client. A channel that is connecting may open a call
+  /// on another client's thread.
   private static ManagedChannel channelTo(String name) {
     return InProcessChannelBuilder.forName(name)
         .directExecutor()
@@ -186,15 +189,15 @@ public final class ClientGateway {
 
   /// Opens a port for gRPC, HTTP/1.1 and JSON.
   ///
-  /// @throws IOException if the address is not to be had
+  /// @throws IOException if the address cannot be bound
   public ClientPort open(SocketAddress address, PortSecurity security) throws IOException {
     return open(
         address, true, PortNegotiator.allProtocols(surface, security, clientStreamingPaths()));
   }
 
-  /// Opens a port for gRPC alone: what a client URL is when `--listen-client-http-urls` is given.
+  /// Opens a gRPC-only port, which is used for client URLs when `--listen-client-http-urls` is set.
   ///
-  /// @throws IOException if the address is not to be had
+  /// @throws IOException if the address cannot be bound
   public ClientPort openGrpc(SocketAddress address, PortSecurity security) throws IOException {
     return open(
         address,
@@ -231,16 +234,17 @@ public final class ClientGateway {
     return port;
   }
 
-  /// Opens a port for HTTP/1.1 alone (`--listen-client-http-urls`).
+  /// Opens an HTTP/1.1-only port (`--listen-client-http-urls`).
   ///
-  /// @throws IOException if the address is not to be had
+  /// @throws IOException if the address cannot be bound
   public HttpPort openHttp(SocketAddress address, PortSecurity security) throws IOException {
     return openHttp(address, surface, security);
   }
 
-  /// Opens a port for metrics and probes alone (`--listen-metrics-urls`), which needs no protection: no key is read or written there.
+  /// Opens a port that serves only metrics and probes (`--listen-metrics-urls`). It needs no
+  /// authentication, because it gives no access to keys.
   ///
-  /// @throws IOException if the address is not to be had
+  /// @throws IOException if the address cannot be bound
   public HttpPort openMetrics(SocketAddress address, PortSecurity security) throws IOException {
     return openHttp(address, figures, security);
   }
@@ -252,8 +256,8 @@ public final class ClientGateway {
     return port;
   }
 
-  /// Closes all ports: takes nobody in any more, lets running calls end, and breaks the connections of those that still run after
-  /// `grace`. Blocks until then, or until interrupted.
+  /// Closes all ports. Stops accepting calls, waits up to `grace` for running calls, and then
+  /// closes the remaining connections. An interrupt ends the wait early.
   public void close(Duration grace) {
     ports.forEach(ClientPort::refuseNew);
     httpPorts.forEach(HttpPort::close);
@@ -279,7 +283,8 @@ public final class ClientGateway {
     }
   }
 
-  /// What etcd serves on `--listen-metrics-urls` (`server/embed/etcd.go`, serveMetrics).
+  /// Selects the paths that etcd serves on `--listen-metrics-urls` (`server/embed/etcd.go`,
+  /// serveMetrics).
   private static Map<String, Handler> withoutData(Map<String, Handler> pages) {
     return pages.entrySet().stream()
         .filter(page -> page.getKey().matches("/(metrics|health|livez|readyz)(/.*)?"))

@@ -21,7 +21,8 @@ import java.util.concurrent.TimeUnit;
 
 /// One listening address that speaks gRPC and, unless HTTP has a port of its own, HTTP/1.1 and JSON over either.
 public final class ClientPort {
-  /// Silence, or half a preface, ends a connection after this; etcd's figure for TLS.
+  /// A connection is closed if it has not sent a complete preface within this time. The value is
+  /// etcd's TLS handshake timeout.
   private static final Duration HANDSHAKE_MAX = Duration.ofSeconds(10);
 
   private final Server server;
@@ -30,7 +31,7 @@ public final class ClientPort {
     this.server = server;
   }
 
-  /// @param listening makes the channel that listens
+  /// @param listening creates the listening channel
   /// @param negotiation sets up each new connection; see [PortNegotiator]
   static ClientPort open(
       SocketAddress address,
@@ -75,17 +76,17 @@ public final class ClientPort {
     }
   }
 
-  /// The address really bound: port 0 has become a number.
+  /// Returns the bound address, with the actual port if port 0 was requested.
   public SocketAddress address() {
     return server.getListenSockets().getFirst();
   }
 
-  /// Takes no more connections and calls; those that run go on.
+  /// Stops accepting connections and calls. Running calls continue.
   void refuseNew() {
     server.shutdown();
   }
 
-  /// Blocks until no call runs any more, but not longer than `patience`.
+  /// Blocks until all calls have ended, for at most `patience`.
   void awaitCalls(Duration patience) throws InterruptedException {
     var _ = server.awaitTermination(patience.toMillis(), TimeUnit.MILLISECONDS);
   }

@@ -29,10 +29,12 @@ import java.nio.ByteBuffer;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Stands right before gRPC and hands each call the stream that it comes on: gRPC opens the call while it reads the headers.
+/// The HTTP/2 frame listener just before gRPC's. It gives each call its [ChunkSink] through a
+/// thread-local, which works because gRPC opens the call while it reads the headers. It also
+/// accounts for request memory.
 final class GrpcStreams extends Http2FrameListenerDecorator {
 
-  /// Read buffers are held whole, and half filled.
+  /// Read buffers are retained whole but are only about half full.
   private static final int BYTES_HELD_PER_BYTE = 2;
 
   private final Http2ConnectionHandler h2;
@@ -133,12 +135,12 @@ final class GrpcStreams extends Http2FrameListenerDecorator {
     return outlet;
   }
 
-  /// Books what has come of gRPC's messages.
+  /// Charges partly received gRPC messages to the inbound budget.
   private void follow(Outlet outlet, ByteBuf data, boolean endOfStream) {
     Unfinished known = outlet.unfinished;
     if (known == null) {
       if (endOfStream) {
-        return; // whole in one frame, as most are
+        return; // The request fits in one frame, as most do.
       }
       InboundBudget.Sender sender = outlet.sender();
       known =
@@ -155,7 +157,7 @@ final class GrpcStreams extends Http2FrameListenerDecorator {
     }
   }
 
-  /// Answers in gRPC's place, with the words that etcd's clients know.
+  /// Rejects the stream with etcd's "too many requests" error, bypassing gRPC.
   private void refuse(ChannelHandlerContext context, int streamId) {
     ClientConnection.of(context.channel()).input().rejected();
     Status status = Faults.toStatus(new RequestFailed(WireError.TOO_MANY_REQUESTS));
@@ -243,7 +245,7 @@ final class GrpcStreams extends Http2FrameListenerDecorator {
     @Override
     public void send(ByteString piece, Sent sent) {
       ByteBuffer[] parts = piece.asReadOnlyByteBufferList().toArray(ByteBuffer[]::new);
-      ByteBuf data = Unpooled.wrappedBuffer(parts.length, parts); // none is copied
+      ByteBuf data = Unpooled.wrappedBuffer(parts.length, parts); // Does not copy.
       var _ =
           h2.encoder()
               .writeData(context, streamId, data, 0, false, context.newPromise())
@@ -263,7 +265,8 @@ final class GrpcStreams extends Http2FrameListenerDecorator {
           .execute(() -> StreamResets.reset(h2, context, streamId, Http2Error.REFUSED_STREAM));
     }
 
-    /// Clients take this error as one that passes: they resume their watches.
+    /// Resets the stream with `INTERNAL_ERROR`. Clients treat that as transient and resume their
+    /// watches.
     @Override
     public void reset() {
       context

@@ -46,12 +46,12 @@ public final class HttpPort implements AutoCloseable {
     return new HttpPort(bound.channel());
   }
 
-  /// The address really bound: port 0 has become a number.
+  /// Returns the bound address, with the actual port if port 0 was requested.
   public SocketAddress address() {
     return listening.localAddress();
   }
 
-  /// Takes no more connections.
+  /// Stops accepting connections.
   @Override
   public void close() {
     listening.close().awaitUninterruptibly();

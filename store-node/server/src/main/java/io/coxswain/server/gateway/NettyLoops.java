@@ -28,7 +28,7 @@ public final class NettyLoops implements CallerLoop, AutoCloseable {
   private final Map<EventExecutor, BackgroundSteps> background = new HashMap<>();
 
   /// @param processors how many CPUs the process may use; each gets a loop, up to a limit
-  /// @param name of the threads
+  /// @param name the thread name prefix
   public NettyLoops(int processors, String name, Pacing pacing) {
     group =
         new MultiThreadIoEventLoopGroup(
@@ -36,7 +36,7 @@ public final class NettyLoops implements CallerLoop, AutoCloseable {
     group.forEach(loop -> background.put(loop, new BackgroundSteps(loop, pacing)));
   }
 
-  /// The loop of the calling thread; on any other thread, that thread itself.
+  /// Returns the calling thread's event loop, or a direct executor if the thread has none.
   @Override
   public Executor current() {
     EventExecutor here = ThreadExecutorMap.currentExecutor();
@@ -59,10 +59,9 @@ public final class NettyLoops implements CallerLoop, AutoCloseable {
         };
   }
 
-  /// Runs `task` on the calling thread when it has read from all its sockets, if it is the thread of any event
-  /// loop.
+  /// Runs `task` on the calling thread's event loop, after the loop has read from all its sockets.
   ///
-  /// @return false if it is none, or closing
+  /// @return false if the thread is not an event loop, or the loop is shutting down
   public static boolean afterReads(Runnable task) {
     EventExecutor here = ThreadExecutorMap.currentExecutor();
     if (here == null) {

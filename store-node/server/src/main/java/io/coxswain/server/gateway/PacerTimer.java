@@ -66,7 +66,8 @@ final class PacerTimer {
     schedule(next);
   }
 
-  /// A flood's garbage causes collection pauses for every tenant.
+  /// Lets the heap grow while pacing is active, because the garbage from one tenant's request flood
+  /// causes GC pauses for all tenants.
   private void sizeHeap(long nowNanos) {
     if ((wasPacing || pacer.isPacing()) && nowNanos - sizedNanos > SIZING_NANOS) {
       sizedNanos = nowNanos;

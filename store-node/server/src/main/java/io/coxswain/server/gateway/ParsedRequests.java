@@ -23,7 +23,7 @@ final class ParsedRequests implements ServerInterceptor {
   private static final long OBJECT_BYTES = 64;
   private static final long UNKNOWN_FIELD_BYTES = 256;
 
-  /// The stream of a call.
+  /// The memory account of a call's stream.
   interface Account {
     /// Reserves memory until the call ends, or rejects the call and returns false.
     boolean retainOrReject(long objectBytes);

@@ -3,13 +3,14 @@ package io.coxswain.server.gateway;
 import io.coxswain.server.config.BrowserAccess;
 import java.time.Duration;
 
-/// Limits of one connection: etcd's `--max-concurrent-streams`, `--grpc-keepalive-*` and `--enable-grpc-gateway`.
+/// Per-connection settings: etcd's `--max-concurrent-streams`, `--grpc-keepalive-*` and
+/// `--enable-grpc-gateway`.
 ///
-/// @param concurrentStreamsMax calls at once on one connection
+/// @param concurrentStreamsMax the maximum concurrent calls on one connection
 /// @param keepAliveMinTime clients that ping more often are disconnected
-/// @param keepAliveInterval silence after which the server pings; zero: never
-/// @param keepAliveTimeout how long it waits for the answer
-/// @param json whether the API is served as JSON, too
+/// @param keepAliveInterval the idle time after which the server pings; zero disables pings
+/// @param keepAliveTimeout how long the server waits for a ping to be acknowledged
+/// @param json whether the API is also served as JSON
 public record PortLimits(
     int concurrentStreamsMax,
     Duration keepAliveMinTime,

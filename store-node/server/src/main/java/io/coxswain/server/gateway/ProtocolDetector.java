@@ -13,8 +13,9 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import java.util.List;
 
-/// Decides by its first bytes what a connection speaks: HTTP/2's preface makes it gRPC's, a capital letter (no method begins
-/// otherwise) HTTP/1.1's, anything else is closed. What was read is replayed to the winner.
+/// Detects a connection's protocol from its first bytes. The HTTP/2 preface selects gRPC. A capital
+/// letter, with which every HTTP method begins, selects HTTP/1.1. Anything else closes the
+/// connection. The bytes read so far are replayed to the selected handler.
 final class ProtocolDetector extends ByteToMessageDecoder {
   private static final ByteBuf PREFACE =
       Unpooled.unreleasableBuffer(
@@ -24,7 +25,8 @@ final class ProtocolDetector extends ByteToMessageDecoder {
   private final Http1 http1;
   private final ConnectionLimit connections;
 
-  /// gRPC's own event; it must reach gRPC's handler, and only if this is HTTP/2.
+  /// Holds back gRPC's protocol negotiation event, which is forwarded only if the connection is
+  /// HTTP/2.
   private final NegotiationEvent negotiation = new NegotiationEvent();
 
   ProtocolDetector(GrpcConnection grpc, Http1 http1, ConnectionLimit connections) {
@@ -58,14 +60,15 @@ final class ProtocolDetector extends ByteToMessageDecoder {
     context.pipeline().remove(this);
   }
 
-  /// The next handler and the event come before this one goes: bytes replayed too early would meet gRPC's write buffer.
+  /// Adds gRPC's handler and fires the negotiation event before this handler is removed. Otherwise
+  /// the replayed bytes would reach gRPC's write-buffering handler.
   private void handToGrpc(ChannelHandlerContext context) {
     context.pipeline().addAfter(context.name(), null, grpc.grpcHandler());
     negotiation.fire(context);
   }
 
-  /// gRPC forgets the channel and its handshake timer, else it would cut the connection in mid-use; its write buffer, last in the
-  /// pipeline, goes, too.
+  /// Detaches gRPC, whose handshake timer would otherwise close the connection while it is in use.
+  /// Also removes gRPC's write-buffering handler, which is last in the pipeline.
   private void handToHttp1(ChannelHandlerContext context) {
     grpc.detach();
     context.pipeline().removeLast();

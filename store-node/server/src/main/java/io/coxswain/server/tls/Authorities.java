@@ -11,12 +11,13 @@ import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
-/// The trusted CAs at one moment. The JDK does not check the validity of a trust anchor, so it gets only the valid ones.
+/// The trusted CAs, split by whether they are valid at a given time. The JDK does not check the
+/// validity period of a trust anchor, so it gets only the valid ones.
 ///
-/// @param invalid those that have expired or are not valid yet
+/// @param invalid the CAs that have expired or are not valid yet
 record Authorities(List<X509Certificate> valid, List<X509Certificate> invalid) {
 
-  /// @param configured empty: the system's
+  /// @param configured the configured CAs, or empty to use the system's
   static Authorities at(Instant now, List<X509Certificate> configured)
       throws GeneralSecurityException {
     List<X509Certificate> all =
@@ -31,7 +32,7 @@ record Authorities(List<X509Certificate> valid, List<X509Certificate> invalid) {
         && !now.isAfter(certificate.getNotAfter().toInstant());
   }
 
-  /// Whether no CA has expired or become valid since.
+  /// Whether the split is still correct at `now`: no CA has expired or become valid.
   boolean holdAt(Instant now) {
     return valid.stream().allMatch(one -> isValid(one, now))
         && invalid.stream().noneMatch(one -> isValid(one, now));

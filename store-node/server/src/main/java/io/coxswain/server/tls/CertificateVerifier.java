@@ -85,7 +85,7 @@ final class CertificateVerifier extends X509ExtendedTrustManager {
   }
 
   private void verify(RejectionCauses causes, Check check) throws CertificateException {
-    // Members that issue their certificates to themselves can't check each other.
+    // Self-signed certificates have no common CA, so they cannot be verified.
     if (settings.selfSigned().isPresent()) {
       return;
     }
@@ -102,7 +102,7 @@ final class CertificateVerifier extends X509ExtendedTrustManager {
     onVerified.accept(causes.chain().getFirst());
   }
 
-  /// Only the serial number counts in etcd, whoever has signed the list.
+  /// Like etcd, matches only serial numbers and ignores who signed the revocation list.
   private void requireNotRevoked(RejectionCauses causes) throws Rejection {
     for (X509Certificate certificate : causes.chain()) {
       if (revoked.map(X509CRL::getRevokedCertificates).stream()

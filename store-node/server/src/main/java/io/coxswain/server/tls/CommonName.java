@@ -10,7 +10,7 @@ import javax.naming.ldap.Rdn;
 public final class CommonName {
   private CommonName() {}
 
-  /// The last one, as Go has it; empty if there is none.
+  /// Returns the subject's common name, if any. As in Go, the last of several wins.
   public static Optional<String> of(X509Certificate certificate) {
     try {
       return new LdapName(certificate.getSubjectX500Principal().getName())

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Why a TLS handshake failed, and what to do about it.
 ///
-/// @param certificate the one that is at fault, as far as this member knows
+/// @param certificate the certificate at fault, as far as this member knows
 record HandshakeFailure(
     Kind kind, Optional<X509Certificate> certificate, String reason, String remedy) {
 
@@ -32,7 +32,7 @@ record HandshakeFailure(
       Pattern.compile(
           "protocol_version|unsupported_protocol|no_shared_|no_common_|in common|not enabled");
 
-  /// The log has one line per kind, peer and minute.
+  /// The category of a failure. Each is logged at most once a minute per peer.
   enum Kind {
     EXPIRED,
     UNKNOWN_CA,
@@ -60,7 +60,7 @@ record HandshakeFailure(
       this(failure, null);
     }
 
-    /// @param verdict of the JDK, from which the engine chooses its alert
+    /// @param verdict the JDK's exception, from which the TLS engine chooses its alert
     Rejection(HandshakeFailure failure, @Nullable CertificateException verdict) {
       super(failure.reason, verdict);
       this.failure = failure;
@@ -163,7 +163,8 @@ record HandshakeFailure(
     return new HandshakeFailure(kind, Optional.empty(), reason, remedy);
   }
 
-  /// Whether a client whose key BoringSSL does not offer would fail like this: it sends an alert, presents nothing, or presents the key anyway.
+  /// Whether the failure could come from a client key type that BoringSSL does not offer. Such a
+  /// client sends an alert, presents no certificate, or presents its certificate anyway.
   boolean suggestsOtherKeyType() {
     return switch (kind) {
       case NO_CERTIFICATE, NO_AGREEMENT, REJECTED_BY_OTHER_SIDE, PROTOCOL -> true;

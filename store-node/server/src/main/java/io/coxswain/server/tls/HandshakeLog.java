@@ -20,7 +20,7 @@ final class HandshakeLog {
   /// Bounds the lines per minute for one cause, however many hosts fail.
   private static final int HOSTS_MAX = 32;
 
-  /// The texts quote certificates that anybody can send.
+  /// Limits the logged text, because it quotes untrusted certificates.
   private static final int TEXT_MAX = 600;
 
   private final TlsSide side;

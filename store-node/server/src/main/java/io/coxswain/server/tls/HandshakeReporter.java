@@ -10,9 +10,10 @@ import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 
-/// Logs why TLS failed an outgoing call, and puts the cause into its status. gRPC says only `ssl exception` or `io exception`.
+/// Logs the TLS failure of an outgoing call, and puts the cause into its status. gRPC itself
+/// reports only `ssl exception` or `io exception`.
 ///
-/// @param address of the member that the channel leads to
+/// @param address the address of the member that the channel connects to
 public record HandshakeReporter(TlsContexts contexts, String address) implements ClientInterceptor {
 
   @Override

@@ -19,8 +19,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// The checks that Go, and so etcd, makes of a chain and the JDK does not: the constraints of the root CA, the extended key usage of all CAs,
-/// and signatures with SHA-1.
+/// Certificate chain checks that Go (and so etcd) performs but the JDK does not: the root CA's
+/// constraints, the extended key usage of all CAs, and the ban on SHA-1 signatures.
 final class IssuerRules {
   private static final String NAME_CONSTRAINTS = "2.5.29.30";
 
@@ -45,7 +45,7 @@ final class IssuerRules {
     }
   }
 
-  /// From the leaf to the trusted CA, both included.
+  /// Builds the path from the leaf to the trusted CA, inclusive.
   private static List<X509Certificate> pathToRoot(RejectionCauses presented)
       throws GeneralSecurityException {
     X509CertSelector leaf = new X509CertSelector();
@@ -95,8 +95,8 @@ final class IssuerRules {
     if (root.getBasicConstraints() >= 0 && intermediates > root.getBasicConstraints()) {
       throw invalid(presented, "the chain is longer than the path length of its root CA allows");
     }
-    // The JDK applies name constraints only if their CA is a part of the path, which needs its own
-    // issuer.
+    // The JDK applies name constraints only for CAs inside the path. The root can be included only
+    // if it is its own issuer.
     if (root.getExtensionValue(NAME_CONSTRAINTS) != null
         && root.getIssuerX500Principal().equals(root.getSubjectX500Principal())) {
       PKIXParameters parameters = new PKIXParameters(Set.of(new TrustAnchor(root, null)));

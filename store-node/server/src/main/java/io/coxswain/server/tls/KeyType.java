@@ -39,7 +39,8 @@ enum KeyType {
     };
   }
 
-  /// Netty's BoringSSL does not offer these keys to the other side, and has no setting for that.
+  /// Whether the key requires the JDK's TLS. Netty's BoringSSL does not offer P-521 or Ed25519 in a
+  /// handshake, and has no setting to enable them.
   static boolean needsJdk(X509Certificate certificate) {
     return of(certificate).filter(type -> type == P521 || type == ED25519).isPresent();
   }

@@ -11,13 +11,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The content of one side's files at one moment.
+/// The parsed TLS files for client connections or for peer connections.
 ///
-/// @param authorities empty: the system's are trusted
+/// @param own the certificate for incoming connections
+/// @param calling the certificate for outgoing connections
+/// @param authorities the trusted CAs, or empty to use the system's
 record Material(
     Shown own, Shown calling, List<X509Certificate> authorities, Optional<X509CRL> revoked) {
 
-  /// A certificate with those that lead to its CA, and its key.
+  /// A certificate chain that this member presents, with its private key.
   record Shown(List<X509Certificate> chain, PrivateKey key) {
     X509Certificate leaf() {
       return chain.getFirst();
@@ -75,7 +77,7 @@ record Material(
     return found;
   }
 
-  /// The suites of TLS 1.3 work with every key.
+  /// Checks that a configured cipher suite fits the key. The suites of TLS 1.3 fit every key.
   private static void requireCipherSuite(TlsSide side, TlsSettings.Protocols protocols, Shown own)
       throws IOException {
     KeyType type = KeyType.of(own.leaf()).orElseThrow();

@@ -16,7 +16,8 @@ import javax.net.ssl.SSLException;
 
 /// Netty's contexts for one set of certificates and one TLS implementation.
 ///
-/// @param acceptingHttp1 for ports that do not speak HTTP/2, and so must not offer it
+/// @param acceptingHttp1 the server context for ports without HTTP/2, which must not offer it in
+///     ALPN
 record NettyContexts(SslContext accepting, SslContext acceptingHttp1, SslContext calling) {
   /// Netty passes the key through a key store in memory. The default type, PKCS #12, runs 10,000 rounds of PBKDF2 to encrypt it with an
   /// empty password and again to decrypt it, for each context.

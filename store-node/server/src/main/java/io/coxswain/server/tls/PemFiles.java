@@ -30,7 +30,7 @@ public record PemFiles(HostFiles files) {
     return read(path).publicKey();
   }
 
-  /// The public key that belongs to the private one of a file.
+  /// Derives the public key from the private key in a file.
   public PublicKey publicKeyOf(String path) throws IOException {
     return read(path).publicKeyOfPrivate();
   }

@@ -9,18 +9,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// Who still comes in the clear to an address that takes TLS as well: whoever wants to close it to them has to know. Thread-safe.
+/// Tracks the clients that use plaintext on a port that also accepts TLS, so that an administrator
+/// knows whom disabling plaintext would affect. Thread-safe.
 public final class PlaintextCallers {
   private static final int ADDRESSES_MAX = 32;
 
-  /// A job that runs every hour is not overlooked.
+  /// How long a disconnected client is remembered. It is long enough to include hourly jobs.
   private static final long FORGOTTEN_NANOS = Duration.ofMinutes(90).toNanos();
 
   private final Clock clock;
   private final Map<String, Seen> byAddress = new ConcurrentHashMap<>();
 
-  /// @param open connections that there are now
-  /// @param lastNanos when the last one began or ended
+  /// @param open the number of open connections
+  /// @param lastNanos when a connection was last opened or closed
   private record Seen(int open, long lastNanos) {}
 
   public PlaintextCallers(Clock clock) {
@@ -52,7 +53,7 @@ public final class PlaintextCallers {
     return seen.open() <= 0 && now - seen.lastNanos() >= FORGOTTEN_NANOS;
   }
 
-  /// Their addresses, as far as they are connected or were a short while ago; at most [#ADDRESSES_MAX].
+  /// Returns up to [#ADDRESSES_MAX] addresses of current and recent plaintext clients.
   public List<String> recent() {
     long now = clock.nanoTime();
     return byAddress.entrySet().stream()

@@ -6,14 +6,14 @@ import io.netty.handler.ssl.SslContext;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// Whether the connections to one address are wrapped in TLS: all, none, or those that begin so, where it is the address of an http URL and of an https
-/// URL.
+/// Whether a listen address accepts TLS, plaintext or both. It accepts both if it appears in an
+/// http URL and in an https URL.
 ///
-/// @param tls empty: none
-/// @param plain whether what comes in the clear is served
+/// @param tls the TLS contexts, or empty to disable TLS
+/// @param plain whether plaintext connections are served
 /// @param ownProcessOnly whether connections from other processes are closed unread
 public record PortSecurity(Optional<TlsContexts> tls, boolean plain, boolean ownProcessOnly) {
-  /// Everything in the clear.
+  /// Plaintext only.
   public static final PortSecurity NONE = new PortSecurity(Optional.empty(), true);
 
   public PortSecurity(Optional<TlsContexts> tls, boolean plain) {
@@ -24,9 +24,9 @@ public record PortSecurity(Optional<TlsContexts> tls, boolean plain, boolean own
     return new PortSecurity(tls, plain, only);
   }
 
-  /// The first handler of a connection.
+  /// Returns the first handler for a new connection.
   ///
-  /// @param next takes over when the connection is as it should be
+  /// @param next takes over once the TLS handshake is complete or plaintext is accepted
   public ChannelHandler before(ChannelHandler next) {
     return before(next, NettyContexts::accepting);
   }
@@ -44,7 +44,7 @@ public record PortSecurity(Optional<TlsContexts> tls, boolean plain, boolean own
     return ownProcessOnly ? new OwnProcessFilter(first) : first;
   }
 
-  /// For log lines.
+  /// Describes the accepted protocols for logs.
   @Override
   public String toString() {
     return tls.isEmpty() ? "plain" : plain ? "TLS and plain" : "TLS";

@@ -9,12 +9,14 @@ import java.time.Duration;
 
 /// Chooses the TLS implementation for a connection. Thread-safe.
 ///
-/// BoringSSL takes a quarter less CPU for a call, but only the JDK accepts P-521 and Ed25519 keys. A client reveals its key after the choice,
-/// so a host whose handshake may have failed over its key gets the JDK for a while. Once such a key has been verified, everybody does.
+/// BoringSSL uses a quarter less CPU per call, but only the JDK accepts P-521 and Ed25519 keys. A
+/// client's key type is unknown when the choice is made, so a host whose handshake may have failed
+/// because of it gets the JDK for a while. Once such a key has been verified, all connections use
+/// the JDK.
 final class ProviderChoice {
   private static final int HOSTS_MAX = 256;
 
-  /// Longer than gRPC's longest wait between two attempts.
+  /// How long a failed host gets the JDK. It exceeds gRPC's maximum reconnect backoff.
   private static final Duration REMEMBERED = Duration.ofMinutes(5);
 
   private final RecentKeys failedHosts;

@@ -16,10 +16,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Explains why the JDK rejected a certificate chain. Its own exceptions call most causes "unable to find valid certification path".
+/// Explains why the JDK rejected a certificate chain. The JDK reports most causes as "unable to
+/// find valid certification path".
 ///
-/// @param chain as the other side sent it
-/// @param usage what the other side presented it as
+/// @param chain the chain as the other side sent it
+/// @param usage whether it was presented as a client or a server certificate
 record RejectionCauses(
     TlsSide side, Authorities authorities, List<X509Certificate> chain, Usage usage, Instant now) {
 
@@ -91,7 +92,8 @@ record RejectionCauses(
             .formatted(host));
   }
 
-  /// A certificate of the chain, or a trusted CA that it names, outside its validity.
+  /// Finds a certificate that is expired or not yet valid, in the chain or among the trusted CAs
+  /// that issued it.
   private Optional<X509Certificate> outdated() {
     Stream<X509Certificate> roots =
         authorities.invalid().stream()

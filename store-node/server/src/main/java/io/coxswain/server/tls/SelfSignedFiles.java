@@ -14,8 +14,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Set;
 
-/// Makes the certificate that a member issues to itself, where etcd has it: `fixtures/client` and `fixtures/peer` in the data directory. One that is there
-/// stays.
+/// Generates a member's self-signed certificates at etcd's paths: `fixtures/client` and
+/// `fixtures/peer` in the data directory. Existing certificates are kept.
 public final class SelfSignedFiles {
   private static final Duration YEAR = Duration.ofDays(365);
   private static final String DIRECTORY = "fixtures/";
@@ -29,7 +29,7 @@ public final class SelfSignedFiles {
     this.clock = clock;
   }
 
-  /// Returns when both files are there.
+  /// Creates the certificate and key files unless both exist.
   public void ensure(KeyPair wanted, SelfSigned what) throws IOException {
     String cert = inside(wanted.certFile());
     String key = inside(wanted.keyFile());

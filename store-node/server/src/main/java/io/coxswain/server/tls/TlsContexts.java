@@ -18,8 +18,10 @@ import javax.net.ssl.SSLException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// TLS contexts for the connections of one side. Certificates, keys, CAs and revocation lists are read again while the member runs: a new
-/// connection has what lay in the files a second ago at most. What can't be read is reported once, and the last good contexts stay. Thread-safe.
+/// The TLS contexts for client connections or for peer connections. Certificates, keys, CAs and
+/// revocation lists are reloaded at runtime, so that a new connection sees file contents that are
+/// at most a second old. A failed reload is logged once, and the last valid contexts stay in use.
+/// Thread-safe.
 public final class TlsContexts {
   private static final Logger LOG = LoggerFactory.getLogger(TlsContexts.class);
   private static final long LOOK_EVERY_NANOS = Duration.ofSeconds(1).toNanos();
@@ -39,16 +41,17 @@ public final class TlsContexts {
   private Instant warned = Instant.EPOCH;
   private long lookedNanos;
 
-  /// @param contexts gains the second provider when a connection needs it
+  /// @param contexts the contexts by provider; the second provider is added when a connection needs
+  ///     it
   private record Made(
       Material material,
       Authorities authorities,
       CertificateVerifier trust,
       Map<SslProvider, NettyContexts> contexts) {}
 
-  /// @param settings with a certificate
-  /// @param plaintext hears who comes without TLS where that is allowed, too
-  /// @throws ConfigRefused if the files can't be used
+  /// @param settings must include a certificate
+  /// @param plaintext records the clients that connect without TLS where that is allowed
+  /// @throws ConfigRefused if the files cannot be used
   public TlsContexts(
       TlsSide side,
       TlsSettings settings,
@@ -78,7 +81,7 @@ public final class TlsContexts {
     }
   }
 
-  /// For a connection from this host.
+  /// Returns the context for an incoming connection from `host`.
   public SslContext accepting(String host) {
     return incoming(host).accepting();
   }
@@ -88,7 +91,7 @@ public final class TlsContexts {
     return contexts(now, providers.forIncoming(now.material, host));
   }
 
-  /// For connections to others.
+  /// Returns the context for outgoing connections.
   public synchronized SslContext calling() {
     Made now = current();
     return contexts(now, providers.forOutgoing(now.material)).calling();
@@ -124,12 +127,11 @@ public final class TlsContexts {
     return failure;
   }
 
-  /// Who came without TLS.
   PlaintextCallers plaintext() {
     return plaintext;
   }
 
-  /// Until when the own certificate is valid.
+  /// Returns when this member's certificate expires.
   public Instant expires() {
     return current().material.own().leaf().getNotAfter().toInstant();
   }
@@ -144,7 +146,7 @@ public final class TlsContexts {
     return made;
   }
 
-  /// Once a day, from [#WARNED_BEFORE] on.
+  /// Logs a daily warning once the certificate is within [#WARNED_BEFORE] of its expiry.
   private void warnOfExpiry() {
     Instant now = now();
     Instant end = made.material.own().leaf().getNotAfter().toInstant();
@@ -161,7 +163,7 @@ public final class TlsContexts {
 
   private void look() {
     try {
-      // First, so that a CA also expires while the files can't be read.
+      // Check this first, so that a CA expires even while the files are unreadable.
       if (!made.authorities.holdAt(now())) {
         made = make(made.material);
       }

@@ -18,12 +18,12 @@ import java.util.function.Function;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
-/// First handler of a new connection: begins TLS if the first byte is that of a ClientHello. What comes in the clear goes on only where
-/// that is allowed, else it is closed, and so is who says nothing.
+/// The first handler of a new connection. It starts TLS if the first byte is that of a ClientHello.
+/// It closes plaintext connections unless they are allowed, and connections that send nothing.
 public final class TlsDetector extends ByteToMessageDecoder {
   private static final byte HANDSHAKE = 0x16;
 
-  /// etcd's limit; a client that never ends its handshake holds no connection.
+  /// etcd's handshake timeout, which keeps a stalled client from holding a connection.
   private static final long HANDSHAKE_MILLIS_MAX = 10_000;
 
   private final TlsContexts contexts;
@@ -33,12 +33,12 @@ public final class TlsDetector extends ByteToMessageDecoder {
 
   private @Nullable Future<?> patience;
 
-  /// gRPC's own event, which has to reach `next`.
+  /// Holds back gRPC's protocol negotiation event until `next` is installed.
   private final NegotiationEvent negotiation = new NegotiationEvent();
 
-  /// @param plainToo whether the address is also that of an http URL
-  /// @param protocols picks the context that offers what `next` speaks
-  /// @param next takes over when the connection is secure, or plain
+  /// @param plainToo whether plaintext is allowed, because the address is also in an http URL
+  /// @param protocols selects the context whose ALPN protocols `next` supports
+  /// @param next takes over once the TLS handshake is complete or plaintext is accepted
   TlsDetector(
       TlsContexts contexts,
       boolean plainToo,
@@ -75,7 +75,8 @@ public final class TlsDetector extends ByteToMessageDecoder {
     negotiation.holdOrPass(context, event);
   }
 
-  /// The next handler comes before this one goes, because what was read is replayed to it then.
+  /// Adds the next handler before removing this one, because the removal replays the buffered bytes
+  /// to it.
   @Override
   protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
     if (in.getByte(in.readerIndex()) == HANDSHAKE) {
@@ -128,7 +129,7 @@ public final class TlsDetector extends ByteToMessageDecoder {
       }
     }
 
-    /// A refused handshake is the client's trouble; it has been told by an alert.
+    /// Closes the connection. The client learns of a failed handshake from the TLS alert.
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable failure) {
       var _ = context.close();

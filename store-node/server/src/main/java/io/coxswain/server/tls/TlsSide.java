@@ -2,7 +2,7 @@ package io.coxswain.server.tls;
 
 import java.util.Locale;
 
-/// The two sets of TLS flags.
+/// Selects the client or the peer TLS flags.
 public enum TlsSide {
   CLIENTS("--", "--client-crl-file", "--client-cert-allowed-hostname"),
   PEERS("--peer-", "--peer-crl-file", "--peer-cert-allowed-hostname");
@@ -17,7 +17,7 @@ public enum TlsSide {
     this.allowedNamesFlag = allowedNamesFlag;
   }
 
-  /// @param name of the flag for clients, such as `cert-file`
+  /// @param name the flag's name without its prefix, such as `cert-file`
   String flag(String name) {
     return prefix + name;
   }

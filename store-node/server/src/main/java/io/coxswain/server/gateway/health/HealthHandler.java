@@ -13,7 +13,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
-/// `/health`: alarms, leader, one read. `?serializable=true` asks about this member alone; `?exclude=NOSPACE` overlooks an alarm.
+/// Serves `/health`, which checks the alarms, the leader and one read. `?serializable=true` checks
+/// only this member, and `?exclude=NOSPACE` ignores that alarm.
 public final class HealthHandler implements Handler {
   private final MemberHealth health;
   private final Count healthy;

@@ -8,16 +8,17 @@ import io.coxswain.server.memory.Holder;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/// A page that is long enough to fill memory when many ask for it and none reads it: it is made once there is room among the answers on
-/// their way, and the room is free again when the client has taken it.
+/// Serves a large page within the response budget, because many clients that request it without
+/// reading it could exhaust memory. The page is rendered once memory is granted, and the memory is
+/// released when the client has read it.
 ///
-/// @param bytes what it takes, about
+/// @param bytes the estimated memory for the page
 public record LongPage(Permits permits, long bytes, Supplier<HttpReply> text) implements Handler {
-  /// Grants memory to answers.
+  /// Grants memory for responses.
   @FunctionalInterface
   public interface Permits {
-    /// @param stalled takes the answer from a client that doesn't read it
-    /// @return fails if there is none in time
+    /// @param stalled aborts the response if the client does not read it
+    /// @return a future that fails if the memory is not granted in time
     CompletableFuture<ResponsePermit> turn(Holder holder, long bytes, Runnable stalled);
   }
 

@@ -16,7 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/// Health checks of a member. Each answer is empty if all is well, else the reason.
+/// The health checks of a member. Each returns the reason for its failure, or empty if it passes.
 public final class MemberHealth {
   private static final RangeQuery PROBE = RangeQuery.ofKey(ByteString.copyFromUtf8("health"));
 
@@ -24,7 +24,7 @@ public final class MemberHealth {
   private final Reads reads;
   private final KvReads kv;
 
-  /// The read that is under way, if one is.
+  /// The linearizable read in flight, or null.
   private final AtomicReference<@Nullable CompletableFuture<Optional<String>>> asking =
       new AtomicReference<>();
 
@@ -54,16 +54,16 @@ public final class MemberHealth {
         facts.isLearner() ? Optional.of("not supported for learner") : Optional.empty());
   }
 
-  /// Whether this member can read what it has.
+  /// Checks that this member can read its local state.
   CompletableFuture<Optional<String>> serializableRead() {
     return reasonOf(CompletableFuture.completedFuture(null));
   }
 
-  /// Whether the cluster can agree on a read; ends with the time-out of a request at the latest. A member that
-  /// is cut off is probed more often than that, so all who ask meanwhile share one read. A read that
-  /// outlasts the timeout of one probe, as at a round trip of seconds, thus answers the next probe.
+  /// Checks that a linearizable read succeeds within the request timeout. A partitioned member is
+  /// probed more often than that, so concurrent probes share one read. A read that outlasts one
+  /// probe's timeout, as with a round trip of seconds, therefore serves the next probe.
   ///
-  /// It fails at once while the member is sick or recovering.
+  /// The check fails immediately while the member is sick or recovering.
   public CompletableFuture<Optional<String>> linearizableRead() {
     Optional<String> sickness = sickness();
     if (sickness.isPresent()) {

@@ -17,15 +17,15 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
-/// `/livez` or `/readyz`: a list of checks, all of them or one by its own path. `?verbose` lists them, `?exclude=NAME` leaves one out;
-/// what failed is always told.
+/// Serves `/livez` or `/readyz`, which runs a list of checks. Each check also has its own subpath.
+/// `?verbose` lists the results, and `?exclude=NAME` skips a check. Failures are always listed.
 public final class ProbeHandler {
   private final String type;
   private final List<Check> checks;
   private final Metrics metrics;
   private final Map<String, AtomicInteger> lastResults = new ConcurrentHashMap<>();
 
-  /// @param run empty: passed; else why not
+  /// @param run returns the reason for a failure, or empty if the check passes
   record Check(String name, Supplier<CompletableFuture<Optional<String>>> run) {}
 
   private record Outcome(Check check, Optional<String> failure) {
@@ -58,7 +58,7 @@ public final class ProbeHandler {
         metrics);
   }
 
-  /// Adds the paths to a table.
+  /// Registers the probe's paths in a routing table.
   public void addTo(Map<String, Handler> byPath) {
     byPath.put(
         "/" + type,

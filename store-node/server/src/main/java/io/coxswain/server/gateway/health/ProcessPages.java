@@ -26,7 +26,7 @@ public final class ProcessPages {
     this.metrics = metrics;
   }
 
-  /// Adds the paths to a table.
+  /// Registers the pages in a routing table.
   public void addTo(Map<String, Handler> byPath) {
     byPath.put("/version", new GetOnly(exchange -> exchange.answer(version())));
     byPath.put("/metrics", new LongPage(permits, METRICS_BYTES, this::metricsText));
@@ -51,7 +51,7 @@ public final class ProcessPages {
     return HttpReply.of(200, Metrics.CONTENT_TYPE, text.toByteString());
   }
 
-  /// The two variables that every Go process shows here, as far as a JVM has them.
+  /// Approximates `cmdline` and `memstats`, the two variables that Go's `expvar` always exports.
   private static HttpReply variables() {
     ProcessHandle.Info process = ProcessHandle.current().info();
     String commandLine =

@@ -18,8 +18,9 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import javax.net.ssl.SSLSession;
 
-/// One request and its answer: whole, or begun and sent piece by piece. Answers may be given on any thread; they are written on the
-/// connection's loop, in the order given. A second answer is dropped: the client may have gone, or been refused, meanwhile.
+/// One HTTP request and its response, which is sent either whole or in chunks. Any thread may
+/// respond, and the writes run in order on the connection's event loop. A second response is
+/// dropped, because the client may have disconnected or been rejected meanwhile.
 public abstract class Exchange {
   private static final int SLICE_BYTES = 64 << 10;
 
@@ -52,13 +53,13 @@ public abstract class Exchange {
     return origin;
   }
 
-  /// Empty: the request came without TLS.
+  /// Returns the TLS session, or empty for a plaintext connection.
   public final Optional<SSLSession> tlsSession() {
     return Optional.ofNullable(connection.get(SslHandler.class))
         .map(tls -> tls.engine().getSession());
   }
 
-  /// Answers once and for all.
+  /// Sends a complete response.
   public final void answer(HttpReply answer) {
     onLoop(() -> {
       if (state == State.OPEN) {
@@ -69,7 +70,7 @@ public abstract class Exchange {
     });
   }
 
-  /// Begins an answer of unknown length.
+  /// Starts a chunked response of unknown length.
   public final void begin(int status, Map<String, String> headers) {
     onLoop(() -> {
       if (state == State.OPEN) {
@@ -79,9 +80,9 @@ public abstract class Exchange {
     });
   }
 
-  /// Sends a piece.
+  /// Sends one chunk.
   ///
-  /// @param written called on the loop when the client's side has taken it: send the next one then
+  /// @param written runs on the event loop when the write completes and the next chunk may be sent
   public final void piece(ByteString bytes, Runnable written) {
     onLoop(() -> {
       if (state == State.STREAMING) {
@@ -90,10 +91,10 @@ public abstract class Exchange {
     });
   }
 
-  /// Sends several pieces, each when the one before has been taken.
+  /// Sends several chunks, each after the previous write completes.
   ///
-  /// @param progress told the length of each when it begins
-  /// @param written as above, after the last
+  /// @param progress receives each chunk's length before it is sent
+  /// @param written runs on the event loop after the last write
   public final void pieces(Iterator<ByteString> rest, LongConsumer progress, Runnable written) {
     onLoop(() -> {
       if (!rest.hasNext()) {
@@ -106,14 +107,15 @@ public abstract class Exchange {
     });
   }
 
-  /// Cuts a long text: a client that reads slowly can so be told from one that doesn't read.
+  /// Splits a long body into small writes, so that a slow client is distinguishable from a stalled
+  /// one.
   public static Iterator<ByteString> slices(ByteString text) {
     return IntStream.iterate(0, from -> from < text.size(), from -> from + SLICE_BYTES)
         .mapToObj(from -> text.substring(from, Math.min(text.size(), from + SLICE_BYTES)))
         .iterator();
   }
 
-  /// Ends a begun answer.
+  /// Completes a chunked response.
   public final void end() {
     onLoop(() -> {
       if (state == State.STREAMING) {
@@ -124,12 +126,14 @@ public abstract class Exchange {
     });
   }
 
-  /// Runs something on the loop if the client leaves before it was answered. Called on the loop.
+  /// Registers an action to run if the client disconnects before the response is complete. This
+  /// method and the action run on the event loop.
   public final void onGone(Runnable action) {
     whenGone.add(action);
   }
 
-  /// Runs something on the loop when the client has the whole answer, or has left. Called on the loop.
+  /// Registers an action to run when the response is complete or the client disconnects. This
+  /// method and the action run on the event loop.
   public final void onOver(Runnable action) {
     if (state == State.DONE) {
       action.run();
@@ -143,7 +147,7 @@ public abstract class Exchange {
     whenOver.clear();
   }
 
-  /// The client has left. Called on the loop.
+  /// Ends the exchange because the client has disconnected. Called on the event loop.
   final void gone() {
     if (state != State.DONE) {
       state = State.DONE;
@@ -152,7 +156,8 @@ public abstract class Exchange {
     }
   }
 
-  /// Runs at once on the loop, else later there. If the action fails, this request does, and no other on the connection.
+  /// Runs `action` on the event loop, inline if already there. An exception fails only this
+  /// request, not the others on the connection.
   public final void onLoop(Runnable action) {
     if (loop.inEventLoop()) {
       attempt(action);
@@ -161,7 +166,7 @@ public abstract class Exchange {
     }
   }
 
-  /// Ends the answer where it is. Any thread.
+  /// Aborts the response. May be called from any thread.
   public final void cut() {
     onLoop(() -> {
       if (state != State.DONE) {
@@ -189,13 +194,15 @@ public abstract class Exchange {
     }
   }
 
-  /// Whether more requests may follow the body, as over a WebSocket. Then each goes to `taker`, which answers whether it wants the next at once;
-  /// if not, it calls [#readOn()] later. Called on the loop.
+  /// Passes later request messages to `taker`, if the transport has any, as a WebSocket does. If
+  /// `taker` returns false, reading pauses until [#readOn()]. Called on the event loop.
+  ///
+  /// @return whether more messages can follow the body
   public boolean streamRequestsTo(Predicate<byte[]> taker) {
     return false;
   }
 
-  /// Called on the loop.
+  /// Resumes reading request messages. Called on the event loop.
   public void readOn() {}
 
   public abstract void writeWhole(HttpReply answer);
@@ -206,6 +213,7 @@ public abstract class Exchange {
 
   public abstract void writeEnd();
 
-  /// Ends an answer that can't be completed so that the client notices.
+  /// Closes the connection or resets the stream, so that the client sees that the response is
+  /// incomplete.
   public abstract void cutOff();
 }

@@ -1,6 +1,6 @@
 package io.coxswain.server.gateway.http;
 
-/// Lets only GET through.
+/// Passes GET requests to a handler, and rejects other methods with status 405.
 public record GetOnly(Handler handler) implements Handler {
   @Override
   public void handle(Exchange exchange) {

@@ -1,6 +1,7 @@
 package io.coxswain.server.gateway.http;
 
-/// Answers requests, now or later; called on the connection's loop.
+/// Handles HTTP requests. It is called on the connection's event loop and may respond
+/// asynchronously.
 @FunctionalInterface
 public interface Handler {
   void handle(Exchange exchange);

@@ -18,15 +18,17 @@ import io.netty.handler.flow.FlowControlHandler;
 import io.netty.handler.timeout.IdleStateHandler;
 import java.util.List;
 
-/// Makes an HTTP/1.1 connection of a channel.
+/// Sets up a channel's pipeline for HTTP/1.1.
 public final class Http1 {
   /// etcd waits this long for a request's headers.
   private static final int IDLE_SECONDS_MAX = 300;
 
-  /// The most that a request line may have, and all headers of a request; tokens of big organisations are long.
+  /// The size limit for the request line, and for all headers together. It is high because tokens
+  /// can be long in large organisations.
   public static final int HEAD_BYTES_MAX = 64 * 1024;
 
-  /// As in Apache's servers. A header of five bytes takes thirty times as many of memory.
+  /// Apache's limit. The count needs one because a five-byte header takes thirty times its size in
+  /// memory.
   private static final int HEADERS_MAX = 100;
 
   private static final HttpHeadersFactory FEW_HEADERS =
@@ -68,7 +70,7 @@ public final class Http1 {
     }
   }
 
-  /// Becomes the handlers as soon as it is in a pipeline: a port that speaks nothing else.
+  /// Returns an initializer that installs the handlers, for a port that serves only HTTP/1.1.
   public ChannelHandler inPlace() {
     return new ChannelInitializer<>() {
       @Override

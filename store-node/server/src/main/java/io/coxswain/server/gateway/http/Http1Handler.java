@@ -49,7 +49,8 @@ final class Http1Handler extends SimpleChannelInboundHandler<HttpObject> {
   private final HttpRouter surface;
   private final HeldRequest held;
 
-  /// The request that still arrives; null between two, and while the rest of a refused one is passed over.
+  /// The request that is being received. Null between requests, and while the rest of a rejected
+  /// request is discarded.
   private @Nullable Arriving arriving;
 
   private @Nullable Exchange present;
@@ -106,7 +107,8 @@ final class Http1Handler extends SimpleChannelInboundHandler<HttpObject> {
             answer -> refuse(context, head, answer), () -> socket.replace(context, head));
   }
 
-  /// A client that waits for leave to send its body gets an answer to its headers alone.
+  /// Starts receiving a request. With `Expect: 100-continue`, the client gets `100 Continue` or a
+  /// rejection before it sends the body.
   private void begin(ChannelHandlerContext context, HttpRequest head) {
     long announced = HttpUtil.getContentLength(head, -1L);
     boolean admitted = held.admits(head);
@@ -120,8 +122,8 @@ final class Http1Handler extends SimpleChannelInboundHandler<HttpObject> {
     if (!admitted) {
       refuse(context, head, HttpReply.tooManyRequests().with("connection", "close"));
     } else if (announced > surface.inbound().bodyBytesMax()) {
-      // Whether the body follows all the same is the client's choice: the next request could not be
-      // told from it.
+      // A client that expects `100 Continue` may or may not send the body anyway. The start of the
+      // next request is then unknown, so its connection is closed.
       refuse(
           context,
           head,
@@ -133,7 +135,8 @@ final class Http1Handler extends SimpleChannelInboundHandler<HttpObject> {
     }
   }
 
-  /// Answers at once and passes over the rest: a client that is cut off while it sends may never read why.
+  /// Responds immediately and discards the rest of the request. A client that is disconnected while
+  /// it sends may never read the error.
   private void refuse(ChannelHandlerContext context, HttpRequest head, HttpReply answer) {
     passOverTheRest();
     exchange(context, head, Unpooled.EMPTY_BUFFER).answer(answer);
@@ -147,13 +150,15 @@ final class Http1Handler extends SimpleChannelInboundHandler<HttpObject> {
             : HttpReply.error(400, "400 Bad Request");
     HttpRequest unreadable =
         new DefaultHttpRequest(HttpVersion.HTTP_1_0, HttpMethod.GET, HttpCall.MALFORMED);
-    context.pipeline().remove(HttpServerKeepAliveHandler.class); // it would close at once
+    // This handler would close the connection immediately.
+    context.pipeline().remove(HttpServerKeepAliveHandler.class);
     exchange(context, unreadable, Unpooled.EMPTY_BUFFER).answer(answer.with("connection", "close"));
     closeGently(context);
   }
 
-  /// Nobody can tell where the next request begins, so there will be none. Closing with bytes unread would reset the connection, and
-  /// the answer be lost: they are passed over until the client has closed, or had the time to.
+  /// Closes the connection, because the start of the next request is unknown. Closing with unread
+  /// input would cause a TCP reset and lose the response, so input is discarded until the client
+  /// closes or [#LINGER] elapses.
   private static void closeGently(ChannelHandlerContext context) {
     DuplexChannel channel = (DuplexChannel) context.channel();
     var _ =
@@ -169,7 +174,8 @@ final class Http1Handler extends SimpleChannelInboundHandler<HttpObject> {
     var _ = context.executor().schedule(close, LINGER.toMillis(), TimeUnit.MILLISECONDS);
   }
 
-  /// A new connection, such as that of a probe, still gets its first response.
+  /// Closes the connection once it is between requests. A new connection, such as a probe's, still
+  /// gets its first response.
   void drain(Channel connection) {
     draining = true;
     if (hasResponded && present == null && arriving == null) {
@@ -234,7 +240,7 @@ final class Http1Handler extends SimpleChannelInboundHandler<HttpObject> {
     return headers;
   }
 
-  /// The client's end of the connection: the kernel slows it down while nobody reads.
+  /// Throttles the client by pausing reads, which applies TCP backpressure.
   private final class Sender implements InboundBudget.Sender {
     private final ChannelHandlerContext context;
     private final HttpRequest head;
@@ -303,7 +309,7 @@ final class Http1Handler extends SimpleChannelInboundHandler<HttpObject> {
       var response =
           new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(status));
       setHeaders(response, headers);
-      // A client of HTTP/1.0 knows no chunks: the end of the connection ends the answer.
+      // HTTP/1.0 has no chunked encoding, so closing the connection ends the response.
       HttpUtil.setTransferEncodingChunked(response, version.isKeepAliveDefault());
       var _ = context.writeAndFlush(response);
     }
@@ -341,7 +347,8 @@ final class Http1Handler extends SimpleChannelInboundHandler<HttpObject> {
       }
     }
 
-    /// Once the client has taken the answer: whoever reads nothing is asked nothing more.
+    /// Resumes reading after the response is written, so that a client that does not read cannot
+    /// submit more requests.
     private void next() {
       if (equals(present) && arriving == null) {
         held.release();

@@ -61,7 +61,7 @@ final class Http2Exchange extends Exchange {
 
   @Override
   public void writePiece(ByteString bytes, Runnable written) {
-    // Done when the client's flow-control window has let it through.
+    // The write completes once the client's flow-control window has admitted the data.
     var _ =
         writeData(bytes, false)
             .addListener(done -> {
@@ -101,7 +101,7 @@ final class Http2Exchange extends Exchange {
     return all;
   }
 
-  /// A request that is still arriving, then its exchange.
+  /// Collects a request while it arrives, and then holds its exchange.
   static final class Incoming {
     private final ChannelHandlerContext context;
     private final Http2ConnectionHandler h2;
@@ -138,7 +138,8 @@ final class Http2Exchange extends Exchange {
               flow.sender(context, streamId, () -> refuse(HttpReply.tooManyRequests())));
     }
 
-    /// gRPC's headers don't read numbers.
+    /// Parses `content-length`, because gRPC's `Http2Headers` has no numeric getters. Returns -1 if
+    /// it is missing or invalid.
     private static long length(@Nullable String announced) {
       try {
         return announced == null ? -1 : Long.parseLong(announced);
@@ -149,7 +150,7 @@ final class Http2Exchange extends Exchange {
 
     void body(ByteBuf data, boolean last) {
       if (exchange != null) {
-        return; // answered already: what still comes is of no interest
+        return; // The request was already handled or rejected, so discard the rest.
       }
       if (!body.add(data, last)) {
         refuse(HttpReply.tooLarge());
@@ -188,7 +189,8 @@ final class Http2Exchange extends Exchange {
       return begun;
     }
 
-    /// The reset waits for the answer: sent at once, it would discard it.
+    /// Responds with an error and then resets the stream. An immediate reset would discard the
+    /// response.
     private void refuse(HttpReply answer) {
       if (exchange != null) {
         return;

@@ -8,12 +8,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/// A request as handlers see it, whichever version of HTTP brought it.
+/// An HTTP request, independent of the protocol version.
 ///
-/// @param path decoded, without the query; [#MALFORMED] if that is impossible. Several slashes are one: clients put paths behind
-///     endpoints that end with a slash, and Go's server sends them on to the path with one.
-/// @param headers by lower-case name; the last of several
-/// @param body at most the port's limit
+/// @param path the decoded path without the query, or [#MALFORMED]. Repeated slashes are collapsed,
+///     because clients append paths to endpoints that end with a slash, and Go's server redirects
+///     those to the clean path.
+/// @param headers keyed by lower-case name; the last value of a repeated header wins
+/// @param body the body, which is within the port's size limit
 public record HttpCall(
     String method,
     String path,
@@ -21,7 +22,7 @@ public record HttpCall(
     Map<String, String> headers,
     Body body) {
 
-  /// Stands for every target that can't be decoded; no such path is served.
+  /// The path of a request whose target cannot be decoded. No handler serves it.
   static final String MALFORMED = "";
 
   private static final Pattern SLASHES = Pattern.compile("//+");
@@ -42,7 +43,7 @@ public record HttpCall(
     return Optional.ofNullable(headers.get(lowerCaseName));
   }
 
-  /// Host and port that the client has asked for; empty if it did not say.
+  /// Returns the requested host and port, or the empty string if the request names none.
   String authority() {
     return header(":authority").or(() -> header("host")).orElse("");
   }
@@ -51,7 +52,7 @@ public record HttpCall(
     return query.getOrDefault(name, List.of());
   }
 
-  /// The bytes after the headers; not to be changed.
+  /// A request body. Callers must not modify its bytes.
   public static final class Body {
     /// The memory of an empty message that waits for its service.
     private static final int OBJECT_BYTES = 128;

@@ -11,9 +11,10 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 
-/// A whole answer.
+/// A complete HTTP response.
 ///
-/// @param headers beyond length and those of [HttpRouter]; lower-case names
+/// @param headers keyed by lower-case name, without `content-length` and those that [HttpRouter]
+///     adds
 public record HttpReply(int status, Map<String, String> headers, ByteString body) {
   public static final String JSON = "application/json";
   public static final String TEXT = "text/plain; charset=utf-8";
@@ -26,12 +27,12 @@ public record HttpReply(int status, Map<String, String> headers, ByteString body
     return of(status, contentType, ByteString.copyFrom(body, UTF_8));
   }
 
-  /// An error as Go's HTTP library words it: text, a line break, and no guessing of types.
+  /// Returns an error in the format of Go's `http.Error`: plain text, a newline and `nosniff`.
   public static HttpReply error(int status, String text) {
     return of(status, TEXT, text + "\n").with("x-content-type-options", "nosniff");
   }
 
-  /// An error as grpc-gateway tells it.
+  /// Returns an error in grpc-gateway's format.
   public static HttpReply error(Status status) {
     return of(HttpStatus.of(status.getCode()), JSON, errorBody(status));
   }

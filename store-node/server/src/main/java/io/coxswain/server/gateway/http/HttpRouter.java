@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
-/// Every path that is served over HTTP, and the headers that all answers carry.
+/// Routes HTTP requests by path, and supplies the headers common to all responses.
 public final class HttpRouter implements Handler {
   private static final String JSON_PREFIX = "/v3/";
   private static final String OLD_JSON_PREFIX = "/v3beta/";
@@ -31,7 +31,7 @@ public final class HttpRouter implements Handler {
   private final BrowserAccess browsers;
 
   /// @param json serves everything below `/v3/`
-  /// @param inbound what is still coming in, over all ports
+  /// @param inbound the budget for incoming requests, which all ports share
   public HttpRouter(
       Map<String, Handler> byPath,
       Handler json,
@@ -45,7 +45,7 @@ public final class HttpRouter implements Handler {
     this.clock = clock;
   }
 
-  /// Whatever fails in a handler ends its own request alone.
+  /// Routes a request. An exception in its handler fails only that request.
   @Override
   public void handle(Exchange exchange) {
     exchange.onLoop(() -> route(exchange));
@@ -104,7 +104,7 @@ public final class HttpRouter implements Handler {
     return inbound;
   }
 
-  /// Whether no page of a browser asks, or one that `--cors` allows.
+  /// Whether the request has no `Origin` header, or one that `--cors` allows.
   boolean allowsOrigin(HttpCall call) {
     return call.header("origin").isEmpty()
         || browsers.allowedOrigin(call.header("origin")).isPresent();

@@ -2,7 +2,7 @@ package io.coxswain.server.gateway.http;
 
 import io.grpc.Status;
 
-/// gRPC's codes as HTTP statuses: the mapping of grpc-gateway, which etcd's gateway is.
+/// Maps gRPC codes to HTTP statuses like grpc-gateway, which etcd uses.
 public final class HttpStatus {
   private HttpStatus() {}
 

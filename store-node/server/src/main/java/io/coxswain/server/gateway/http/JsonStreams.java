@@ -13,20 +13,20 @@ import io.netty.handler.codec.http2.Http2Stream;
 import io.netty.util.AsciiString;
 import org.jspecify.annotations.Nullable;
 
-/// Sends each HTTP/2 stream to its owner: gRPC if its first headers say so by their content type, else the handlers here. Every
-/// frame of a stream that is gRPC's, and every frame that concerns the connection, goes on to gRPC untouched; resets always do,
-/// because gRPC counts them against abuse.
+/// Dispatches each HTTP/2 stream by its content type, to gRPC or to the HTTP handlers. Frames of
+/// gRPC streams and connection-level frames reach gRPC unchanged. So do all resets, because gRPC
+/// rate-limits them.
 public final class JsonStreams extends Http2FrameListenerDecorator {
   private static final String GRPC = "application/grpc";
 
-  /// gRPC's headers can only be asked with this kind of string.
+  /// gRPC's `Http2Headers` accepts only `AsciiString` names.
   private static final AsciiString CONTENT_TYPE = AsciiString.cached("content-type");
 
   private final Http2ConnectionHandler h2;
   private final InboundFlow flow;
   private final HttpRouter surface;
 
-  /// Holds an [Http2Exchange.Incoming] on streams that are ours.
+  /// The stream property that holds the [Http2Exchange.Incoming] of a non-gRPC stream.
   private final Http2Connection.PropertyKey ours;
 
   public JsonStreams(Http2ConnectionHandler h2, InboundFlow flow, HttpRouter surface) {
@@ -88,7 +88,7 @@ public final class JsonStreams extends Http2FrameListenerDecorator {
     return consumed;
   }
 
-  /// Whether the headers belong to a stream of ours, new or known.
+  /// Handles the headers or trailers of a non-gRPC stream. Returns false if gRPC should get them.
   private boolean take(
       ChannelHandlerContext context, int streamId, Http2Headers headers, boolean endOfStream) {
     Http2Exchange.Incoming known = find(streamId);

@@ -13,7 +13,8 @@ import io.netty.handler.codec.http.websocketx.WebSocketCloseStatus;
 import java.util.Map;
 import java.util.function.Predicate;
 
-/// An answer over a WebSocket: each line of it is a text message, and each piece a frame. Status and headers have no place there.
+/// Sends a response over a WebSocket, with one text message per line and one frame per chunk. The
+/// HTTP status and headers are dropped.
 final class WebSocketExchange extends Exchange {
   private static final ByteString LINE_END = ByteString.copyFromUtf8("\n");
 
@@ -26,7 +27,8 @@ final class WebSocketExchange extends Exchange {
     this.context = context;
   }
 
-  /// Nothing more is read: a client that takes nothing could else pile up farewells.
+  /// Closes the WebSocket. Stops reading first, or close frames could pile up for a client that
+  /// does not read.
   static void close(ChannelHandlerContext context, WebSocketCloseStatus status) {
     context.channel().config().setAutoRead(false);
     var _ =
@@ -35,7 +37,7 @@ final class WebSocketExchange extends Exchange {
             .addListener(ChannelFutureListener.CLOSE);
   }
 
-  /// A message after the first.
+  /// Handles each request message after the first.
   void take(byte[] message) {
     onLoop(() -> {
       if (!taker.test(message)) {

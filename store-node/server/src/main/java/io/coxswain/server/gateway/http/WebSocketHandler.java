@@ -28,12 +28,14 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Serves one call of the JSON API over a WebSocket (RFC 6455), as etcd does: each message is a request, and each answer a message.
+/// Serves one call of the JSON API over a WebSocket (RFC 6455), as etcd does. Each request and each
+/// response is one message.
 final class WebSocketHandler extends SimpleChannelInboundHandler<WebSocketFrame> {
-  /// Larger requests take turns for memory, which `UndecodedBytes` does not.
+  /// Larger messages would have to queue for memory, which `UndecodedBytes` does not support.
   private static final int MESSAGE_BYTES_MAX = Http1.HEAD_BYTES_MAX;
 
-  /// A browser can't set headers, so it offers the protocols `Bearer` and its token.
+  /// A browser cannot set headers on a WebSocket, so it sends `Bearer` and its token as
+  /// subprotocols.
   private static final String BEARER = "Bearer";
 
   private final HttpRouter surface;
@@ -41,7 +43,8 @@ final class WebSocketHandler extends SimpleChannelInboundHandler<WebSocketFrame>
   private final HttpCall opening;
   private @Nullable WebSocketExchange exchange;
 
-  /// Covers a later message while it waits for its service. It at least doubles when it grows.
+  /// The memory reserved for a later message that waits for its service. It at least doubles when
+  /// it grows.
   private long reservedBytes;
 
   WebSocketHandler(HttpRouter surface, HeldRequest held, HttpCall opening) {
@@ -56,7 +59,7 @@ final class WebSocketHandler extends SimpleChannelInboundHandler<WebSocketFrame>
         && head.headers().containsValue("connection", "upgrade", true);
   }
 
-  /// The answer to a request that is not to be upgraded.
+  /// Returns the error response if the upgrade must be rejected.
   Optional<HttpReply> objection(Channel connection) {
     if (!HttpRouter.isJson(opening.path())
         || opening.header("sec-websocket-key").isEmpty()
@@ -75,7 +78,7 @@ final class WebSocketHandler extends SimpleChannelInboundHandler<WebSocketFrame>
         : Optional.empty();
   }
 
-  /// Takes the place of the handler of HTTP/1.1, and says so to the client.
+  /// Replaces the HTTP/1.1 handler with this one, and sends the handshake response.
   void replace(ChannelHandlerContext http, HttpRequest head) {
     ChannelPipeline pipeline = http.pipeline();
     pipeline.remove(HttpServerKeepAliveHandler.class);

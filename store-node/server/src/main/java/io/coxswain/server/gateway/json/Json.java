@@ -12,10 +12,10 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Protocol buffers as the JSON that etcd's gateway speaks: original field names, 64-bit numbers as strings, bytes as base64, zero
-/// values left out, unknown fields ignored.
+/// Converts between protobuf and the JSON of etcd's gateway: original field names, 64-bit numbers
+/// as strings, bytes as base64, zero values omitted and unknown fields ignored.
 public final class Json {
-  /// Bodies are bounded before they are read, and so are the strings in them.
+  /// Strings need no length limit, because the body's size is checked before parsing.
   private static final JsonFactory DOCUMENTS =
       JsonFactory.builder()
           .streamReadConstraints(
@@ -27,7 +27,7 @@ public final class Json {
 
   private Json() {}
 
-  /// The largest body for a message of so many bytes: as base64 they are a third longer.
+  /// Returns the body size limit for a message size limit. Base64 adds a third.
   public static int bodyBytesMax(int messageBytesMax) {
     return (int) Math.min(Integer.MAX_VALUE, Math.ceilDiv(messageBytesMax, 3L) * 4);
   }
@@ -40,10 +40,11 @@ public final class Json {
     }
   }
 
-  /// The documents of a body, one after another; an empty body is one message without fields.
+  /// Parses the consecutive JSON documents in a body. An empty body yields one empty message.
   ///
-  /// @param documentsMax how many are read; as in etcd, nobody looks at what follows them
-  /// @throws InvalidProtocolBufferException if one is not JSON or not such a message
+  /// @param documentsMax the maximum number to parse; as in etcd, the rest of the body is ignored
+  /// @throws InvalidProtocolBufferException if a document is malformed or does not match the
+  ///     message type
   static List<Message> parse(byte[] body, Message prototype, int documentsMax)
       throws InvalidProtocolBufferException {
     List<Message> messages = new ArrayList<>();

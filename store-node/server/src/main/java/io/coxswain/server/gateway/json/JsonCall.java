@@ -24,16 +24,18 @@ import java.util.regex.Pattern;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
-/// One JSON request carried out as a gRPC call. A unary answer is one JSON object; a stream is one `{"result":...}` a line, the next
-/// asked for only when the client has taken the last. Of a large message one piece at a time is text.
+/// Executes one JSON request as a gRPC call. A unary response is one JSON object. A stream has one
+/// `{"result":...}` per line, and the next message is requested only after the previous one is
+/// written. A large message is converted to text one chunk at a time.
 final class JsonCall<Q extends Message, R extends Message> extends ClientCall.Listener<R> {
   private static final Metadata.Key<String> AUTHORIZATION =
       Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
 
-  /// A header that is passed on, as far as gRPC can carry its name.
+  /// Matches the headers that are forwarded as gRPC metadata. The name must be a valid metadata
+  /// key.
   private static final Pattern METADATA_NAME = Pattern.compile("grpc-metadata-([0-9a-z_.-]+)");
 
-  /// Larger answers are printed piece by piece, as the client takes them.
+  /// Larger responses are printed in chunks, as the client reads them.
   private static final int WHOLE_BYTES_MAX = 4 << 10;
 
   private final Exchange exchange;
@@ -44,7 +46,7 @@ final class JsonCall<Q extends Message, R extends Message> extends ClientCall.Li
   private final JsonRange pieces;
   private boolean begun;
 
-  /// Whether a message is on its way; how the call ended meanwhile.
+  /// Whether a message is being written. If the call closes meanwhile, [#end] holds its status.
   private boolean sending;
 
   private @Nullable Status end;
@@ -56,15 +58,16 @@ final class JsonCall<Q extends Message, R extends Message> extends ClientCall.Li
     this.streaming = !method.getType().serverSendsOneMessage();
   }
 
-  /// @param method of generated services: both messages are protocol buffers
+  /// @param method a method whose request and response are protobuf messages
   @SuppressWarnings("unchecked")
   static JsonCall<?, ?> of(Exchange exchange, MethodDescriptor<?, ?> method) {
     return new JsonCall<>(exchange, (MethodDescriptor<Message, Message>) method);
   }
 
-  /// Sends the request's body; several documents in it are several messages of a streaming method.
+  /// Starts the call with the request body. For a client-streaming method, each JSON document in
+  /// the body is one message.
   ///
-  /// @param session its certificate names the caller, unless there is a token
+  /// @param session the TLS session whose certificate identifies the caller if there is no token
   void start(Channel services, Optional<SSLSession> session) {
     List<Message> requests;
     try {
@@ -179,7 +182,7 @@ final class JsonCall<Q extends Message, R extends Message> extends ClientCall.Li
   }
 
   private void finish(@Nullable R whole) {
-    answer = null; // what has been printed of it can go
+    answer = null; // Lets the printed parts be garbage-collected.
     if (whole == null || whole.getSerializedSize() <= WHOLE_BYTES_MAX) {
       exchange.answer(HttpReply.of(200, HttpReply.JSON, whole == null ? "" : Json.print(whole)));
     } else {
@@ -191,7 +194,7 @@ final class JsonCall<Q extends Message, R extends Message> extends ClientCall.Li
     return "{\"error\":" + HttpReply.errorBody(status) + "}";
   }
 
-  /// What grpc-gateway passes on: the token, and headers that are marked as metadata.
+  /// Returns the metadata that grpc-gateway forwards: the token and the `grpc-metadata-*` headers.
   private Metadata metadata() {
     Metadata metadata = new Metadata();
     exchange.call().header("authorization").ifPresent(token -> metadata.put(AUTHORIZATION, token));
@@ -212,7 +215,7 @@ final class JsonCall<Q extends Message, R extends Message> extends ClientCall.Li
         ((PrototypeMarshaller<Q>) method.getRequestMarshaller()).getMessagePrototype());
   }
 
-  /// The prototype was of this type.
+  /// The cast is safe because the request was parsed with this method's prototype.
   @SuppressWarnings("unchecked")
   private Q asRequest(Message request) {
     return (Q) request;

@@ -12,9 +12,11 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
 
-/// The JSON text of a message of any size, made piece by piece: all of them together are what [Json#print] makes of the whole.
+/// Prints a message of any size as JSON, one chunk at a time. The concatenated chunks equal the
+/// output of [Json#print].
 final class JsonPieces implements Iterator<ByteString> {
-  /// A message up to this size is printed at once, and a piece ends behind the part that reaches it.
+  /// A message up to this size is printed whole. A chunk ends with the part that brings it to this
+  /// size.
   private static final int PIECE_BYTES = 64 << 10;
 
   private static final int SCALARS_AT_ONCE = 1000;
@@ -22,7 +24,8 @@ final class JsonPieces implements Iterator<ByteString> {
 
   private final ArrayDeque<Part> rest = new ArrayDeque<>();
 
-  /// Of what was printed last: a large value would else lie whole in the socket buffers of each of its readers.
+  /// The remaining slices of the last chunk. Without slicing, a large value would sit whole in the
+  /// socket buffers of each reader.
   private Iterator<ByteString> slices = Collections.emptyIterator();
 
   private sealed interface Part {
@@ -30,7 +33,7 @@ final class JsonPieces implements Iterator<ByteString> {
 
     record Whole(Message message) implements Part {}
 
-    /// A message that was made for some fields only, of whose text the ends are left out.
+    /// A single-field message that is printed without its first `front` and last `back` characters.
     record Inside(Message message, int front, int back) implements Part {}
   }
 

@@ -14,23 +14,24 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
 
-/// A large answer to `kv/range`, printed piece by piece as it is read. The text is what [Json#print] makes of the whole message.
+/// Prints a large `kv/range` response as JSON, chunk by chunk as it is read. The text equals the
+/// output of [Json#print] for the whole message.
 final class JsonRange implements ChunkSink {
-  /// What gRPC puts before a message.
+  /// The size of gRPC's message prefix.
   private static final int PREFIX_BYTES = 5;
 
   private final Exchange exchange;
   private boolean begun;
   private boolean listBegun;
 
-  /// Of the message, prefix included.
+  /// The bytes of the message that remain, including the prefix.
   private long bytesLeft;
 
   JsonRange(Exchange exchange) {
     this.exchange = exchange;
   }
 
-  /// Whether the answer comes in pieces.
+  /// Whether a chunked response has started.
   boolean hasBegun() {
     return begun;
   }
@@ -67,7 +68,7 @@ final class JsonRange implements ChunkSink {
     return false;
   }
 
-  /// Only whole fields can be printed.
+  /// Disables slicing, because only whole fields can be printed.
   @Override
   public int sliceBytesMax() {
     return Integer.MAX_VALUE;

@@ -23,9 +23,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLSession;
 
-/// etcd's JSON paths and the methods they stand for; the paths are those of its protocol files' HTTP annotations.
+/// Maps etcd's JSON paths to gRPC methods. The paths come from the HTTP annotations in etcd's proto
+/// files.
 public final class JsonRoutes implements Handler {
-  /// By the path below `/v3/`.
+  /// The methods, keyed by their path below `/v3/`.
   public static final Map<String, MethodDescriptor<?, ?>> METHODS =
       Map.ofEntries(
           Map.entry("kv/range", KVGrpc.getRangeMethod()),
@@ -83,8 +84,8 @@ public final class JsonRoutes implements Handler {
   private final Channel services;
   private final boolean byCertificate;
 
-  /// @param services reaches this member's gRPC services in the same process
-  /// @param byCertificate whether certificates name users
+  /// @param services an in-process channel to this member's gRPC services
+  /// @param byCertificate whether client certificates authenticate users
   public JsonRoutes(Channel services, boolean byCertificate) {
     this.byCertificate = byCertificate;
     this.services = services;
@@ -98,8 +99,9 @@ public final class JsonRoutes implements Handler {
             () -> exchange.answer(HttpReply.error(Status.NOT_FOUND.withDescription("Not Found"))));
   }
 
-  /// Paths that are the full names of methods, as in grpc-gateway: those of our own services, and `Range`. Here, unlike on etcd's paths, a certificate names its
-  /// user: the operator has no password, and comes this way to a member that is full of clients.
+  /// Returns handlers for Coxswain's own services and for `Range`, with the full method name as the
+  /// path, as in grpc-gateway. Unlike etcd's paths, these accept certificate authentication: the
+  /// operator has no password, and uses them when a member is at its connection limit.
   public Map<String, Handler> byName(List<ServerServiceDefinition> own) {
     return Stream.<MethodDescriptor<?, ?>>concat(
             own.stream().flatMap(service -> service.getServiceDescriptor().getMethods().stream()),
@@ -110,7 +112,9 @@ public final class JsonRoutes implements Handler {
                 method -> exchange -> call(exchange, method, naming(exchange))));
   }
 
-  /// A browser shows its certificate for whichever page asks, and names that page's origin.
+  /// Returns the TLS session if its certificate may authenticate the request. Requests with an
+  /// `Origin` header are excluded, because a browser presents its certificate on behalf of any web
+  /// page.
   private Optional<SSLSession> naming(Exchange exchange) {
     return exchange
         .tlsSession()

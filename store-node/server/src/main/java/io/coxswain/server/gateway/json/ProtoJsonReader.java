@@ -12,10 +12,11 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 
-/// Reads protocol buffers from JSON by the rules of Go's `protojson`, which etcd's gateway goes by: a field has either of its names,
-/// `null` means that it is not set, what is unknown is passed over, and what is given twice is refused.
+/// Parses protobuf messages from JSON by the rules of Go's `protojson`, which etcd's gateway uses.
+/// A field may have its proto name or its JSON name, `null` means unset, unknown fields are
+/// skipped, and duplicate fields are rejected.
 final class ProtoJsonReader {
-  /// Messages in messages: as many as gRPC takes.
+  /// The maximum nesting depth, which is the same as over gRPC.
   private static final int DEPTH_MAX = 100;
 
   private final JsonParser json;
@@ -27,9 +28,9 @@ final class ProtoJsonReader {
     this.scalars = new ProtoJsonScalars(json);
   }
 
-  /// Reads the message that begins with the parser's current token, up to its end.
+  /// Reads the message that starts at the parser's current token.
   ///
-  /// @throws IOException if it is not JSON, or not such a message
+  /// @throws IOException if the input is malformed or does not match the message type
   Message read(Message prototype) throws IOException {
     Message.Builder message = prototype.newBuilderForType();
     readInto(message);
@@ -78,7 +79,7 @@ final class ProtoJsonReader {
     value(field, message).ifPresent(value -> message.setField(field, value));
   }
 
-  /// Empty if the value is the name of an enum's constant that is not known.
+  /// Reads one value. Returns empty for an unknown enum name.
   private Optional<Object> value(FieldDescriptor field, Message.Builder message)
       throws IOException {
     if (field.getJavaType() != FieldDescriptor.JavaType.MESSAGE) {

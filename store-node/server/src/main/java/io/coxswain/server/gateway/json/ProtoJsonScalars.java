@@ -16,16 +16,17 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/// Single values by the rules of `protojson`: numbers as such or in quotes, `1e3` and `1.0` too if they are whole; enums by name or
-/// number; base64 of either alphabet, with or without padding and line breaks.
+/// Parses scalar values by the rules of `protojson`. Integers may be quoted, and may be written
+/// like `1e3` or `1.0`. Enums are names or numbers. Base64 may use either alphabet, with or without
+/// padding and line breaks.
 final class ProtoJsonScalars {
   private static final Pattern NUMBER =
       Pattern.compile("-?(0|[1-9][0-9]*)(\\.[0-9]+)?([eE][-+]?[0-9]+)?");
 
-  /// Reading digits takes the square of their number.
+  /// Limits the length of a number, because parsing takes quadratic time.
   private static final int NUMBER_CHARS_MAX = 1000;
 
-  /// Of the largest number with 64 bits.
+  /// The digits of the largest 64-bit number.
   private static final int DIGITS_MAX = 20;
 
   private static final int SHOWN_CHARS_MAX = 40;
@@ -36,9 +37,9 @@ final class ProtoJsonScalars {
     this.json = json;
   }
 
-  /// The parser's current token as a value of the field; empty if it names no constant of the field's enum.
+  /// Reads the current token as a value of the field. Returns empty for an unknown enum name.
   ///
-  /// @throws IOException if it is none
+  /// @throws IOException if the token is not a valid value
   Optional<Object> read(FieldDescriptor field) throws IOException {
     return switch (field.getType()) {
       case BOOL -> Optional.of(bool(field));
@@ -68,7 +69,7 @@ final class ProtoJsonScalars {
     return json.getText();
   }
 
-  /// Go passes over line breaks, too, but takes them for missing padding.
+  /// Ignores line breaks. Go ignores them too, but can mistake them for missing padding.
   private ByteString bytes(FieldDescriptor field) throws IOException {
     String text = text(field);
     boolean broken = text.indexOf('\n') >= 0 || text.indexOf('\r') >= 0;
@@ -91,7 +92,7 @@ final class ProtoJsonScalars {
     return Optional.of(constants.findValueByNumberCreatingIfUnknown(number));
   }
 
-  /// @param bits without the sign's
+  /// @param bits the type's width, excluding the sign bit
   private long whole(FieldDescriptor field, int bits, boolean signed) throws IOException {
     boolean quoted = json.currentToken() == JsonToken.VALUE_STRING;
     if (!quoted && !json.currentToken().isNumeric()) {
@@ -113,7 +114,7 @@ final class ProtoJsonScalars {
       if (number.signum() == 0) {
         return Optional.of(BigInteger.ZERO);
       }
-      // Exponents may be enormous: look before anything is multiplied.
+      // The exponent may be huge, so check the magnitude before expanding the number.
       long digits = (long) number.precision() - number.scale();
       return digits < 1 || digits > DIGITS_MAX
           ? Optional.empty()
@@ -123,7 +124,8 @@ final class ProtoJsonScalars {
     }
   }
 
-  /// The text, if it has no half of a character, which no string of a message can hold.
+  /// Returns `text`, or throws if it has an unpaired surrogate, which a protobuf string cannot
+  /// hold.
   String wellFormed(String text) throws InvalidProtocolBufferException {
     if (text.codePoints().anyMatch(c -> Character.getType(c) == Character.SURROGATE)) {
       throw refused("invalid escape code in string");
@@ -131,14 +133,14 @@ final class ProtoJsonScalars {
     return text;
   }
 
-  /// The current token for a message.
+  /// Returns the current token, truncated for an error message.
   String shown() throws IOException {
     String text = json.getText();
     String part = text.substring(0, Math.min(text.length(), SHOWN_CHARS_MAX));
     return json.currentToken() == JsonToken.VALUE_STRING ? "\"" + part + "\"" : part;
   }
 
-  /// Go's text, with the place.
+  /// Returns an error in Go's format, with the line and column.
   InvalidProtocolBufferException refused(String why) {
     JsonLocation place = json.currentTokenLocation();
     return new InvalidProtocolBufferException(

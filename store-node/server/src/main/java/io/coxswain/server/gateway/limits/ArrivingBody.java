@@ -4,9 +4,10 @@ import io.coxswain.server.memory.Holder;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 
-/// A request's body while it arrives. It grows with what has come, never with what was announced.
+/// Buffers a request body while it arrives. The buffer grows with the received bytes and is never
+/// preallocated from the declared length.
 public final class ArrivingBody {
-  /// Besides itself a body becomes text, a tree and a message before it is a request.
+  /// Parsing holds a body as bytes, as text, as a tree and as a message.
   public static final int BYTES_HELD_PER_BYTE = 4;
 
   private final int bytesMax;
@@ -15,7 +16,7 @@ public final class ArrivingBody {
   private final long announced;
   private final ByteBuf bytes = Unpooled.buffer(0);
 
-  /// @param announced its length if the client has told it, else -1
+  /// @param announced the declared content length, or -1 if it is unknown
   public ArrivingBody(
       InboundBudget inbound,
       Holder holder,
@@ -28,9 +29,9 @@ public final class ArrivingBody {
     this.announced = announced < 0 ? bytesMax : announced;
   }
 
-  /// Adds what has come.
+  /// Appends received bytes.
   ///
-  /// @return false if the body is larger than a request may be
+  /// @return false if the body exceeds the size limit
   public boolean add(ByteBuf data, boolean last) {
     if (bytes.readableBytes() + data.readableBytes() > bytesMax) {
       return false;
@@ -44,14 +45,15 @@ public final class ArrivingBody {
     return true;
   }
 
-  /// All that has come; nothing is kept here. Its memory stays booked until it [#isOver()].
+  /// Returns the received bytes and empties the buffer. Their memory stays reserved until
+  /// [#isOver()].
   public ByteBuf take() {
     ByteBuf whole = bytes.copy();
     bytes.clear().capacity(0);
     return whole;
   }
 
-  /// The request was answered or refused, or its client has gone.
+  /// Releases the memory after the request was served or rejected, or its client disconnected.
   public void isOver() {
     bytes.clear().capacity(0);
     arrival.isOver();

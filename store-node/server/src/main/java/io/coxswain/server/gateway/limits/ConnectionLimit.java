@@ -31,27 +31,31 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Bounds the connections of clients over all ports, to as many as fit into the memory that keys leave. At the limit a new connection
-/// replaces one of the largest holder ([OpenConnections]) or is closed. Calls take a part of the same memory ([StreamBudget]).
-/// When keys need the memory later, some connections are closed for them; their clients come back or go to another member. Thread-safe.
+/// Limits the client connections on all ports to the memory that the key index leaves free. Open
+/// calls share that memory ([StreamBudget]). At the limit, a new connection either evicts one of
+/// the largest holder ([OpenConnections]) or is closed. When the key index grows, surplus
+/// connections are closed, and their clients reconnect or move to another member. Thread-safe.
 ///
-/// Beyond the limit a few guests may still ask something over HTTP/1.1, one question each: else a kubelet, whose probes come over the
-/// same port, would restart a member for having many clients. The operator and people come the same way. gRPC can't: its clients say what
-/// they want only after the server has greeted them, and whoever was greeted and is then sent away comes back at once, again and again.
+/// Beyond the limit, a few overflow connections may each make one HTTP/1.1 request. Otherwise the
+/// kubelet, whose probes use the same port, would restart a member for having many clients. The
+/// operator and administrators use them too. gRPC cannot: its clients send a request only after the
+/// server's HTTP/2 preface, and a client that is disconnected after the preface reconnects without
+/// backoff.
 public final class ConnectionLimit {
   private static final Logger LOG = LoggerFactory.getLogger(ConnectionLimit.class);
 
   /// An idle connection with a watch takes 9.4 KB of heap (and 3 KB in the kernel).
   static final long BYTES_EACH = 10 * 1024;
 
-  /// This part of the heap they have even when keys fill their share.
+  /// Connections may use this fraction of the heap even when the key index is full.
   private static final int HEAP_DIVISOR = 32;
 
-  /// What the kernel keeps for a client that reads slowly, beyond what is on its way: it counts as memory of the member, and is
-  /// megabytes for each without a bound.
+  /// Limits the unsent data that the kernel buffers for a slow client. It counts as the member's
+  /// memory, and would otherwise reach megabytes per connection.
   private static final long UNSENT_BYTES_MAX = 128 * 1024;
 
-  /// A client that takes nothing for so long while something waits for it is closed, with all that it holds.
+  /// A connection is closed, which frees its memory, if its client accepts no pending data for this
+  /// long.
   private static final int STUCK_MILLIS_MAX = 30_000;
 
   private static final int GUESTS_MAX = 32;
@@ -61,7 +65,7 @@ public final class ConnectionLimit {
 
   private final Ledger memory;
 
-  /// Half of what the process may have; the others are for the data and the members.
+  /// Half of the process's limit. The rest is for data files and peer connections.
   private final long fileDescriptors;
 
   private final Users users;
@@ -71,7 +75,7 @@ public final class ConnectionLimit {
   private final OpenConnections<Channel> open = new OpenConnections<>();
   private final Set<Channel> guests = ConcurrentHashMap.newKeySet();
 
-  /// Whether the log says already that clients are refused.
+  /// Whether the warning about rejected connections has been logged.
   private final AtomicBoolean refusing = new AtomicBoolean();
 
   ConnectionLimit(Ledger memory, Clock clock, Users users, Pacing pacing) {
@@ -85,9 +89,10 @@ public final class ConnectionLimit {
             : Integer.MAX_VALUE;
   }
 
-  /// Listening channels whose connections are counted here.
+  /// Returns a factory for listening channels whose connections count against this limit.
   ///
-  /// @param guests whether HTTP/1.1 is spoken there
+  /// @param guests whether to accept overflow connections, which requires a port that serves
+  ///     HTTP/1.1
   public ChannelFactory<ServerChannel> guarding(
       Class<? extends ServerChannel> kind, boolean guests) {
     ChannelFactory<? extends ServerChannel> plain = new ReflectiveChannelFactory<>(kind);
@@ -98,12 +103,12 @@ public final class ConnectionLimit {
     };
   }
 
-  /// Clients that are connected now.
+  /// Returns the number of open connections, excluding overflow connections.
   public int open() {
     return open.size();
   }
 
-  /// How many may be, as things stand.
+  /// Returns the current connection limit, which varies with the free memory.
   public long max() {
     return Math.max(1, Math.min(fileDescriptors, byMemory()));
   }
@@ -126,7 +131,7 @@ public final class ConnectionLimit {
     calls.tick();
   }
 
-  /// Without users, connections are shared by client host.
+  /// With authentication disabled, the holder of a connection is the client's host.
   private Holder initialHolder(Channel connection) {
     if (users.isAuthEnabled()) {
       return Holder.ANONYMOUS;
@@ -146,12 +151,14 @@ public final class ConnectionLimit {
     return evicted.isPresent();
   }
 
-  /// Whether a connection has to end with its first answer.
+  /// Whether the connection was accepted beyond the limit, and so must close after its first
+  /// response.
   public boolean isGuest(Channel connection) {
     return guests.contains(connection);
   }
 
-  /// Whether it is no guest; if it is one, it is to be closed without a word: then gRPC's clients wait longer before each new try.
+  /// Returns false and logs a warning for an overflow connection. The caller must then close it
+  /// without sending anything, so that gRPC clients back off.
   public boolean mayStay(Channel connection) {
     if (isGuest(connection)) {
       warn(connection);
@@ -160,12 +167,12 @@ public final class ConnectionLimit {
     return true;
   }
 
-  /// The open connections, without guests.
+  /// Returns the open connections, excluding overflow connections.
   public List<Channel> all() {
     return open.all();
   }
 
-  /// Breaks every connection; done when they are closed.
+  /// Aborts every connection. The result completes when all are closed.
   public Future<Void> breakAll() {
     ChannelGroup all = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
     all.addAll(open.all());
@@ -174,8 +181,9 @@ public final class ConnectionLimit {
     return all.newCloseFuture();
   }
 
-  /// Ends a connection as a broken network would, and clients dial again. A plain close has gRPC wait for as long as the client keeps a
-  /// stream open, and a stream that the server cancels is over for good: so Go's client understands it, watches included.
+  /// Closes a connection abruptly, like a network failure, so that the client reconnects. With a
+  /// normal close, gRPC waits for as long as the client keeps a stream open. Cancelling the streams
+  /// is no alternative, because the Go client treats that as permanent, even for watches.
   private static void breakOff(Channel connection) {
     if (connection.isRegistered()) {
       connection.eventLoop().execute(() -> connection.unsafe().close(connection.voidPromise()));
@@ -201,7 +209,8 @@ public final class ConnectionLimit {
     }
   }
 
-  /// Once, until a tenth is free again: a crowd that comes and goes must not fill the log.
+  /// Logs one warning until a tenth of the limit is free again, so that connection churn cannot
+  /// flood the logs.
   private void warn(Channel refused) {
     if (refusing.compareAndSet(false, true)) {
       LOG.atWarn()
@@ -229,7 +238,7 @@ public final class ConnectionLimit {
     }
   }
 
-  /// Stands before everything else that a new connection meets.
+  /// Applies the limit to each accepted connection, before any other handler sees it.
   private final class Door extends ChannelInboundHandlerAdapter {
     private final int guestsMax;
 
@@ -270,7 +279,7 @@ public final class ConnectionLimit {
       listening.fireChannelRead(connection);
     }
 
-    /// Looks from now on whether keys need the memory of connections.
+    /// Starts the periodic check that closes connections when the key index needs their memory.
     @Override
     public void channelActive(ChannelHandlerContext listening) {
       Future<?> looking =

@@ -2,7 +2,8 @@ package io.coxswain.server.gateway.limits;
 
 import io.netty.buffer.ByteBuf;
 
-/// Follows the length prefixes of the messages on one gRPC stream, to know how much of an incomplete one has come.
+/// Parses the length prefixes on one gRPC stream, to track how much of an incomplete message has
+/// arrived.
 public final class GrpcMessages {
   /// One byte for compression, four for the length.
   private static final int PREFIX_BYTES = 5;
@@ -11,9 +12,9 @@ public final class GrpcMessages {
   private long length;
   private long seen;
 
-  /// Looks at the next bytes of the stream and leaves them unread.
+  /// Scans the next bytes of the stream without consuming them.
   ///
-  /// @return bytes of the message that is incomplete after them
+  /// @return the bytes received of the message that is still incomplete, or 0
   public long incompleteAfter(ByteBuf data) {
     int at = data.readerIndex();
     while (at < data.writerIndex()) {
@@ -34,7 +35,8 @@ public final class GrpcMessages {
     return prefixSeen + seen;
   }
 
-  /// How long the incomplete message will be, with its prefix; 0 while that isn't known.
+  /// Returns the full length of the incomplete message with its prefix, or 0 until the prefix has
+  /// arrived.
   public long announced() {
     return prefixSeen < PREFIX_BYTES ? 0 : PREFIX_BYTES + length;
   }

@@ -4,8 +4,9 @@ import io.netty.channel.Channel;
 import io.netty.handler.codec.http.HttpRequest;
 import org.jspecify.annotations.Nullable;
 
-/// Books the head of an HTTP/1.1 request, as [StreamLimit] books that of a stream: a watch or a lock keeps it for as long as it lasts. It stays booked
-/// until the client has read the response or disconnected. On the connection's loop only.
+/// Reserves memory for the headers of an HTTP/1.1 request, as [StreamLimit] does for a stream,
+/// because a watch or lock request keeps them for a long time. The reservation lasts until the
+/// client has read the response or disconnected. Used only on the connection's event loop.
 public final class HeldRequest {
   private final ConnectionLimit connections;
   private final Channel connection;
@@ -17,7 +18,7 @@ public final class HeldRequest {
     var _ = connection.closeFuture().addListener(_ -> release());
   }
 
-  /// @return false if there is no room for it
+  /// @return false if there is no memory for the request
   public boolean admits(HttpRequest head) {
     release();
     if (connection.isOpen()) {
@@ -34,7 +35,8 @@ public final class HeldRequest {
     return admitsMore(StreamLimit.bytesOf(head.headers()) + head.uri().length());
   }
 
-  /// Adds something that is kept with the head. What fits into the connection's own room is free.
+  /// Adds to the request's reservation, or returns false. The first [StreamLimit#FIRST_BYTES] are
+  /// covered by the connection's fixed cost.
   public boolean admitsMore(long bytes) {
     long beyond = bytes - StreamLimit.FIRST_BYTES;
     if (beyond <= 0) {

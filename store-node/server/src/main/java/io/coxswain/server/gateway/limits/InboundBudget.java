@@ -15,13 +15,16 @@ import java.util.List;
 import java.util.SequencedSet;
 import org.jspecify.annotations.Nullable;
 
-/// Requests that have begun to arrive, booked in [Share#REQUESTS]. Thread-safe, never blocks.
+/// Charges incoming requests to [Share#REQUESTS] from their first bytes on. Thread-safe and
+/// non-blocking.
 ///
-/// Requests up to [#WINDOW_BYTES] come in freely. A larger one is held back after that much until memory has room for all of it; half of
-/// the share is for those, and holders take turns. So clients that write large values are slowed down, not refused, and one that
-/// never finishes keeps nobody out for long.
+/// Requests up to [#WINDOW_BYTES] need no admission. A larger one is paused at that size until
+/// there is memory for all of it. Half of the share is for large requests, and holders are admitted
+/// round-robin. Clients that write large values are thus slowed down rather than rejected, and a
+/// client that never finishes its request cannot block others for long.
 ///
-/// A call can keep its request for as long as it is open, so requests also count against [#openRequests()] until their calls end.
+/// A call can keep its request for as long as it is open, so requests also count against
+/// [#openRequests()] until their calls end.
 public final class InboundBudget {
   /// The flow-control window with which every HTTP/2 stream begins (RFC 9113, 6.9.2).
   public static final int WINDOW_BYTES = 65_535;
@@ -29,33 +32,36 @@ public final class InboundBudget {
   /// The fixed cost of a stream covers a request of this size.
   public static final int SMALL_REQUEST_BYTES = 2048;
 
-  /// A request that waits longer for its turn is refused.
+  /// A request that waits this long for admission is rejected.
   private static final long WAIT_NANOS_MAX = Duration.ofSeconds(10).toNanos();
 
-  /// While others need the memory, a request of which nothing more comes for so long is refused.
+  /// While others need the memory, a request that receives no data for this long is rejected.
   private static final long SILENCE_NANOS_MAX = Duration.ofSeconds(3).toNanos();
 
-  /// Long calls don't keep others out: after this the bytes of a complete request count only against [#openRequests()].
+  /// After this time a complete request counts only against [#openRequests()], so that long calls
+  /// do not block admission.
   private static final long SERVICE_NANOS_MAX = Duration.ofSeconds(10).toNanos();
 
-  /// Where a request comes from. Called under a lock: schedule, and return at once.
+  /// Flow control for the client that sends a request. The methods are called under a lock, so they
+  /// must not block and should only schedule their work.
   public interface Sender {
-    /// Keeps the client from sending more of it. On the thread that tells what has come.
+    /// Stops the client from sending more of the request. Called on the thread that reports
+    /// received bytes.
     void pause();
 
-    /// Lets the client send all of it.
+    /// Lets the client send the whole request, of size `bytes`.
     void resume(long bytes);
 
-    /// Refuses it, because memory has no room for it.
+    /// Rejects the request for lack of memory.
     void refuse();
   }
 
   private enum State {
-    /// Small, or not begun.
+    /// The request is small or has not started, and needs no admission.
     FREE,
-    /// Held back until its turn comes.
+    /// The request is paused until it is admitted.
     WAITING,
-    /// All of it is booked, while it arrives and while it is served.
+    /// The request's full size is reserved while it arrives. It stays reserved in `SERVED`.
     ADMITTED,
     SERVED,
     ENDED
@@ -72,13 +78,13 @@ public final class InboundBudget {
   /// Small requests, and the first bytes of large ones that wait.
   private final Holdings<Arrival> unadmittedBytes = new Holdings<>();
 
-  /// The one that was silent for longest comes first.
+  /// The incomplete small requests, longest idle first.
   private final SequencedSet<Arrival> free = new LinkedHashSet<>();
 
   private final Collection<Arrival> admitted = new LinkedHashSet<>();
   private final Holdings<Arrival> admittedBytes = new Holdings<>();
 
-  /// @param bodyBytesMax of one HTTP request
+  /// @param bodyBytesMax the size limit for the body of one HTTP request
   public InboundBudget(Ledger memory, Clock clock, int bodyBytesMax, Users users, Pacing pacing) {
     this.memory = memory;
     this.clock = clock;
@@ -104,12 +110,14 @@ public final class InboundBudget {
     return Math.min(bytes, openRequests.capacity() / 2);
   }
 
-  /// @param heldPerByte how much memory a byte of it takes until it is served
+  /// @param heldPerByte the bytes of memory that each received byte takes until the request is
+  ///     served
   public Arrival begin(Holder holder, int heldPerByte, Sender sender) {
     return new Arrival(holder, heldPerByte, sender);
   }
 
-  /// Refuses requests that have waited too long or keep others waiting. To be called once a second or more often.
+  /// Rejects requests that have waited too long or that block others. Call it at least once a
+  /// second.
   public synchronized void tick() {
     connections.tick();
     long now = clock.nanoTime();
@@ -130,7 +138,8 @@ public final class InboundBudget {
     admitNext();
   }
 
-  /// A sender that trickles bytes is never silent. The largest holder loses such requests when a smaller holder waits.
+  /// Evicts the largest holder's slow requests when a smaller holder waits. This catches senders
+  /// that trickle bytes and so never hit the idle timeout.
   private void evictSlowSenders(long now) {
     for (Arrival next : waiting.lines().stream().map(SequencedSet::getFirst).toList()) {
       long level = admittedBytes.heldBy(next.holder) + next.cost();
@@ -162,7 +171,8 @@ public final class InboundBudget {
     }
   }
 
-  /// A single request that takes more than half of the share leaves the other half alone.
+  /// Whether the share is exceeded. An oversized request counts as only half of the share, so that
+  /// small requests keep the other half.
   private boolean isOverdrawn() {
     long all = memory.bytesMax(Share.REQUESTS);
     long byOne = Math.max(0, admittedBytes.total() - all / 2);
@@ -190,7 +200,7 @@ public final class InboundBudget {
         || admittedBytes.total() + bytes <= memory.bytesMax(Share.REQUESTS) / 2;
   }
 
-  /// One request, or one message of a stream of them.
+  /// The memory accounting for one request, or for one message at a time of a stream.
   public final class Arrival {
     private final Holder holder;
     private final int heldPerByte;
@@ -207,9 +217,9 @@ public final class InboundBudget {
       this.sender = sender;
     }
 
-    /// Tells how much has come of a request that is incomplete.
+    /// Records that `bytes` of an incomplete request have arrived in total.
     ///
-    /// @param all how long it will be
+    /// @param all the request's full length
     public void holds(long bytes, long all) {
       synchronized (InboundBudget.this) {
         if (state == State.SERVED) {
@@ -227,8 +237,9 @@ public final class InboundBudget {
       }
     }
 
-    /// All of it is here. An admitted request keeps its turn until it is answered, unless it is
-    /// one that waits: that counts only against [#openRequests()] from here on.
+    /// Records that the whole request has arrived. An admitted request keeps its reservation until
+    /// it is served. A request to one of the [WaitingRoutes] releases it here, and then counts only
+    /// against [#openRequests()].
     ///
     /// @param target the gRPC method or HTTP path
     public void isComplete(CharSequence target) {
@@ -242,14 +253,14 @@ public final class InboundBudget {
       }
     }
 
-    /// It was answered, or its client has gone. More than once is fine.
+    /// Releases the memory after the request was served or its client disconnected. Idempotent.
     public void isOver() {
       synchronized (InboundBudget.this) {
         end();
       }
     }
 
-    /// The next message may follow on the same stream.
+    /// Releases the memory and resets the state for the stream's next message.
     private void end() {
       if (state == State.ENDED) {
         return;
@@ -282,7 +293,7 @@ public final class InboundBudget {
     }
 
     private void begin(long bytes, long all) {
-      announced = Math.min(all, bodyBytesMax); // what is longer is refused when it is read
+      announced = Math.min(all, bodyBytesMax); // A longer request is rejected when it is read.
       sinceNanos = clock.nanoTime();
       free.remove(this);
       free.add(this);

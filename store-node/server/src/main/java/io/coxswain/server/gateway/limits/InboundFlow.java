@@ -10,18 +10,20 @@ import io.netty.handler.codec.http2.Http2LocalFlowController;
 import io.netty.handler.codec.http2.Http2Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Flow control of what one HTTP/2 connection's clients send (RFC 9113, 5.2). It can keep back the credit of single streams: gRPC gives
-/// credit for parts of a message, so no window would bound them. The connection's own window always refills, so that no stream
-/// stands in another's way. On the connection's loop only.
+/// Inbound flow control for one HTTP/2 connection (RFC 9113, 5.2) that can withhold window updates
+/// from individual streams. gRPC returns credit for partial messages, so its window alone does not
+/// bound their memory. The connection window always refills, so that a paused stream does not block
+/// others. Used only on the connection's event loop.
 public final class InboundFlow implements Http2LocalFlowController {
-  /// What may be on its way at once over all streams: with the window of one, far clients would be slow.
+  /// The limit on bytes in flight over all streams. A single stream's window would throttle clients
+  /// with a long round trip.
   private static final int CONNECTION_WINDOW_BYTES = 1 << 20;
 
   private final Http2ConnectionHandler h2;
   private final Http2Connection connection;
   private final Http2LocalFlowController netty;
 
-  /// Holds on paused streams how many bytes of credit they are owed.
+  /// The stream property that holds the credit withheld from a paused stream, in bytes.
   private final Http2Connection.PropertyKey owed;
 
   private InboundFlow(Http2ConnectionHandler h2) {
@@ -31,16 +33,17 @@ public final class InboundFlow implements Http2LocalFlowController {
     this.owed = connection.newKey();
   }
 
-  /// Takes the place of the connection's flow controller.
+  /// Replaces the connection's flow controller with a new instance.
   public static InboundFlow of(Http2ConnectionHandler h2) {
     InboundFlow flow = new InboundFlow(h2);
     h2.connection().local().flowController(flow);
     return flow;
   }
 
-  /// The other end of a stream.
+  /// Returns the handle that pauses, resumes or rejects a stream.
   ///
-  /// @param refuse called on the connection's loop while the stream is open
+  /// @param refuse rejects the request; called on the connection's event loop if the stream is
+  ///     still open
   public InboundBudget.Sender sender(ChannelHandlerContext context, int streamId, Runnable refuse) {
     return new InboundBudget.Sender() {
       @Override
@@ -108,7 +111,8 @@ public final class InboundFlow implements Http2LocalFlowController {
     return false;
   }
 
-  /// gRPC widens the connection's window once, when the connection begins, to that of a stream.
+  /// Widens a window. gRPC sets the connection window once, at the start, to a stream's size. This
+  /// method substitutes [#CONNECTION_WINDOW_BYTES].
   @Override
   public void incrementWindowSize(Http2Stream stream, int delta) throws Http2Exception {
     boolean whole = stream.id() == connection.connectionStream().id();

@@ -23,13 +23,14 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A pause delays everything on the connection. If a user renews leases on it, it is therefore paused only after a rejection.
 public final class PacedInput extends ChannelDuplexHandler {
-  /// Every connection makes progress, however much the user's other connections take.
+  /// Bounds a pause, so that every connection makes progress however busy the user's other
+  /// connections are.
   static final int RETRIES_MAX = 10;
 
   /// Requests pile up during a pause, and a full-sized read could hold a thousand.
   private static final int SMALL_READ_BYTES = 2048;
 
-  /// A read with this many new streams is followed by small ones, before its user is known to be heavy.
+  /// After a read with this many new streams, reads stay small even if the user is not paced yet.
   private static final int BURST_STREAMS = 8;
 
   private static final AsciiString KEEP_ALIVE =
@@ -57,7 +58,8 @@ public final class PacedInput extends ChannelDuplexHandler {
             new ReadSizes().maxMessagesPerRead(channel.metadata().defaultMaxMessagesPerRead()));
   }
 
-  /// Notes a new stream. The handler joins the pipeline only once the member is shared.
+  /// Records a new stream. This handler is added to the pipeline only once [Pacing#isShared()] is
+  /// true.
   void opened(@Nullable CharSequence path) {
     pacing.charge(holder.get(), Work.INPUT, 0);
     streamsInRead++;
@@ -120,7 +122,8 @@ public final class PacedInput extends ChannelDuplexHandler {
     }
   }
 
-  /// A channel keeps its first allocator, so that one has to switch between the sizes.
+  /// Switches between small and adaptive reads, because a channel's allocator cannot be replaced
+  /// after its first read.
   private final class ReadSizes extends AdaptiveRecvByteBufAllocator {
     @Override
     public ExtendedHandle newHandle() {

@@ -132,7 +132,8 @@ public final class StreamBudget {
           });
     }
 
-    /// The client may have logged in meanwhile, or this member may have applied the login that issued its token.
+    /// Moves an anonymous call to its user's share, if it has a user by this time. The client may
+    /// have logged in, or this member may have applied the login that issued its token.
     private boolean moveToUser() {
       ClientConnection client = ClientConnection.of(channel);
       client.identify(token);

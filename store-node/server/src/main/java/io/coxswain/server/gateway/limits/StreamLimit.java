@@ -12,24 +12,26 @@ import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2Stream;
 import java.util.Map;
 
-/// Refuses streams that memory has no room for. The settings of HTTP/2 bound only their number, which etcd leaves open, and each holds its
-/// headers until it ends. What is refused was never looked at (RFC 9113, 8.7), so clients may try again, and gRPC's do.
+/// Rejects HTTP/2 streams for which there is no memory. Each stream keeps its headers until it
+/// ends, and HTTP/2's settings limit only the number of streams, which etcd leaves unlimited.
+/// `REFUSED_STREAM` means that the request was not processed (RFC 9113, 8.7), so clients may retry,
+/// and gRPC clients do.
 ///
-/// Stands before everything else that reads a connection's frames. On the connection's loop only.
+/// This is a connection's first frame listener. Used only on the connection's event loop.
 public final class StreamLimit extends Http2FrameListenerDecorator {
-  /// An open call without its headers.
+  /// The memory of an open call, excluding its headers.
   private static final long BYTES_EACH = 4 * 1024;
 
-  /// [ConnectionLimit#BYTES_EACH] has room for one stream with ordinary headers.
+  /// The part of [ConnectionLimit#BYTES_EACH] that covers one stream with ordinary headers.
   static final long FIRST_BYTES = 5 * 1024;
 
-  /// What surrounds a header.
+  /// The object overhead per header.
   private static final int HEADER_BYTES = 64;
 
   private final Http2ConnectionHandler h2;
   private final ConnectionLimit connections;
 
-  /// Holds on each stream what it has booked.
+  /// The stream property that holds its [StreamBudget.Slot].
   private final Http2Connection.PropertyKey booked;
 
   private StreamLimit(
@@ -51,7 +53,8 @@ public final class StreamLimit extends Http2FrameListenerDecorator {
             });
   }
 
-  /// To be called when all others listen already.
+  /// Installs the limit. Call it after all other frame listeners are installed, so that it runs
+  /// first.
   public static void guard(Http2ConnectionHandler h2, ConnectionLimit connections) {
     h2.decoder().frameListener(new StreamLimit(h2.decoder().frameListener(), h2, connections));
   }

@@ -7,7 +7,7 @@ import io.netty.handler.codec.http2.Http2Exception;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Ends HTTP/2 streams from below gRPC.
+/// Resets HTTP/2 streams in the transport, bypassing gRPC's API.
 public final class StreamResets {
   private static final Logger LOG = LoggerFactory.getLogger(StreamResets.class);
 

@@ -11,10 +11,12 @@ import io.netty.handler.codec.http.websocketx.ContinuationWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.WebSocketFrame;
 import org.jspecify.annotations.Nullable;
 
-/// Books the headers of HTTP/1.1 and the messages of a WebSocket while they are unfinished. Netty's decoders hold them without telling, so what goes
-/// into them is held against what comes out. A connection that memory has no room for is closed. On the connection's loop.
+/// Charges incomplete HTTP/1.1 headers and WebSocket messages to the [InboundBudget], and closes
+/// the connection if there is no memory for them. Netty's decoders do not report how much they
+/// buffer, so this class subtracts their output from their input. Used on the connection's event
+/// loop.
 public final class UndecodedBytes implements InboundBudget.Sender {
-  /// So much is part of what any connection may take.
+  /// The fixed cost of a connection covers this many bytes.
   private static final int FREE_BYTES = 4096;
 
   /// Buffers double when they grow.
@@ -53,7 +55,8 @@ public final class UndecodedBytes implements InboundBudget.Sender {
     return new ChannelInboundHandlerAdapter() {
       @Override
       public void channelRead(ChannelHandlerContext context, Object part) {
-        // The part has ended in the last read, so a wrong length does not add up for ever.
+        // The part ended within the last read, so at most that read remains undecoded. The clamp
+        // keeps estimation errors from accumulating.
         undecoded = Math.clamp(undecoded - length(part), 0, lastRead);
         if (part instanceof WebSocketFrame frame && !frame.isFinalFragment()) {
           fragments += length(frame);
@@ -101,7 +104,7 @@ public final class UndecodedBytes implements InboundBudget.Sender {
     };
   }
 
-  /// Nothing this small waits for a turn.
+  /// Does nothing, because requests of this size are never paused.
   @Override
   public void pause() {}
 
