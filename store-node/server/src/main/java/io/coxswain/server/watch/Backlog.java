@@ -28,7 +28,7 @@ final class Backlog {
     return watchers.tailMap(new Spot(revision, Long.MIN_VALUE));
   }
 
-  /// A place in the queue: how far behind, and who, so that it is unique.
+  /// A watcher's sort key: the next revision that it needs, then its unique number.
   record Spot(long next, long number) implements Comparable<Spot> {
     private static final Comparator<Spot> ORDER =
         Comparator.comparingLong(Spot::next).thenComparingLong(Spot::number);

@@ -13,25 +13,27 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 
-/// Brings watchers that missed revisions forward, neighbours together: one pass over a piece of the ring
-/// or of history serves all of them that stand in it. Watch lane only.
+/// Sends missed revisions to lagging watchers. One batch from the ring or from the history serves
+/// all watchers whose next revision is in it. Watch lane only.
 ///
-/// History is swept like a lift moves: upwards from where the last piece ended, taking everyone on the
-/// way, then again from the lowest. So a stream of newcomers at the bottom can't hold up those half way.
+/// The history is scanned like an elevator (C-SCAN): upwards from the end of the last batch, and
+/// then again from the lowest watcher. New watchers at old revisions therefore cannot starve those
+/// that are further along.
 final class CatchUp {
   static final long PIECE_BYTES_MAX = 1 << 20;
 
   private static final String DAMAGED =
       "this member's state store is damaged in the requested history; try another member";
 
-  /// Bounds on one piece. It ends with the revision that reaches one of them.
+  /// The limits of one batch. It ends with the revision that reaches a limit.
   ///
-  /// @param events counted once for each watcher
+  /// @param events the event limit; an event counts once for each watcher that receives it
   private record Bounds(long bytes, int watchers, long events) {}
 
   private static final Bounds EFFICIENT = new Bounds(PIECE_BYTES_MAX, 4096, Long.MAX_VALUE);
 
-  /// Other users' live events wait for at most one step.
+  /// The limits while users share the lane. They are small because other users' live events wait
+  /// for the current step.
   private static final Bounds SHORT = new Bounds(64 << 10, 64, 512);
 
   private final WatcherTable roster;
@@ -59,10 +61,11 @@ final class CatchUp {
     this.past = past;
   }
 
-  /// One piece from the ring, one from history, for the user whose turn it is.
+  /// Serves one batch from the ring and one from the history, for the next user in round-robin
+  /// order.
   ///
   /// @param current the revision up to which live watchers have been served
-  /// @return whether another step should follow at once
+  /// @return whether another step should follow immediately
   boolean step(long current) {
     Map.Entry<Holder, Backlog> turn = roster.nextBacklog().orElse(null);
     if (turn == null) {
@@ -84,22 +87,22 @@ final class CatchUp {
     return roster.isShared() || pacing.isPacing() ? SHORT : EFFICIENT;
   }
 
-  /// Tells a watcher that a revision it needs was compacted.
+  /// Cancels a watcher because a revision that it needs was compacted.
   void cancelCompacted(Watcher watcher, long compacted) {
     roster.remove(watcher);
-    // The reason stays empty, as in etcd: the compacted revision says it.
+    // As in etcd, the reason is empty, because the compact revision identifies the error.
     watcher.stream()
         .send(new WatchOutlet.Notice.Cancelled(watcher.id(), ring.last(), compacted, ""));
   }
 
-  /// Those who wait for the future, or have nothing to catch up with.
+  /// Marks the watchers that need only future revisions as synced.
   private void settleAhead(Backlog backlog, long current) {
     for (Watcher watcher : group(backlog.from(current + 1), Long.MAX_VALUE, bounds())) {
       roster.move(watcher, new WatcherState.Synced(watcher.place().next()));
     }
   }
 
-  /// Nearly everybody else: behind by less than the ring holds.
+  /// Serves the watchers whose next revision is still in the ring, which is the common case.
   private void stepInRing(Backlog backlog, long current) {
     SortedMap<Backlog.Spot, Watcher> inRing = backlog.from(ring.first());
     if (inRing.isEmpty()) {
@@ -109,7 +112,8 @@ final class CatchUp {
         ring.read(inRing.firstKey().next(), bounds().bytes()).stream()
             .filter(revision -> revision.revision() <= current)
             .toList();
-    if (!piece.isEmpty()) { // else it left the ring just now, and history has it
+    // The batch is empty if the ring has just evicted the revision. The history then serves it.
+    if (!piece.isEmpty()) {
       serve(new Piece(piece, piece.getLast().revision()), inRing, current);
     }
   }
@@ -128,7 +132,7 @@ final class CatchUp {
       Watcher first = above.firstEntry().getValue();
       if (first.unsent() != null) {
         large.sendNext(first, current);
-        // A long run of fragments takes turns with the watchers at later revisions.
+        // Advance, so that a long run of fragments alternates with watchers at later revisions.
         backlog.sweep = from + 1;
         return;
       }
@@ -168,7 +172,8 @@ final class CatchUp {
         .toList();
   }
 
-  /// The piece ends before a large revision, so it is empty if that is the first one.
+  /// Reads one batch from the history. It stops before a large revision, so it is empty if revision
+  /// `from` is large.
   private Piece readHistory(long from, long end) {
     List<SharedRevision> revisions = new ArrayList<>();
     try (ChangeCursor cursor = past.from(from)) {
@@ -222,9 +227,10 @@ final class CatchUp {
     }
   }
 
-  /// Hands out the events of a piece, or of its beginning if they are many or their previous values large.
+  /// Adds a batch's events to the matching watchers. Stops early if there are too many events or
+  /// their previous values are too large.
   ///
-  /// @return the revision up to which they were
+  /// @return the last revision that was processed
   private long findFor(WatcherGroup interests, Piece piece) {
     long previousBytes = 0;
     long[] events = {0};
@@ -247,8 +253,8 @@ final class CatchUp {
     return piece.through();
   }
 
-  /// The first of them that stand at or below a revision, so many that one step stays short.
-  /// Those in the middle of a large revision are left out.
+  /// Returns the first watchers whose next revision is at most `through`, up to the limit for one
+  /// step. Skips those in the middle of a large revision.
   private static List<Watcher> group(
       SortedMap<Backlog.Spot, Watcher> from, long through, Bounds bounds) {
     return from.entrySet().stream()
@@ -259,6 +265,6 @@ final class CatchUp {
         .toList();
   }
 
-  /// Some revisions, after which everything up to `through` has been seen.
+  /// A batch that holds all changes from its start up to revision `through`.
   private record Piece(List<SharedRevision> revisions, long through) {}
 }

@@ -5,31 +5,32 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
 
-/// Sends what was found for a watcher, or parks the watcher if its outlet takes no more. Watch lane only.
+/// Sends a watcher's pending events, or blocks the watcher if its stream is not ready. Watch lane
+/// only.
 final class Delivery {
   private final WatcherTable roster;
   private final SendBudget budget;
   private final long fragmentBytesMax;
   private final LongAdder sentEvents = new LongAdder();
 
-  /// @param fragmentBytesMax answers of watchers that allow it are split beyond this
+  /// @param fragmentBytesMax larger responses are split for watchers that allow fragments
   Delivery(WatcherTable roster, SendBudget budget, long fragmentBytesMax) {
     this.roster = roster;
     this.budget = budget;
     this.fragmentBytesMax = fragmentBytesMax;
   }
 
-  /// Events sent to watchers, since the start. Any thread.
+  /// Returns the total number of events sent. May be called from any thread.
   long sentEvents() {
     return sentEvents.sum();
   }
 
-  /// Sends what was found; if the outlet takes no more, forgets it and blocks the watcher at its first
-  /// revision, from where it is found again.
+  /// Sends the watcher's pending events. If its stream is not ready, drops them and blocks the
+  /// watcher at their first revision, from which it catches up later.
   ///
-  /// @param through everything that concerns the watcher up to here is among what was found, or was sent
-  ///     before: the revision of the answer's header
-  /// @return whether the watcher has now been sent all that was found
+  /// @param through the revision for the response header; all the watcher's events up to it are
+  ///     pending or already sent
+  /// @return false if the watcher was blocked
   boolean flush(Watcher watcher, long through) {
     if (!watcher.hasFound()) {
       return true;
@@ -49,7 +50,7 @@ final class Delivery {
     return true;
   }
 
-  /// Whether a watcher may be sent events now. If not, its stream is called when that changes.
+  /// Whether a watcher may be sent events. If not, its stream is scheduled when that changes.
   boolean accepts(Watcher watcher) {
     return watcher.stream().isReadyFor(watcher) && budget.allowsEvents(watcher.stream());
   }

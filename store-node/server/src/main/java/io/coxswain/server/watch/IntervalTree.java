@@ -10,11 +10,11 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Which intervals hold a key: O(log n + hits) per question.
+/// Finds the intervals that contain a key, in O(log n + hits).
 ///
-/// An AVL tree ordered by (start, end) in which every node also knows the furthest end below it, so that
-/// whole branches that end too early are skipped (Cormen et al., "Interval trees"). Several values may
-/// share an interval, a value has it once. Not thread-safe.
+/// An AVL tree ordered by (start, end), in which each node stores the largest end in its subtree,
+/// so that subtrees that end too early are skipped (Cormen et al., "Interval trees"). Each interval
+/// maps to a set of values. Not thread-safe.
 final class IntervalTree<V> {
   private @Nullable Node<V> root;
 
@@ -22,7 +22,7 @@ final class IntervalTree<V> {
     root = add(root, interval, value);
   }
 
-  /// Nothing happens if it isn't there.
+  /// Removes the value from the interval, if present.
   void remove(KeyRange interval, V value) {
     root = remove(root, interval, value);
   }
@@ -31,7 +31,7 @@ final class IntervalTree<V> {
     return root == null;
   }
 
-  /// Hands out every value whose interval holds `key`, in the order of the intervals.
+  /// Visits every value whose interval contains `key`, in interval order.
   void forEachHolding(ByteString key, Consumer<? super V> action) {
     visit(root, key, action);
   }
@@ -157,7 +157,7 @@ final class IntervalTree<V> {
     return byStart != 0 ? byStart : compareEnds(one.to(), other.to());
   }
 
-  /// No end is the furthest end.
+  /// An empty end means unbounded, and sorts last.
   private static int compareEnds(Optional<ByteString> one, Optional<ByteString> other) {
     if (one.isEmpty() || other.isEmpty()) {
       return Boolean.compare(one.isEmpty(), other.isEmpty());

@@ -19,8 +19,8 @@ import java.util.Objects;
 final class LargeRevisions {
   /// The changes of a large revision that a watcher has not been sent.
   ///
-  /// @param first position in the revision
-  /// @param last position in the revision
+  /// @param first the sub-revision of the first unsent change
+  /// @param last the sub-revision of the last change
   /// @param bytes the memory that the watcher's whole part would take
   record Part(long first, long last, long bytes) {}
 
@@ -48,7 +48,7 @@ final class LargeRevisions {
     return bytes > wholeBytesMax;
   }
 
-  /// Finds the parts of watchers that next need `revision`. Those without one pass it.
+  /// Finds each watcher's part of `revision`. Watchers without a matching change advance past it.
   ///
   /// @param current the revision up to which live watchers have been served
   void divide(long revision, List<Watcher> watchers, long current) {
@@ -81,7 +81,7 @@ final class LargeRevisions {
     return new Part(earlier.first(), later.last(), earlier.bytes() + later.bytes());
   }
 
-  /// Sends one response of a watcher's part, or blocks the watcher if its stream takes none.
+  /// Sends one response of a watcher's part, or blocks the watcher if its stream is not ready.
   void sendNext(Watcher watcher, long current) {
     long revision = watcher.place().next();
     if (!delivery.accepts(watcher)) {

@@ -18,10 +18,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// One client stream, seen from two sides: the client's thread leaves what it asks in a bounded inbox and
-/// calls the lane; everything else belongs to the watch lane.
+/// The state of one watch stream. The client's thread adds commands to a bounded inbox and
+/// schedules the stream on the watch lane. All other state is confined to that lane.
 final class OpenStream implements WatchStream {
-  /// What a client may have asked without an answer: far more than a client that reads its answers needs.
+  /// The maximum number of pending commands, far more than a client that reads its responses needs.
   static final int ASKS_WAITING_MAX = 4096;
 
   /// The memory of a pending command, without its keys.
@@ -37,13 +37,13 @@ final class OpenStream implements WatchStream {
   private final Consumer<OpenStream> callLane;
   private final Ledger memory;
 
-  // The client's side. A stream is in the lane's queue at most once.
+  // Shared with the client's thread. A stream is in the lane's queue at most once.
   private final ConcurrentLinkedQueue<Pending> inbox = new ConcurrentLinkedQueue<>();
   private final AtomicInteger waiting = new AtomicInteger();
   private final AtomicBoolean called = new AtomicBoolean();
   private volatile boolean closed;
 
-  // The lane's side.
+  // Confined to the watch lane.
   private final Map<Long, Watcher> watchers = new LinkedHashMap<>();
   private Set<Watcher> blocked = new LinkedHashSet<>();
   private long nextId;
@@ -54,11 +54,12 @@ final class OpenStream implements WatchStream {
   /// response may come between them.
   private @Nullable Watcher reservedFor;
 
-  /// The cancellations of other watchers during that time; at most one for each.
+  /// Cancellations of other watchers, held back while the stream is reserved. At most one per
+  /// watcher.
   private final List<WatchOutlet.Notice> postponed = new ArrayList<>();
 
-  /// @param callLane has the lane look at the stream; called at most once until the lane answers
-  /// @param memory counts the keys that wait to be watched
+  /// @param callLane queues the stream for the watch lane; not called again until [#answerCall()]
+  /// @param memory accounts for the keys of pending commands
   /// @param commands bounds the pending commands of all streams
   OpenStream(
       long number,
@@ -130,7 +131,7 @@ final class OpenStream implements WatchStream {
     }
   }
 
-  /// The lane looks now: what is asked from here on calls it again.
+  /// Called when the lane starts to process the stream, so that a later command schedules it again.
   void answerCall() {
     called.set(false);
   }
@@ -239,7 +240,7 @@ final class OpenStream implements WatchStream {
     return taken;
   }
 
-  /// The least id that was not given yet, as etcd counts: from 0.
+  /// Returns the next unused watch ID. As in etcd, IDs count up from 0.
   long chooseId() {
     while (watchers.containsKey(nextId)) {
       nextId++;

@@ -7,8 +7,8 @@ import io.coxswain.server.mvcc.KvReads;
 @FunctionalInterface
 public interface PastChanges {
 
-  /// All changes from the first one at `revision` on, in order.
+  /// Returns all changes from `revision` on, in order.
   ///
-  /// @throws KvReads.RevisionCompacted if `revision` lies below the compacted one
+  /// @throws KvReads.RevisionCompacted if `revision` is below the compacted revision
   ChangeCursor from(long revision);
 }

@@ -8,8 +8,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// Tells idle watchers how far they are: on request for a whole stream, periodically for the watchers
-/// that want it. Both only once everything up to that revision has been sent. Watch lane only.
+/// Sends progress notifications: on request for a whole stream, and periodically to idle watchers
+/// with `progress_notify`. A notification is sent only after all events up to its revision. Watch
+/// lane only.
 final class ProgressNotices {
   /// etcd's id for "all watchers of this stream".
   static final long ALL_WATCHERS = -1;
@@ -19,11 +20,12 @@ final class ProgressNotices {
   private final Clock clock;
   private final long intervalNanos;
 
-  /// Streams whose client asked and was not answered: asking twice is answered once.
+  /// Streams with a pending progress request. Repeated requests get one response.
   private final Set<OpenStream> asked = new LinkedHashSet<>();
 
-  /// Streams with a periodic notice to come. Deadlines are compared by difference; a stream's deadline
-  /// changes only while it is not in here.
+  /// Streams ordered by when their periodic notification is due. Deadlines are compared by
+  /// difference, because they are `nanoTime` values. A stream's deadline must not change while it
+  /// is in this set.
   private final TreeSet<OpenStream> scheduled =
       new TreeSet<>(
           Comparator.<OpenStream, OpenStream>comparing(
@@ -51,7 +53,7 @@ final class ProgressNotices {
     scheduled.remove(stream);
   }
 
-  /// Answers the streams that are up to date and take more.
+  /// Responds to the progress requests of streams that are synced and ready.
   ///
   /// @param current the revision up to which synced watchers have been served
   void answerAsked(long current) {
@@ -59,7 +61,7 @@ final class ProgressNotices {
     while (streams.hasNext()) {
       OpenStream stream = streams.next();
       if (stream.watchers().isEmpty()) {
-        streams.remove(); // nobody whose progress it could be: not answered, as in etcd
+        streams.remove(); // As in etcd, a stream without watchers gets no response.
       } else if (stream.isReady()
           && stream.watchers().values().stream().allMatch(watcher -> isAt(watcher, current))) {
         stream.send(new WatchOutlet.Notice.Progress(ALL_WATCHERS, current));
@@ -68,12 +70,13 @@ final class ProgressNotices {
     }
   }
 
-  /// The next periodic notice; `Long.MAX_VALUE` if none.
+  /// Returns when the next periodic notification is due, or `Long.MAX_VALUE` if none is scheduled.
   long nextDueNanos() {
     return scheduled.isEmpty() ? Long.MAX_VALUE : scheduled.first().progressDueNanos();
   }
 
-  /// Sends the periodic notices that are due, to watchers that heard nothing in the whole interval.
+  /// Sends the periodic notifications that are due, to watchers that had no events in the whole
+  /// interval.
   void sendDue(long current) {
     long now = clock.nanoTime();
     while (!scheduled.isEmpty() && scheduled.first().progressDueNanos() - now <= 0) {
@@ -113,8 +116,8 @@ final class ProgressNotices {
     scheduled.add(stream);
   }
 
-  /// Whether a watcher has been sent everything up to `current` and does not wait for the future (one that
-  /// begins at a revision hears no progress below it, as in etcd).
+  /// Whether the watcher has been sent everything up to `current`. As in etcd, a watcher gets no
+  /// progress notification below its start revision.
   private static boolean isAt(Watcher watcher, long current) {
     return watcher.place() instanceof WatcherState.Synced(long next)
         && next <= current + 1

@@ -6,23 +6,23 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The most recent revisions, without a gap, bounded by bytes: what live watchers and those a little
-/// behind read from. The applier appends, the watch lane reads; thread-safe.
+/// A ring buffer of the latest consecutive revisions, bounded by bytes. It serves synced and
+/// slightly lagging watchers. The applier appends and the watch lane reads. Thread-safe.
 final class RevisionRing {
   private static final int INITIAL_SLOTS = 64;
 
   private final long bytesMax;
 
-  /// Guarded by `this`, as all below. Invariant: revision r, if held, lies at r modulo the length, which
-  /// is a power of two; the held ones are `first` to `last` without a gap.
+  /// Holds the revisions `first` to `last` without gaps. Revision r is at index r modulo the
+  /// length, which is a power of two. This field and those below are guarded by `this`.
   private @Nullable SharedRevision[] slots = new SharedRevision[INITIAL_SLOTS];
 
   private long bytes;
   private long first;
   private long last;
 
-  /// @param bytesMax the newest revision is kept even if it alone is larger
-  /// @param last the revision the store stands at
+  /// @param bytesMax the size limit; the newest revision is kept even if it alone exceeds it
+  /// @param last the store's current revision
   RevisionRing(long bytesMax, long last) {
     this.bytesMax = bytesMax;
     this.first = last + 1;
@@ -50,7 +50,8 @@ final class RevisionRing {
     }
   }
 
-  /// Forgets everything: the store was replaced by one that stands at `revision`.
+  /// Empties the ring and continues after `revision`, for example when a snapshot has replaced the
+  /// store.
   synchronized void restart(long revision) {
     slots = new SharedRevision[INITIAL_SLOTS];
     bytes = 0;
@@ -62,7 +63,7 @@ final class RevisionRing {
     return bytes;
   }
 
-  /// The newest revision there is.
+  /// Returns the latest revision.
   synchronized long last() {
     return last;
   }
@@ -72,7 +73,8 @@ final class RevisionRing {
     return first;
   }
 
-  /// Revisions from `from` on, in order, about so many bytes but at least one; none if `from` is not held.
+  /// Returns consecutive revisions starting at `from`, until they reach `bytesWanted`. The list is
+  /// empty if `from` is not in the ring.
   synchronized List<SharedRevision> read(long from, long bytesWanted) {
     List<SharedRevision> found = new ArrayList<>();
     if (from < first) {

@@ -12,15 +12,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.SequencedSet;
 
-/// Lets no more bytes wait for clients than memory has for them ([Share#WATCHES]), however many streams there are. Streams that find
-/// them used up wait in line; a client that reads nothing meanwhile loses its stream, and resumes when it comes back. Watch lane only.
+/// Keeps the unread bytes of all streams within [Share#WATCHES]. When the share is full, streams
+/// queue for it. A client that reads nothing meanwhile has its stream reset, and resumes after
+/// reconnecting. Watch lane only.
 ///
-/// A holder with a backlog of unread bytes has lower limits than the others, so it cannot delay their events.
+/// A holder with a backlog of unread bytes has lower limits than the others, so it cannot delay
+/// their events.
 final class SendBudget {
   /// How long a client may read nothing while others wait for the bytes that it holds.
   static final long UNREAD_NANOS_MAX = 10_000_000_000L;
 
-  /// While somebody waits: how often the lane looks whether clients have read.
+  /// How often the lane checks for freed memory while streams are waiting.
   private static final long LOOK_NANOS = 10_000_000;
 
   /// A holder with this many unread bytes has a backlog.
@@ -38,7 +40,8 @@ final class SendBudget {
   private final Collection<OpenStream> streams;
   private final FairQueue<OpenStream> waiting = new FairQueue<>();
 
-  /// Measured only while memory is short, and at most once in [#LOOK_NANOS].
+  /// Unread bytes by holder. Measured only while memory is short, and at most once per
+  /// [#LOOK_NANOS].
   private final Map<Holder, Long> unread = new HashMap<>();
 
   private long measuredNanos;
@@ -51,17 +54,17 @@ final class SendBudget {
     this.clock = clock;
   }
 
-  /// Whether a stream may be sent events now; if not, it stands in line from here on.
+  /// Whether a stream may be sent events. If not, it is queued for [#admit()].
   boolean allowsEvents(OpenStream stream) {
     return allows(stream, EVENTS_WITH_BACKLOG, EVENTS);
   }
 
-  /// The same for answers to what the client asked.
+  /// Like [#allowsEvents], for responses to the client's commands.
   boolean allowsAnswers(OpenStream stream) {
     return allows(stream, RESPONSES_WITH_BACKLOG, RESPONSES);
   }
 
-  /// Takes those out of the line that there is room for, holder by holder.
+  /// Dequeues the waiting streams for which there is memory, round-robin by holder.
   List<OpenStream> admit() {
     List<OpenStream> admitted = new ArrayList<>();
     long room = roomBelow(EVENTS_WITH_BACKLOG);
@@ -85,12 +88,12 @@ final class SendBudget {
     waiting.remove(stream.holder(), stream);
   }
 
-  /// When to look next; `Long.MAX_VALUE` if nobody waits.
+  /// Returns when the next check is due, or `Long.MAX_VALUE` if no stream is waiting.
   long nextDueNanos() {
     return waiting.isEmpty() ? Long.MAX_VALUE : nextLookNanos;
   }
 
-  /// Cuts off the clients that keep others waiting.
+  /// Aborts the streams of stalled clients while other streams wait for memory.
   void look() {
     long now = clock.nanoTime();
     if (waiting.isEmpty() || now - nextLookNanos < 0) {

@@ -9,14 +9,14 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// A revision as the watch room passes it round: each event is made once, whoever and how many receive
-/// it. Its lazy parts belong to the watch lane; everything else may be read by any thread.
+/// A revision whose events are created once and shared by all watchers. The lazily created events
+/// are confined to the watch lane. Everything else may be read by any thread.
 final class SharedRevision {
-  /// What a change costs beside its bytes, rounded up.
+  /// The object overhead of a change, rounded up.
   static final int OVERHEAD_BYTES = 200;
 
-  /// How much of previous values one revision's events carry; what is beyond is left out, as if it were compacted. Deleting a large
-  /// range would else bring all of it into memory at once.
+  /// The limit on previous values in one revision's events. Further values are omitted as if they
+  /// were compacted. Otherwise, deleting a large range would load all its values at once.
   static final long PREVIOUS_BYTES_MAX = 4 << 20;
 
   private final long revision;
@@ -46,7 +46,7 @@ final class SharedRevision {
     return revision;
   }
 
-  /// Roughly what it holds in memory.
+  /// Returns the approximate memory size.
   long bytes() {
     return bytes;
   }
@@ -92,7 +92,8 @@ final class SharedRevision {
     return previousBytes;
   }
 
-  /// Lets go of previous values, which nobody counts in [#bytes()]: whoever wants them later reads them again. Watch lane only.
+  /// Drops the cached previous values, because [#bytes()] does not count them. They are read again
+  /// if needed. Watch lane only.
   void forgetPrevious() {
     if (previousBytes > 0) {
       Arrays.fill(withPrevious, null);

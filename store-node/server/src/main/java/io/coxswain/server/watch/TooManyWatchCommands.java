@@ -1,7 +1,8 @@
 package io.coxswain.server.watch;
 
-/// A client asked for more than the stream holds without reading the answers: its stream is to be closed.
-/// Carries no stack trace: it is an answer.
+/// Thrown when a stream has too many pending commands because its client does not read the
+/// responses. The stream must then be closed. It has no stack trace, because it is an expected
+/// client error.
 public final class TooManyWatchCommands extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

@@ -2,7 +2,7 @@ package io.coxswain.server.watch;
 
 import io.coxswain.server.memory.Holder;
 
-/// Whose share and whose limit the watchers of a stream count against.
+/// Identifies the memory share and the tenant limit that a stream's watchers count against.
 @FunctionalInterface
 public interface WatchAccount {
   Holder holder();

@@ -6,14 +6,14 @@ import java.util.concurrent.CompletableFuture;
 
 sealed interface WatchCommand {
 
-  /// Bytes that it holds while it waits, as far as the client chooses them.
+  /// Returns the size of the client-supplied keys that the command holds while it is pending.
   default int bytes() {
     return 0;
   }
 
-  /// A new watcher.
+  /// Creates a watcher.
   ///
-  /// @param watchId 0 = choose
+  /// @param watchId the requested ID, or 0 to have one assigned
   record Create(long watchId, WatchStream.WatchSpec spec) implements WatchCommand {
     @Override
     public int bytes() {

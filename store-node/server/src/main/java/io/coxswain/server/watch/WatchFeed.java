@@ -2,13 +2,13 @@ package io.coxswain.server.watch;
 
 import java.util.List;
 
-/// Takes applied revisions for watchers. Never blocks.
+/// Receives applied revisions for delivery to watchers. Never blocks.
 public interface WatchFeed {
 
-  /// New revisions, in order, without a gap, already visible to readers.
+  /// Publishes new revisions. They must be in order, without gaps, and already visible to readers.
   void applied(List<AppliedRevision> revisions);
 
-  /// The store was replaced (a snapshot was installed), or has made a revision too large to be handed over, and stands at `revision`
-  /// now: watchers go on from where they were, out of the store's history.
+  /// Reports that the store has jumped to `revision`, because a snapshot was installed or a
+  /// revision was too large to publish. Watchers catch up from the store's history.
   void restarted(long revision);
 }

@@ -5,18 +5,18 @@ import java.util.concurrent.CompletableFuture;
 
 /// Opens watch streams. Thread-safe.
 public interface WatchHub {
-  /// A stream of watchers that share one outlet and one id space, as etcd's `Watch` RPC.
+  /// Opens a stream whose watchers share one outlet and one ID space, like etcd's `Watch` RPC.
   WatchStream open(WatchOutlet outlet);
 
-  /// Shows every watcher, on the watch lane. The caller bounds how many visits wait.
+  /// Visits every watcher on the watch lane. The caller must limit the number of pending visits.
   ///
-  /// @return completes after the last one
+  /// @return a future that completes after the last watcher
   CompletableFuture<Void> visit(Visitor visitor);
 
-  /// Is shown one watcher after the other.
+  /// Is called once for each watcher.
   interface Visitor {
-    /// @param client as [WatchOutlet#client()]
-    /// @param behind it catches up, or waits for its client to read
+    /// @param client the address from [WatchOutlet#client()]
+    /// @param behind whether the watcher is catching up or waiting for its client to read
     void sees(String client, ByteString key, boolean behind);
   }
 }

@@ -24,25 +24,26 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// The lane that delivers changes. The applier appends to the ring and wakes it; client threads leave
-/// what they ask in their stream and wake it; so nothing can be lost to a full mailbox, and the only
-/// event is to wake up.
+/// The lane that delivers changes to watchers. The applier appends revisions to the ring, and
+/// client threads queue commands on their streams. Both then wake the lane. The mailbox carries
+/// only wakeups, so a full mailbox loses nothing.
 ///
-/// A turn: new revisions to the synced watchers; streams that called; one step of catching up; progress
-/// notices. In this order, so that a progress notice never overtakes an event.
+/// Each turn sends new revisions to synced watchers, processes the scheduled streams, runs one
+/// catch-up step, and sends progress notifications. This order keeps a progress notification from
+/// overtaking an event.
 public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFeed {
 
-  /// Look around.
+  /// The lane's only event, which makes it check for work.
   public enum Wake {
     WAKE
   }
 
-  /// Bounds and periods.
+  /// The lane's limits and intervals.
   ///
   /// @param ringBytesMax bytes of recent revisions kept in memory
-  /// @param fragmentBytesMax answers of watchers that allow it are split beyond this
-  /// @param progressIntervalNanos between periodic progress notices of an idle watcher; a tenth is added,
-  ///     different for each stream, so that they don't come all at once
+  /// @param fragmentBytesMax larger responses are split for watchers that allow fragments
+  /// @param progressIntervalNanos the interval between progress notifications to an idle watcher;
+  ///     up to a tenth is added per stream to spread them out
   public record Settings(long ringBytesMax, long fragmentBytesMax, long progressIntervalNanos) {
     public Settings {
       if (ringBytesMax < 1 || fragmentBytesMax < 1 || progressIntervalNanos < 1) {
@@ -53,17 +54,16 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
     }
   }
 
-  /// How many there are, for metrics.
+  /// Stream and watcher counts for metrics.
   ///
   /// @param streams open streams
   /// @param watchers all watchers
-  /// @param synced those that hear live events
+  /// @param synced watchers that receive live events
   public record Counts(int streams, int watchers, int synced) {}
 
-  /// Streams looked at in one turn.
   private static final int STREAMS_PER_TURN = 256;
 
-  /// Asks taken from one stream in one turn.
+  /// The most commands processed from one stream in one turn.
   private static final int ASKS_PER_STREAM = 64;
 
   /// Bytes of new revisions served in one turn.
@@ -101,7 +101,7 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
   /// When to return to the backlogs of paced users; `Long.MAX_VALUE` if there are none.
   private long retryNanos = Long.MAX_VALUE;
 
-  /// @param memory bounds what may wait for clients
+  /// @param memory bounds the responses that clients have not read
   public WatchLane(
       Mailbox<Wake> own,
       Settings settings,
@@ -121,7 +121,7 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
     this.roster = new WatcherTable(memory, pacing);
     this.budget = new SendBudget(memory, clock, streams);
     this.delivery = new Delivery(roster, budget, settings.fragmentBytesMax());
-    // The events of a request that carries its own values always fit.
+    // Large enough that a write that contains all its values never counts as a large revision.
     long wholeBytesMax = Math.max(memory.plan().watchBytes(), 2 * settings.fragmentBytesMax());
     LargeRevisions large =
         new LargeRevisions(roster, delivery, past, wholeBytesMax, settings.fragmentBytesMax());
@@ -148,7 +148,9 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
   public void applied(List<AppliedRevision> revisions) {
     revisions.forEach(ring::append);
     if (counts.streams() > 0) {
-      wake(); // else the first stream's call does, and looks at the ring after it was counted
+      // Without streams no wakeup is needed: the first stream wakes the lane, which checks the ring
+      // again after updating the counts.
+      wake();
     }
   }
 
@@ -158,12 +160,12 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
     wake();
   }
 
-  /// What the latest revisions take that are kept for watchers. Thread-safe.
+  /// Returns the memory used by the ring of recent revisions. Thread-safe.
   public long recentBytes() {
     return ring.bytes();
   }
 
-  /// Events sent to watchers, since the start. Thread-safe.
+  /// Returns the total number of events sent. Thread-safe.
   public long sentEvents() {
     return delivery.sentEvents();
   }
@@ -219,7 +221,7 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
 
   private void wake() {
     if (woken.compareAndSet(false, true) && !own.offer(Wake.WAKE)) {
-      // Stopping, or full of wake-ups: either way there is nothing to add.
+      // The lane is stopping or its mailbox is full of wakeups, so this one is not needed.
       woken.set(false);
     }
   }
@@ -283,7 +285,7 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
     if (stream.isClosed()) {
       List.copyOf(stream.watchers().values()).forEach(roster::remove);
       while (stream.nextAsk().isPresent()) {
-        // It asks in vain, and lets go what that holds.
+        // Discard the pending commands, which releases their memory.
       }
       progress.forget(stream);
       budget.forget(stream);
@@ -296,7 +298,7 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
     }
     for (int i = 0; i < ASKS_PER_STREAM; i++) {
       if (!stream.isReady() || !budget.allowsAnswers(stream)) {
-        return; // what it asks waits until it reads
+        return; // The commands wait until the client reads or memory is free.
       }
       Optional<WatchCommand> ask = stream.nextAsk();
       if (ask.isEmpty()) {
@@ -304,7 +306,7 @@ public final class WatchLane implements Lane<WatchLane.Wake>, WatchHub, WatchFee
       }
       answer(stream, ask.get());
     }
-    stream.onReady(); // more may be asked: come again
+    stream.onReady(); // More commands may be pending, so schedule the stream again.
   }
 
   private void answer(OpenStream stream, WatchCommand ask) {

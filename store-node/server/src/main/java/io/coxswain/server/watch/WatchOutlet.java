@@ -7,15 +7,16 @@ import java.util.List;
 /// Receives the responses of a watch stream (a gRPC stream, a JSON stream, the simulation). Bounded by [#isReady()].
 public interface WatchOutlet {
 
-  /// Whether the client reads: hardly anything waits for it. When this turns true again the owner calls
-  /// [WatchStream#onReady()].
+  /// Whether the client has little enough unread data to be sent more. When this becomes true
+  /// again, the owner calls [WatchStream#onReady()].
   boolean isReady();
 
-  /// Sends one notice. Called by one thread at a time, in order, and only while the outlet is ready, but for the few that end a watcher.
-  /// Must not throw: after the client is gone it does nothing.
+  /// Sends one notice. Called by one thread at a time, in order, and only while the outlet is
+  /// ready, except for cancellations. It must not throw, and does nothing after the client has
+  /// disconnected.
   void send(Notice notice);
 
-  /// For how long something has waited for a client that takes nothing; 0 if nothing does.
+  /// Returns how long sent data has remained unread, or 0 if there is none.
   long unreadNanos();
 
   /// The memory that unread notices keep, including events that other streams share.
@@ -32,16 +33,17 @@ public interface WatchOutlet {
     return () -> Holder.INTERNAL;
   }
 
-  /// Ends the stream and forgets what waits for the client. Any thread.
+  /// Resets the stream and drops its unread data. May be called from any thread.
   void cutOff();
 
-  /// The client's address, for people; empty if it has none.
+  /// Returns the client's address for display, or the empty string if it has none.
   default String client() {
     return "";
   }
 
-  /// What a stream hears. `revision` is for the header: for events and progress, everything up to it has
-  /// been sent; else the store's current revision.
+  /// A response on a watch stream. `revision` goes into its header. For events and progress, all
+  /// events up to that revision have been sent. For other notices, it is the store's current
+  /// revision.
   sealed interface Notice {
     long watchId();
 
@@ -49,18 +51,18 @@ public interface WatchOutlet {
 
     record Created(long watchId, long revision) implements Notice {}
 
-    /// The end of a watcher, or instead of its `Created`: then the id is [#REFUSED] (etcd answers this as
-    /// created and cancelled in one).
+    /// Reports that a watcher has ended or, with the ID [#REFUSED], that it was not created. etcd
+    /// reports the latter as created and cancelled in one response.
     ///
-    /// @param compactRevision above 0 when the start was compacted
-    /// @param reason etcd's text; empty when the client cancelled or `compactRevision` says it
+    /// @param compactRevision above 0 if a revision that the watcher needs was compacted
+    /// @param reason etcd's error text; empty after a cancel request or a compaction
     record Cancelled(long watchId, long revision, long compactRevision, String reason)
         implements Notice {
       public static final long REFUSED = -1;
     }
 
     /// @param events whole revisions, unless they are fragments
-    /// @param fragment more of the same answer follows
+    /// @param fragment whether another fragment of the same response follows
     record Events(long watchId, long revision, List<Event> events, boolean fragment)
         implements Notice {
       public Events {

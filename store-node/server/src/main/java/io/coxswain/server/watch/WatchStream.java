@@ -3,14 +3,15 @@ package io.coxswain.server.watch;
 import com.google.protobuf.ByteString;
 import java.util.concurrent.CompletableFuture;
 
-/// One client stream: watchers created, cancelled and asked for progress. Called by one thread at a time.
+/// Accepts the commands of one client's watch stream. Called by one thread at a time.
 public interface WatchStream extends AutoCloseable {
 
-  /// Creates a watcher; the outlet receives `Created` before any event, or `Cancelled` with the id
-  /// `REFUSED`.
+  /// Creates a watcher. The outlet receives either `Created` before any event, or `Cancelled` with
+  /// the ID `REFUSED`.
   ///
-  /// @param watchId wanted id, 0 = choose
-  /// @throws TooManyAsks if the client asks faster than it reads; close the stream
+  /// @param watchId the requested ID, or 0 to have one assigned
+  /// @throws TooManyWatchCommands if the client sends commands faster than it reads; close the
+  ///     stream
   void create(long watchId, WatchSpec spec);
 
   /// Cancels; the outlet receives `Cancelled`. Unknown ids are ignored, as in etcd.
@@ -26,16 +27,16 @@ public interface WatchStream extends AutoCloseable {
   /// @return whether the stream was closed
   CompletableFuture<Boolean> finish(boolean onlyIfSynced);
 
-  /// The outlet can take more.
+  /// Signals that the outlet is ready again.
   void onReady();
 
   @Override
   void close();
 
-  /// What to watch.
+  /// The key range and options of a watcher.
   ///
-  /// @param rangeEnd empty = one key; single zero byte = from key on
-  /// @param startRevision 0 = from now
+  /// @param rangeEnd empty for a single key, or one zero byte for all keys from `key` on
+  /// @param startRevision the first revision to deliver, or 0 for the next one
   record WatchSpec(
       ByteString key,
       ByteString rangeEnd,

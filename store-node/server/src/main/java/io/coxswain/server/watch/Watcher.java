@@ -6,9 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// One watcher of a stream. Belongs to the watch lane; its place is changed by [WatcherTable] only.
+/// One watcher of a stream. Confined to the watch lane. Only [WatcherTable] changes its state.
 final class Watcher {
-  /// What a watcher costs beside its keys, rounded up.
+  /// The memory of a watcher without its keys, rounded up.
   private static final int OVERHEAD_BYTES = 512;
 
   private final long id;
@@ -18,12 +18,12 @@ final class Watcher {
   private final KeyRange interval;
   private WatcherState place;
 
-  /// Events found in this step and not sent yet, and the revision they begin with. Empty between steps.
+  /// The events collected in this step and not yet sent. Empty between steps.
   private List<Event> found = new ArrayList<>();
 
   private long foundFirst;
 
-  /// Its part of the next revision, if that is a large one and was divided.
+  /// The watcher's unsent part of a large revision, or null.
   private LargeRevisions.@Nullable Part unsent;
 
   /// Whether events were sent since the last periodic progress notice.
@@ -55,7 +55,7 @@ final class Watcher {
     return spec;
   }
 
-  /// Roughly what it holds in memory.
+  /// Returns the approximate memory size.
   long bytes() {
     return (long) OVERHEAD_BYTES + spec.key().size() + spec.rangeEnd().size();
   }
@@ -72,7 +72,7 @@ final class Watcher {
     place = newPlace;
   }
 
-  /// Whether its filters let a deletion, or else a put, pass.
+  /// Whether the watcher's filters accept a delete event or, if `delete` is false, a put event.
   boolean wants(boolean delete) {
     return delete ? !spec.noDelete() : !spec.noPut();
   }
@@ -85,14 +85,14 @@ final class Watcher {
     unsent = part;
   }
 
-  /// Notes that it was sent events.
+  /// Records that events were sent, which suppresses the next periodic progress notification.
   void markBusy() {
     busy = true;
   }
 
-  /// Keeps an event for sending, unless it is filtered out or was sent before.
+  /// Adds an event to the pending events, unless it is filtered out or was already sent.
   ///
-  /// @return whether this is the first one found in this step
+  /// @return whether it became the first pending event
   boolean find(SharedRevision revision, int position) {
     boolean wanted = wants(revision.isDeleteAt(position));
     if (!wanted || revision.revision() < place.next()) {
@@ -114,7 +114,7 @@ final class Watcher {
     return foundFirst;
   }
 
-  /// Hands over what was found and begins anew.
+  /// Returns and clears the pending events, and marks the watcher as busy.
   List<Event> takeFound() {
     List<Event> taken = found;
     found = new ArrayList<>();
@@ -122,12 +122,11 @@ final class Watcher {
     return taken;
   }
 
-  /// Forgets what was found: the outlet takes no more.
   void dropFound() {
     found = new ArrayList<>();
   }
 
-  /// Whether events were sent since this was last asked.
+  /// Returns whether events were sent since the last call.
   boolean wasBusy() {
     boolean was = busy;
     busy = false;

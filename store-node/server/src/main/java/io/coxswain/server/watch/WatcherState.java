@@ -1,17 +1,18 @@
 package io.coxswain.server.watch;
 
-/// Position of a watcher. Everything that concerns it and lies below its revision has been sent.
+/// A watcher's delivery state. All its events below [#next()] have been sent.
 sealed interface WatcherState {
 
-  /// The first revision it has not been sent.
+  /// Returns the first revision that the watcher may still need.
   long next();
 
-  /// Hears of every new revision as it comes. `next` is not moved by revisions that don't concern it.
+  /// The watcher receives each new revision as it is applied. `next` does not advance in this
+  /// state.
   record Synced(long next) implements WatcherState {}
 
-  /// Reads what it missed, from the ring or from history.
+  /// The watcher reads missed revisions from the ring or from the history.
   record CatchingUp(long next) implements WatcherState {}
 
-  /// Its outlet takes no more; waits in its stream.
+  /// The watcher waits until its stream can send again.
   record Blocked(long next) implements WatcherState {}
 }

@@ -17,8 +17,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 
-/// All watchers by state. The only class that moves them between being synced, catching up and blocked, so
-/// that index, queue and stream can't disagree. Watch lane only.
+/// Indexes all watchers by state: synced, catching up or blocked. Only this class changes a
+/// watcher's state, which keeps the synced index, the backlogs and the streams consistent. Watch
+/// lane only.
 final class WatcherTable {
   private static final String TENANT_LIMIT =
       WireError.TOO_MANY_REQUESTS.text()
@@ -27,18 +28,18 @@ final class WatcherTable {
 
   private final WatcherGroup synced = new WatcherGroup();
 
-  /// In the order of their turns. None is empty.
+  /// The non-empty backlogs, in round-robin order.
   private final SequencedMap<Holder, Backlog> catchingUp = new LinkedHashMap<>();
 
   private final Ledger memory;
   private final Pacing pacing;
 
-  /// Watchers may take half of their share: the rest is for what they are sent.
+  /// Watchers may use half of [Share#WATCHES]. The rest is for their events.
   private final FairPool pool;
 
   private final Map<Watcher, FairPool.Reservation> reservations = new HashMap<>();
 
-  /// Each user as often as it has watchers.
+  /// The number of watchers of each user.
   private final Multiset<Holder> users = HashMultiset.create();
 
   WatcherTable(Ledger memory, Pacing pacing) {
@@ -47,17 +48,18 @@ final class WatcherTable {
     this.pool = new FairPool(() -> memory.bytesMax(Share.WATCHES) / 2);
   }
 
-  /// Watchers that hear live events.
+  /// Returns the watchers that receive live events.
   WatcherGroup synced() {
     return synced;
   }
 
-  /// Whether nobody has anything to catch up with (or could be sent it).
+  /// Whether no watcher is catching up. Blocked watchers do not count.
   boolean nobodyCatchesUp() {
     return catchingUp.isEmpty();
   }
 
-  /// Takes the turn of the next user that has a backlog and need not wait.
+  /// Returns the backlog of the next user that pacing allows to run, and moves it to the end of the
+  /// queue.
   Optional<Map.Entry<Holder, Backlog>> nextBacklog() {
     for (Map.Entry<Holder, Backlog> next : catchingUp.entrySet()) {
       if (!pacing.mustWait(next.getKey(), Work.WATCH)) {
@@ -72,7 +74,8 @@ final class WatcherTable {
     return Map.entry(user, backlog);
   }
 
-  /// Without users all watchers share one backlog, so that one pass over the history serves many connections.
+  /// Without authentication, all watchers share one backlog, so that one pass over the history
+  /// serves many connections.
   private static Holder backlogOf(Watcher watcher) {
     Holder holder = watcher.stream().holder();
     return holder.isUser() ? holder : Holder.ANONYMOUS;
@@ -136,7 +139,7 @@ final class WatcherTable {
         next > current ? new WatcherState.Synced(next) : new WatcherState.CatchingUp(next));
   }
 
-  /// The stream's outlet takes more again.
+  /// Lets the stream's blocked watchers catch up, because its outlet is ready again.
   void unblock(OpenStream stream) {
     for (Watcher watcher : stream.takeBlocked()) {
       watcher.moveTo(new WatcherState.CatchingUp(watcher.place().next()));
@@ -144,7 +147,7 @@ final class WatcherTable {
     }
   }
 
-  /// Live watchers have missed revisions from `next` on.
+  /// Makes all synced watchers catch up from `next`, because the ring does not hold that revision.
   void fallBehind(Collection<OpenStream> streams, long next) {
     for (OpenStream stream : streams) {
       for (Watcher watcher : stream.watchers().values()) {
