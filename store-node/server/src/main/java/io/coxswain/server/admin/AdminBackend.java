@@ -17,15 +17,16 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-/// Everything of a member that its administration asks.
+/// The components of a member that the admin API depends on.
 ///
-/// @param raft asks the consensus lane how things stand
-/// @param appliedIndex how far the state machine is
-/// @param links the ways to the other members, measured; empty if there are none
-/// @param featureLevel the one in force
-/// @param raiseFeatureLevel returns the level in force afterwards
-/// @param auth the users and roles in force: an installed snapshot brings others
-/// @param plaintextClients addresses of those that came without TLS of late, although it is to be had
+/// @param raft fetches the Raft status from the consensus lane
+/// @param appliedIndex the state machine's applied index
+/// @param links measurements of the links to the other members; empty if there are none
+/// @param featureLevel the cluster's current feature level
+/// @param raiseFeatureLevel raises the level and returns the resulting one
+/// @param auth supplies the current users and roles; installing a snapshot replaces the instance
+/// @param plaintextClients the addresses of clients that recently connected without TLS although it
+///     is available
 public record AdminBackend(
     Identity identity,
     Supplier<CompletableFuture<RaftStatus>> raft,
@@ -47,10 +48,10 @@ public record AdminBackend(
     Supplier<List<String>> plaintextClients,
     Clock clock) {
 
-  /// Who this member is.
+  /// Identifies this member and its process.
   ///
-  /// @param bootId drawn at every process start
-  /// @param startNanos monotonic time of the start
+  /// @param bootId chosen randomly at every process start
+  /// @param startNanos the monotonic time of the process start
   public record Identity(
       long clusterId, long memberId, String name, long bootId, String version, long startNanos) {}
 }

@@ -52,8 +52,9 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 
-/// `coxswain.admin.v1` over one member. What a caller decided on is checked where it is judged: ABORTED
-/// means that it was outdated and nothing has changed, FAILED_PRECONDITION that it can't be done now.
+/// Implements `coxswain.admin.v1.Admin` for one member. The state that a caller expects is checked
+/// where the change is decided. ABORTED means that the expectation was stale and nothing changed.
+/// FAILED_PRECONDITION means that the change is currently not possible.
 public final class AdminService extends AdminGrpc.AdminImplBase {
 
   private final AdminBackend backend;
@@ -133,7 +134,7 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
                   + " and the jitter at most one election timeout")
           .asRuntimeException();
     }
-    // Like etcd's, timers spread over a whole election timeout unless the caller knows better.
+    // As in etcd, the jitter defaults to a whole election timeout.
     long jitter = request.getJitterNanos() == 0 ? election : request.getJitterNanos();
     return new Timing(
         request.getExpectedEpoch() + 1, request.getHeartbeatNanos(), election, jitter);
@@ -307,7 +308,7 @@ public final class AdminService extends AdminGrpc.AdminImplBase {
     notices.tell(backend.leaders().latest());
   }
 
-  /// How things stand, if this member leads.
+  /// Returns the Raft status, or fails with `NOT_LEADER` if this member is not the leader.
   private CompletableFuture<RaftStatus> asLeader() {
     return backend
         .raft()

@@ -9,7 +9,7 @@ import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/// Ends calls with the results of futures.
+/// Completes unary gRPC calls with the results of futures.
 final class Answers {
   private Answers() {}
 

@@ -10,7 +10,7 @@ import io.coxswain.server.auth.AuthReads;
 import io.coxswain.server.contract.RequestFailed;
 import java.util.Optional;
 
-/// Puts all users and roles into the wire's words, without what their passwords are compared with.
+/// Converts all users and roles to the admin API's messages, without password hashes.
 final class AuthDescription {
   private AuthDescription() {}
 
@@ -22,7 +22,8 @@ final class AuthDescription {
   }
 
   static DescribeAuthResponse of(AuthReads auth) {
-    // First: what changes meanwhile comes under a revision that is too old, and is asked for again.
+    // Read the revision first. After a concurrent change it is then stale, so the caller fetches
+    // the description again.
     DescribeAuthResponse.Builder answer =
         DescribeAuthResponse.newBuilder().setSummary(summary(auth));
     for (String name : auth.users().getUsersList()) {
@@ -41,7 +42,7 @@ final class AuthDescription {
     return answer.build();
   }
 
-  /// Empty: it has just gone.
+  /// Returns empty if the role was deleted concurrently.
   private static Optional<Role> role(AuthReads auth, String name) {
     try {
       return Optional.of(

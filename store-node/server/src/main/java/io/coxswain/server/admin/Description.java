@@ -21,7 +21,7 @@ import io.coxswain.server.contract.Membership;
 import io.coxswain.server.timing.Figures;
 import io.coxswain.server.version.FeatureLevel;
 
-/// Puts one moment of a member into the wire's words.
+/// Builds the `Describe` response from the member's current state.
 final class Description {
   private final AdminBackend backend;
 

@@ -10,7 +10,7 @@ import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import java.util.function.BooleanSupplier;
 
-/// `coxswain.migration.v1.Import`.
+/// Implements `coxswain.migration.v1.Import`, which proposes changes replicated from etcd.
 public final class ImportService extends ImportGrpc.ImportImplBase {
   private final long clusterId;
   private final Proposals proposals;

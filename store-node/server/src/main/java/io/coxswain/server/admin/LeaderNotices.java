@@ -5,8 +5,9 @@ import io.coxswain.server.contract.LeaderFeed;
 import io.grpc.stub.ServerCallStreamObserver;
 import org.jspecify.annotations.Nullable;
 
-/// One client that hears who leads. Notices come from several threads; the stream takes one at a time, and
-/// never an older lead after a newer one. A client that is not reading gets only the latest notice.
+/// Sends leader changes to one `WatchLeader` client. Notices arrive on several threads. They are
+/// sent one at a time, and never for an older term after a newer one. A client that is not reading
+/// gets only the latest notice.
 final class LeaderNotices {
   private final ServerCallStreamObserver<WatchLeaderResponse> call;
   private final long memberId;

@@ -10,15 +10,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.function.LongFunction;
 
-/// `coxswain.backup.v1.Log`.
+/// Implements `coxswain.backup.v1.Log`, through which backups read the Raft log.
 public final class LogService extends LogGrpc.LogImplBase {
-  /// An answer keeps its place until its client has it.
+  /// The maximum number of concurrent calls. A call counts until its client has received the
+  /// response.
   private static final int CALLS_MAX = 8;
 
   private final LongFunction<CompletableFuture<ReadLogResponse>> log;
   private final Semaphore places = new Semaphore(CALLS_MAX);
 
-  /// @param log reads from an index on
+  /// @param log reads entries, starting at the given index
   public LogService(LongFunction<CompletableFuture<ReadLogResponse>> log) {
     this.log = log;
   }

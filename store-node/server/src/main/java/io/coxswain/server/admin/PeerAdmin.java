@@ -50,9 +50,10 @@ public final class PeerAdmin {
     return List.of(service.build());
   }
 
-  /// The peer port opens before the member has started, and calls fail with `UNAVAILABLE` until this one.
+  /// Starts serving calls. Until then they fail with `UNAVAILABLE`, because the peer port opens
+  /// before the member has started.
   ///
-  /// @param caughtUp until then only `Describe` is served, as on the client port
+  /// @param caughtUp until it completes, only `Describe` is served, as on the client port
   public void open(ServerServiceDefinition admin, Future<?> caughtUp) {
     started = new Started(admin, caughtUp);
   }

@@ -7,9 +7,9 @@ import java.util.concurrent.CompletableFuture;
 /// Reads and changes the quota and retention of the member.
 public interface SpaceControl {
 
-  /// As it is now; any thread.
+  /// Returns the current status. May be called from any thread.
   SpaceStatus status();
 
-  /// Goes by other settings, and answers when they are in force and durable.
+  /// Applies new settings. The result completes when they are in effect and durable.
   CompletableFuture<SpaceSettings> configure(SpaceSettings next);
 }

@@ -12,7 +12,7 @@ import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
-/// `coxswain.standby.v1.Standby`.
+/// Implements `coxswain.standby.v1.Standby`, which reads and changes the cluster's standby state.
 public final class StandbyService extends StandbyGrpc.StandbyImplBase {
   private final Proposals proposals;
   private final Reads reads;

@@ -65,7 +65,8 @@ public record TenantAdmin(
         _ -> ListTenantsResponse.newBuilder().addAllTenants(report.get()).build());
   }
 
-  /// The read lets this member catch up with a level that was just raised through another one.
+  /// Reads first, so that this member catches up if the feature level was just raised through
+  /// another member.
   private CompletableFuture<TenantChangeResult> propose(TenantChange change) {
     return reads
         .linearizable()

@@ -9,26 +9,27 @@ import io.coxswain.raft.Timing;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/// Changing the replicated timing, and what it rests on.
+/// Changes the replicated heartbeat interval and election timeout, and reports the measurements
+/// behind them.
 public interface Timings {
 
-  /// Proposes `next`, whose epoch is the one after the epoch that the caller saw. Answers what is in force
-  /// when the proposal has been applied: `next`, unless somebody else was quicker. Fails with
-  /// `RequestFailed`.
+  /// Proposes `next`, whose epoch must follow the one that the caller saw. Returns the timing in
+  /// effect after the proposal is applied, which is `next` unless a concurrent change won. Fails
+  /// with `RequestFailed`.
   CompletableFuture<SetTimingResponse> propose(Timing next);
 
-  /// Why this member must not propose such a timing, going by what it has seen; empty if it may.
+  /// Returns why this member's measurements rule out `next`, or empty if it may be proposed.
   Optional<String> objection(Timing next);
 
-  /// Completes when [#assessment()] shows it.
+  /// Sets the tuning policy. The result completes when [#assessment()] reflects it.
   ///
-  /// @throws IllegalArgumentException if no timing fits it
+  /// @throws IllegalArgumentException if no timing can satisfy the policy
   CompletableFuture<Void> setPolicy(TimingPolicy policy);
 
-  /// This member's, two seconds old at most.
+  /// Returns this member's telemetry, which is at most two seconds old.
   Telemetry telemetry();
 
-  /// The newest that this member has made or heard.
+  /// Returns the latest assessment that this member has computed or received.
   Assessment assessment();
 
   /// This member's last hour of measurements and timeouts.

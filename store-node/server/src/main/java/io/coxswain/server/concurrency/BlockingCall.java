@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param <R> the response
 final class BlockingCall<R extends MessageLite> {
-  /// The objects of a response beside its serialized bytes.
+  /// The object overhead of a response, on top of its serialized size.
   private static final long RESPONSE_BYTES = 256;
 
   private final Semaphore ready = new Semaphore(0);
@@ -43,7 +43,7 @@ final class BlockingCall<R extends MessageLite> {
   /// The memory of the response that the client has not read. It can outlive the thread.
   private volatile @Nullable CompletableFuture<AnswerBudget.Grant> unread;
 
-  /// To be created in the call's handler.
+  /// Must be constructed in the call's handler.
   BlockingCall(
       ServerCallStreamObserver<R> client, FairPool pool, long baseBytes, AnswerBudget answers) {
     this.client = client;
@@ -181,7 +181,8 @@ final class BlockingCall<R extends MessageLite> {
     };
   }
 
-  /// etcd loses the code of what its own services refuse, and its clients go by the text.
+  /// Reports etcd errors with the code `UNKNOWN`. etcd's lock and election services drop the code
+  /// of inner errors, and its clients match on the text.
   private static Status asEtcd(Status status) {
     String text = status.getDescription();
     return text != null && text.startsWith("etcdserver: ")

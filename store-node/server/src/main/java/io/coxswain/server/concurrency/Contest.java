@@ -27,12 +27,14 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/// Everybody who wants the same creates a key below one prefix, named by his lease. The one that was created first has it; each other waits for the
-/// one before him. All methods block.
+/// The queue behind one lock or election. Each contender creates a key, named after its lease,
+/// under a common prefix. The oldest key is the owner, and every other contender waits for its
+/// predecessor. All methods block.
 ///
-/// Source: etcd `client/v3/concurrency/{mutex,election,key,session}.go`: clients that contend by themselves meet ours.
+/// The keys are compatible with etcd's `client/v3/concurrency/{mutex,election,key,session}.go`, so
+/// clients that use that library contend with the callers of these services.
 final class Contest {
-  /// Of a lease for those who bring none.
+  /// The TTL of the lease that is granted to a caller without one.
   private static final long TTL_SECONDS = 60;
 
   /// How often a waiting contender's lease is renewed.
@@ -41,11 +43,11 @@ final class Contest {
   private final OwnServices services;
   private final ByteString prefix;
 
-  /// A contender.
+  /// A contender's key in the queue.
   ///
-  /// @param created revision at which his key came to be
-  /// @param hasValue whether the key has the value with which it joined
-  /// @param first whether no other key was before it when it joined
+  /// @param created the key's create revision
+  /// @param hasValue whether the key holds the requested value; an existing key may hold another
+  /// @param first whether the key was the oldest when the contender joined
   record Contender(
       ResponseHeader header,
       ByteString key,
@@ -59,13 +61,14 @@ final class Contest {
     this.prefix = name.concat(ByteString.copyFromUtf8("/"));
   }
 
-  /// What somebody does who takes part.
+  /// The action that a contender runs after joining.
   @FunctionalInterface
   interface Part {
     void play(Contender mine) throws InterruptedException, StatusException;
   }
 
-  /// Takes part, and leaves no key behind unless that ends well or the client is redirected.
+  /// Joins the queue and runs `part`. If that fails, deletes the key unless the client was
+  /// redirected.
   void join(long lease, ByteString value, Part part) throws InterruptedException, StatusException {
     Contender mine = enter(lease, value);
     boolean played = false;
@@ -82,9 +85,9 @@ final class Contest {
     }
   }
 
-  /// Takes part; under the same lease, once more as the same.
+  /// Creates the contender's key, or reuses the existing key of the same lease.
   ///
-  /// @param lease 0: one is granted
+  /// @param lease the lease ID, or 0 to grant a new lease
   private Contender enter(long lease, ByteString value) {
     long own =
         lease != 0
@@ -138,7 +141,7 @@ final class Contest {
         .build();
   }
 
-  /// Waits until nobody is before him.
+  /// Waits until no older key remains.
   void awaitTurn(Contender contender) throws InterruptedException, StatusException {
     while (true) {
       RangeResponse before =
@@ -158,9 +161,9 @@ final class Contest {
     }
   }
 
-  /// Who has it, if anybody does, and when that was so.
+  /// Returns the owner's key, if there is one, and the revision of the read.
   RangeResponse owner() {
-    // A range would send a large value in pieces, which a call inside the process can't take.
+    // Use a transaction: `Range` would chunk a large value, which in-process calls do not support.
     TxnRequest.Builder read = TxnRequest.newBuilder();
     read.addSuccessBuilder().setRequestRange(everybody().setSortOrder(SortOrder.ASCEND));
     TxnResponse answer = services.kv().txn(read.build());
@@ -177,12 +180,12 @@ final class Contest {
         .setLimit(1);
   }
 
-  /// Behind all keys with the prefix: a slash, which it ends with, has a next character.
+  /// Returns the range end for the prefix, by replacing its final `/` with the next byte, `0`.
   private ByteString end() {
     return prefix.substring(0, prefix.size() - 1).concat(ByteString.copyFromUtf8("0"));
   }
 
-  /// Waits until a key goes, and keeps a lease alive meanwhile.
+  /// Waits until `key` is deleted, and keeps `lease` alive meanwhile.
   private void awaitDeletion(ByteString key, long from, long lease)
       throws InterruptedException, StatusException {
     services.keepAlive(lease);
@@ -208,7 +211,8 @@ final class Contest {
     }
   }
 
-  /// A watch that ends without an event says nothing: the caller looks again.
+  /// Whether the watch has delivered an event or has ended. If it ended without an event, the
+  /// caller must read the keys again.
   private static boolean isOver(@org.jspecify.annotations.Nullable WatchResponse heard) {
     if (heard != null && heard.getCanceled() && heard.getCompactRevision() == 0) {
       throw Status.UNKNOWN.withDescription(heard.getCancelReason()).asRuntimeException();
@@ -216,9 +220,9 @@ final class Contest {
     return heard == null || heard.getCanceled() || heard.getEventsCount() > 0;
   }
 
-  /// Waits for the next change of one who has it, or of everybody if nobody has.
+  /// Waits for the next change to `key` or, if `key` is empty, for any put under the prefix.
   ///
-  /// @return the events; none if it has to be looked again
+  /// @return the events, or an empty list if the caller must read the keys again
   List<Event> changes(Optional<ByteString> key, long from)
       throws InterruptedException, StatusException {
     WatchCreateRequest.Builder watch = WatchCreateRequest.newBuilder().setStartRevision(from);
@@ -239,7 +243,7 @@ final class Contest {
     }
   }
 
-  /// Gives it up, or stops waiting; nothing happens if the key is another's by now.
+  /// Deletes a contender's key, unless it has been recreated since revision `created`.
   ResponseHeader leave(ByteString key, long created) {
     return services
         .txnUninterruptibly(
@@ -252,13 +256,14 @@ final class Contest {
         .getHeader();
   }
 
-  /// Leaves after the caller has gone; if that fails, the lease will end.
+  /// Deletes the key of a failed call on a best-effort basis. Otherwise the key expires with its
+  /// lease.
   private void leaveQuietly(Contender contender) {
 
     try {
       var _ = leave(contender.key(), contender.created());
     } catch (StatusRuntimeException unheard) {
-      // Nobody is left to tell.
+      // The call has already failed, so there is no client to report this to.
     }
   }
 }

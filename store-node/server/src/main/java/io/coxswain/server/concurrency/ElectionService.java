@@ -27,7 +27,7 @@ import io.grpc.stub.StreamObserver;
 import java.util.List;
 import java.util.Optional;
 
-/// Elections among clients that can't contend by themselves.
+/// Implements etcd's `Election` service, for clients without a client-side election library.
 ///
 /// Source: etcd `server/etcdserver/api/v3election/election.go`.
 public final class ElectionService extends ElectionGrpc.ElectionImplBase {
@@ -137,7 +137,7 @@ public final class ElectionService extends ElectionGrpc.ElectionImplBase {
         });
   }
 
-  /// Tells every leader's values, until the client has heard enough.
+  /// Streams the values of each successive leader until the client cancels.
   @Override
   public void observe(LeaderRequest request, StreamObserver<LeaderResponse> client) {
     calls.serveWaiting(

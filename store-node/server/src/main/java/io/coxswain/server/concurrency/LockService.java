@@ -14,7 +14,7 @@ import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.stub.StreamObserver;
 
-/// Locks for clients that can't contend by themselves.
+/// Implements etcd's `Lock` service, for clients without a client-side lock library.
 ///
 /// Source: etcd `server/etcdserver/api/v3lock/lock.go`.
 public final class LockService extends LockGrpc.LockImplBase {

@@ -20,14 +20,14 @@ import io.grpc.stub.BlockingClientCall;
 import io.grpc.stub.ClientCalls;
 import java.util.concurrent.ExecutionException;
 
-/// This member's services, for one caller. They block.
+/// Blocking clients for this member's own services, which act with one caller's identity.
 final class OwnServices {
   private final Channel channel;
   private final WriteClaim cleanup;
 
-  /// @param services reaches them in the same process
-  /// @param caller under whose name they are asked
-  /// @param cleanup is withdrawn when the caller is redirected
+  /// @param services an in-process channel to the services
+  /// @param caller the identity with which the calls are made
+  /// @param cleanup the claim on deleting the caller's key, which a redirect withdraws
   OwnServices(Channel services, CallerIdentity caller, WriteClaim cleanup) {
     this.cleanup = cleanup;
     this.channel = caller.on(services);
@@ -56,7 +56,7 @@ final class OwnServices {
     return LeaseGrpc.newBlockingStub(channel);
   }
 
-  /// Renews a lease; does nothing if there is none.
+  /// Renews a lease. Does nothing if the lease does not exist.
   void keepAlive(long lease) throws InterruptedException, io.grpc.StatusException {
     BlockingClientCall<LeaseKeepAliveRequest, LeaseKeepAliveResponse> call =
         ClientCalls.blockingBidiStreamingCall(
@@ -66,7 +66,7 @@ final class OwnServices {
     call.read();
   }
 
-  /// A watch of its own.
+  /// Opens a new watch stream with a single watcher.
   BlockingClientCall<WatchRequest, WatchResponse> watch(WatchCreateRequest request)
       throws InterruptedException, io.grpc.StatusException {
     BlockingClientCall<WatchRequest, WatchResponse> call =

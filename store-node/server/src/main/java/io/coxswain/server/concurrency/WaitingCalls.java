@@ -14,16 +14,16 @@ import java.util.concurrent.Executor;
 
 /// Serves Lock and Election calls, each on its own thread and within the memory budget.
 ///
-/// @param threads as many as there are calls
+/// @param threads an executor with one thread per call
 /// @param shortCalls memory for calls that do not wait for other clients
-/// @param waitingCalls memory for those that do
+/// @param waitingCalls memory for calls that do
 public record WaitingCalls(
     Channel services,
     Executor threads,
     FairPool shortCalls,
     FairPool waitingCalls,
     AnswerBudget answers) {
-  /// A parked virtual thread and both ends of its inner watch.
+  /// The memory of a parked virtual thread and of both ends of its inner watch.
   private static final long CALL_BYTES = 16 << 10;
 
   /// The name is copied into keys, range ends and the response.

@@ -4,13 +4,15 @@ import io.coxswain.server.world.Clock;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
-/// How much work may be proposed and not yet applied, in the unit of [WriteCost]. Not thread-safe.
+/// Limits the work that is proposed but not yet applied, in units of [WriteCost]. Not thread-safe.
 ///
-/// A fixed window would either throttle a cluster with long round trips or let a queue form in the log of a slow one. So the window follows
-/// the latency of writes, round by round: it grows while they take little longer than at the smallest window, and shrinks otherwise.
+/// A fixed window would either throttle a cluster with long round trips or let a queue build up in
+/// the Raft log of a slow one. The window therefore adapts in rounds. It grows while write latency
+/// stays near the baseline, which is the latency at the smallest window, and shrinks otherwise.
 ///
-/// That baseline is measured in short probes. All members probe at the same wall-clock times, because otherwise each would take the others'
-/// queues for distance, and all windows would keep growing. Clocks that differ therefore cost latency under a flood, and nothing else.
+/// The baseline is measured in short probes. All members probe at the same wall-clock times.
+/// Otherwise each would mistake the others' queuing delay for network latency, and all windows
+/// would keep growing. Clock skew thus only raises latency under overload.
 final class ProposalWindow {
   static final long MIN = 8 * WriteCost.REQUEST;
 
@@ -20,13 +22,14 @@ final class ProposalWindow {
   private static final long SLACK_NANOS = Duration.ofMillis(1).toNanos();
   private static final long ROUND_NANOS_MIN = Duration.ofMillis(20).toNanos();
 
-  /// The first round of a probe may still meet the writes of other members.
+  /// A probe takes two rounds, because the first may still queue behind other members' writes.
   private static final int PROBE_ROUNDS = 2;
 
   /// The period of probes is this many rounds, rounded down to a power of two of milliseconds, so that different periods still coincide.
   private static final int PERIOD_ROUNDS = 64;
 
-  /// After a calm round, a burst may have one write in flight for each such part of the baseline.
+  /// After a round that did not fill the window, it leaves room for a burst of one write per this
+  /// much baseline latency.
   private static final long BURST_NANOS_PER_WRITE = Duration.ofMillis(1).toNanos();
 
   private final Clock clock;

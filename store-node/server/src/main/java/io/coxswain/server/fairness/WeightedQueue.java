@@ -64,7 +64,8 @@ final class WeightedQueue<T> {
     }
   }
 
-  /// The next request. If there is none, capacity is left over, and the past use of all flows is forgotten.
+  /// Removes and returns the next request. If there is none, returns null and resets all flows'
+  /// past usage, because there is spare capacity.
   @Nullable T poll() {
     FlowState next = backlogged.pollFirst();
     if (next == null) {

@@ -35,11 +35,12 @@ public final class WriteScheduler {
 
   private final AtomicLong inFlight = new AtomicLong();
 
-  /// While it is false, writes enter and leave the fixed window without the lock. It is set before a write looks for room, and read after a write
-  /// has made room, so no write is left waiting at a free window.
+  /// While false, writes enter and leave the fixed window without the lock. To avoid a lost wakeup,
+  /// it is set before a write checks for capacity, and read after a write frees capacity.
   private volatile boolean contended;
 
-  /// Work in flight beyond the window. It spares a quiet flow the wait for another flow's writes to be applied.
+  /// The cost of the writes in flight that bypassed the window. Bypassing saves a quiet flow from
+  /// waiting for another flow's writes to be applied.
   private long bypassing;
 
   private long lastAppliedNanos;
@@ -174,7 +175,7 @@ public final class WriteScheduler {
     return true;
   }
 
-  /// Returns the writes that take its place.
+  /// Frees the ticket's capacity, and returns the waiting writes that are admitted as a result.
   private synchronized List<Ticket> leaveWindow(Ticket ticket, boolean applied) {
     switch (ticket.state) {
       case BYPASSING -> bypassing -= ticket.cost;

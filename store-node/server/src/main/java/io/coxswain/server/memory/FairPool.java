@@ -92,7 +92,8 @@ public final class FairPool {
     }
   }
 
-  /// Frees at least `missing`, or nothing if the largest holders do not have that much in reservations that reach above `level`.
+  /// Releases the newest reservations of holders that have more than `level`, until `missing` is
+  /// freed. Releases nothing if they cannot cover it.
   private List<Reservation> takeFromLargest(long missing, long level) {
     List<Reservation> taken = new ArrayList<>();
     long freed = 0;

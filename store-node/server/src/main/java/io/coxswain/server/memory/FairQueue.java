@@ -7,7 +7,7 @@ import java.util.SequencedSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// A queue in which holders take turns, however many items each has. Not thread-safe.
+/// A queue that serves holders round-robin, however many items each has. Not thread-safe.
 ///
 /// @param <T> a waiting item
 public final class FairQueue<T> {
@@ -40,7 +40,8 @@ public final class FairQueue<T> {
     return lines.isEmpty() ? null : lines.firstEntry().getValue().getFirst();
   }
 
-  /// A view of each holder's items, oldest first, in the order of the holders' turns. No line is empty.
+  /// Returns a view of the non-empty per-holder queues in round-robin order, each with its oldest
+  /// item first.
   public Collection<SequencedSet<T>> lines() {
     return lines.values();
   }

@@ -1,6 +1,6 @@
 package io.coxswain.server.memory;
 
-/// The party whose share of a pool a resource counts against.
+/// The user, connection or host to which a pool charges a resource.
 public record Holder(Kind kind, String name) {
   /// All clients without valid credentials while authentication is enabled. They have one share, because more connections cost them nothing.
   public static final Holder ANONYMOUS = new Holder(Kind.ANONYMOUS, "");

@@ -7,9 +7,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
-/// Counts the bytes taken from each [Share] of a [MemoryPlan]. Thread-safe, never blocks.
+/// Counts the bytes in use in each [Share] of a [MemoryPlan]. Thread-safe and non-blocking.
 ///
-/// Whoever takes gives back the same number, exactly once; the ledger can't know what the bytes were.
+/// Callers must release exactly the bytes that they reserved, once. The ledger keeps only totals.
 public final class Ledger {
   private record Account(AtomicLong taken, AtomicLong peak) {
     void notePeak(long now) {
@@ -21,7 +21,7 @@ public final class Ledger {
 
   private final MemoryPlan plan;
 
-  /// Complete from the start, so that it is only read afterwards.
+  /// Filled in the constructor and read-only afterwards, so it needs no lock.
   private final Map<Share, Account> accounts = new EnumMap<>(Share.class);
 
   private final Map<Share, LongSupplier> measured = new ConcurrentHashMap<>();
@@ -37,10 +37,10 @@ public final class Ledger {
     return plan;
   }
 
-  /// Takes bytes if the share still has them.
+  /// Reserves bytes if they fit into the share.
   ///
   /// @param bytes 0 or more
-  /// @return false, and nothing is taken, if the share would be exceeded
+  /// @return false, without reserving anything, if the share would be exceeded
   public boolean tryTake(Share share, long bytes) {
     check(bytes);
     long bound = bytesMax(share);
@@ -55,7 +55,7 @@ public final class Ledger {
     return false;
   }
 
-  /// Takes bytes that are there already, even beyond the bound.
+  /// Reserves bytes that are already allocated, even if they exceed the share.
   ///
   /// @param bytes 0 or more
   public void take(Share share, long bytes) {
@@ -64,10 +64,10 @@ public final class Ledger {
     account.notePeak(account.taken().addAndGet(bytes));
   }
 
-  /// Gives back what was taken.
+  /// Releases reserved bytes.
   ///
   /// @param bytes 0 or more
-  /// @throws IllegalStateException if more comes back than was taken
+  /// @throws IllegalStateException if more is released than was reserved
   public void giveBack(Share share, long bytes) {
     check(bytes);
     AtomicLong taken = account(share).taken();
@@ -80,7 +80,7 @@ public final class Ledger {
     }
   }
 
-  /// For a share whose only owner counts by itself: it holds `bytes` now, even beyond the bound.
+  /// Sets the usage of a share whose single owner keeps its own count. It may exceed the limit.
   public void hold(Share share, long bytes) {
     check(bytes);
     Account account = account(share);
@@ -88,25 +88,24 @@ public final class Ledger {
     account.notePeak(bytes);
   }
 
-  /// Asks somebody else for what this share has taken: one who knows all of it anyway.
+  /// Makes the ledger read a share's usage from a component that already tracks it.
   ///
-  /// @param bytes any thread, cheap
+  /// @param bytes must be cheap and callable from any thread
   public void measure(Share share, LongSupplier bytes) {
     measured.put(share, bytes);
   }
 
-  /// Bytes that are taken now.
+  /// Returns the bytes currently in use.
   public long taken(Share share) {
     LongSupplier known = measured.get(share);
     return known == null ? account(share).taken().get() : known.getAsLong();
   }
 
-  /// The most that was ever taken at once; of a measured share, what is taken now.
+  /// Returns the highest usage so far, or the current usage for a share registered with [#measure].
   public long peak(Share share) {
     return Math.max(account(share).peak().get(), taken(share));
   }
 
-  /// Whether nothing is left of it.
   public boolean isFull(Share share) {
     return taken(share) >= bytesMax(share);
   }

@@ -4,25 +4,25 @@ import java.util.Locale;
 
 /// The parts of a member's memory that are counted byte by byte in a [Ledger].
 public enum Share {
-  /// Keys that live, what is known of each without its value, and leases.
+  /// Live keys with their metadata but without their values, and leases.
   KEY_INDEX,
 
-  /// Entries of the log that consensus keeps whole.
+  /// Recent Raft entries whose payloads are kept in memory.
   LOG_TAIL,
 
-  /// Requests that came in, whole or in part, until they are proposed or refused.
+  /// Fully or partly received requests, until they are proposed or rejected.
   REQUESTS,
 
-  /// Answers that are being built, or wait for their reader.
+  /// Responses that are being built or have not been read by their clients.
   ANSWERS,
 
-  /// Events on their way to watchers.
+  /// Watchers and their undelivered events.
   WATCHES,
 
   /// Values that were written or read lately, and the latest revisions for watchers.
   CACHES;
 
-  /// The most bytes that a plan gives to it.
+  /// Returns this share's limit under `plan`.
   public long bytesMax(MemoryPlan plan) {
     return switch (this) {
       case KEY_INDEX -> plan.keyIndexBytes();
@@ -34,7 +34,7 @@ public enum Share {
     };
   }
 
-  /// As metrics spell it.
+  /// Returns the metric label value.
   public String label() {
     return name().toLowerCase(Locale.ROOT);
   }

@@ -48,7 +48,7 @@ final class Account {
     return tenant;
   }
 
-  /// The average share of one CPU that all its work takes.
+  /// Returns the moving average of the account's CPU use, as a fraction of one CPU.
   double load() {
     return load;
   }
@@ -94,7 +94,8 @@ final class Account {
     paced = false;
   }
 
-  /// Pacing lowers the load of a flood, so its backlog has to keep it active and heavy.
+  /// Whether the account is paced and out of tokens. Waiting also keeps it active and heavy,
+  /// because pacing lowers the measured load of a user who is still flooding.
   boolean mustWait(Work work) {
     boolean waits = paced && bucket(work).balanceNanos < 0;
     if (waits) {
@@ -136,7 +137,8 @@ final class Account {
     }
   }
 
-  /// Covers the time until deferred work runs again, even if its timer is late.
+  /// Returns the bucket's capacity: the allowance for the time until deferred work runs again, with
+  /// slack for a late timer.
   private long burstNanos(Work work) {
     long interval = work == Work.WRITE ? Pacing.WRITE_BATCH_NANOS : Pacing.RETRY_NANOS;
     return (long) (bucket(work).allowance * (interval + Pacing.RETRY_NANOS));

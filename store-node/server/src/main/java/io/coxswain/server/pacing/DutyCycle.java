@@ -1,20 +1,23 @@
 package io.coxswain.server.pacing;
 
-/// The share of one CPU that a paced user may spend on each kind of work. It falls quickly while the member's threads start late, and rises
-/// otherwise until it limits nothing. Not thread-safe.
+/// The fraction of one CPU that a paced user may spend on each kind of work. It falls quickly while
+/// the member's scheduling delay is above the target, and otherwise rises until it limits nothing.
+/// Not thread-safe.
 final class DutyCycle {
   /// The delay may have another cause, such as a busy host, so paced work never stops.
   static final double MIN = 0.01;
 
   private static final double MAX = 64;
 
-  /// The tolerated mean delay. A write is handed from thread to thread more than ten times, and meets it each time.
+  /// The target for the mean scheduling delay. It is low because a write incurs the delay at each
+  /// of its more than ten thread handoffs.
   private static final double TARGET_NANOS = 300_000;
 
-  /// A delay up to this long that all samples of a round share is the timer's resolution.
+  /// A round's smallest delay, up to this limit, is attributed to timer resolution and subtracted.
   private static final long RESOLUTION_NANOS_MAX = 1_000_000;
 
-  /// The share rises until a round is late, so it must rise slowly for late rounds to be rare. It doubles in about 35 rounds.
+  /// Growth continues until a round misses the target, so it must be slow to keep such rounds rare.
+  /// The share doubles in about 35 rounds.
   private static final double GROWTH = 1.02;
 
   private static final double STRONGEST_CUT = 0.25;

@@ -36,7 +36,7 @@ public final class Pacer implements Pacing {
   private final Supplier<Tenants> currentTenants;
   private final TenantMeters meters;
 
-  // These keep callers away from the lock while there is nothing to decide.
+  // These flags let callers skip the lock while pacing is off.
   private volatile boolean enabled;
   private volatile boolean shared;
   private volatile boolean pacing;
@@ -49,7 +49,8 @@ public final class Pacer implements Pacing {
   private long tickNanos;
   private long roundStartNanos;
 
-  /// @param meters count the applied writes, which reveal the tenants that use other members
+  /// @param meters counts applied writes, which reveal tenants that are active through other
+  ///     members
   public Pacer(Clock clock, Supplier<Tenants> tenants, TenantMeters meters) {
     this.clock = clock;
     this.currentTenants = tenants;
@@ -168,7 +169,8 @@ public final class Pacer implements Pacing {
     heavy.forEach(account -> account.pace(perWeight));
   }
 
-  /// A paced user never gets less of a kind of work than the tenant that it yields to. If that tenant is busy itself, its work of any kind counts.
+  /// Returns the minimum allowance: a paced user never gets less of a kind of work than the quiet
+  /// tenant uses. If that tenant is busy too, its total load is the minimum.
   private static double floorPerWeight(Account quiet, Work work) {
     return quiet.load() > HEAVY_LOAD ? quiet.loadPerWeight() : quiet.sharePerWeight(work);
   }

@@ -2,7 +2,7 @@ package io.coxswain.server.pacing;
 
 import io.coxswain.server.memory.Holder;
 
-/// Accounts for work, and tells when it has to wait. Thread-safe, and never blocks.
+/// Meters each holder's work and decides when it must be deferred. Thread-safe and non-blocking.
 public interface Pacing {
   /// How often deferred work checks [#mustWait] again. Work that gathers for this long runs in efficient batches.
   long RETRY_NANOS = 20_000_000;

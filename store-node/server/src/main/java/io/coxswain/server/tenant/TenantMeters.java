@@ -69,7 +69,7 @@ public final class TenantMeters {
     }
   }
 
-  /// Reports each user's writes since the last call. It serves one caller.
+  /// Reports and resets each user's write count. Only one consumer may call it.
   public void drainWrites(ObjLongConsumer<String> report) {
     writes
         .keySet()

@@ -13,7 +13,7 @@ public enum TenantResource {
   /// Bytes in the key index. The member's memory bounds them, not a limit of the tenant.
   KEY_MEMORY;
 
-  /// 0 if there is none.
+  /// Returns the tenant's limit for this resource, or 0 if it has none.
   public long limitOf(Tenant tenant) {
     TenantLimits limits = tenant.getLimits();
     return switch (this) {

@@ -91,8 +91,8 @@ public final class TenantRules {
     return !user.isEmpty() && Utf8.encodedLength(user) <= USER_BYTES_MAX;
   }
 
-  /// Why a valid tenant cannot be added or replace the one of its name. This decides the result of a log entry, so a change to it needs
-  /// a feature level.
+  /// Returns why a valid tenant cannot be added or updated, or empty if it can. This determines the
+  /// result of a Raft entry, so changing it requires a new feature level.
   public static Optional<String> conflict(Collection<Tenant> existing, Tenant tenant) {
     List<Tenant> others =
         existing.stream().filter(other -> !other.getName().equals(tenant.getName())).toList();

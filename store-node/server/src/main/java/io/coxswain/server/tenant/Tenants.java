@@ -96,7 +96,8 @@ public final class Tenants {
         : ofUser(user);
   }
 
-  /// Every prefix of a key is also a prefix of the greatest entry that is not above the key.
+  /// Walks up the ancestors of the key's floor entry. That suffices because every registered prefix
+  /// of the key is also a prefix of that entry.
   private @Nullable Prefix longestPrefixOf(ByteString key) {
     Map.Entry<ByteString, Prefix> floor = prefixes.floorEntry(key);
     Prefix candidate = floor == null ? null : floor.getValue();

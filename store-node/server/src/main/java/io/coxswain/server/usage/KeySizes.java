@@ -10,7 +10,8 @@ import java.util.List;
 import java.util.PriorityQueue;
 import java.util.Queue;
 
-/// The largest keys and prefixes. Keys come in their order, so a prefix is complete once a key no longer begins with it. For one thread.
+/// Finds the largest keys and prefixes. Keys must arrive in sorted order, so that a prefix is
+/// complete at the first key outside it. Not thread-safe.
 public final class KeySizes {
   private static final int LIMIT_MAX = 1000;
   private static final int NAME_BYTES_MAX = 256;
@@ -27,7 +28,7 @@ public final class KeySizes {
   private long keys;
   private long bytes;
 
-  /// @param limit of each list, from 1 to 1000
+  /// @param limit the maximum length of each result list, from 1 to 1000
   public KeySizes(Prefixes prefixes, int limit) {
     if (limit < 1 || limit > LIMIT_MAX) {
       throw new IllegalArgumentException(
@@ -37,7 +38,7 @@ public final class KeySizes {
     this.limit = limit;
   }
 
-  /// @param key greater than the one before
+  /// @param key must be greater than the previous key
   public void add(ByteString key, int size) {
     keys++;
     bytes += size;
@@ -56,7 +57,7 @@ public final class KeySizes {
     sum.setKeys(sum.getKeys() + 1).setBytes(sum.getBytes() + size);
   }
 
-  /// After the last key.
+  /// Returns the result. Call it after the last key.
   public MeasureKeysResponse finish() {
     while (!open.isEmpty()) {
       keep(largestPrefixes, open.pop());

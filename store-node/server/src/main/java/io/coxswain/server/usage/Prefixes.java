@@ -16,7 +16,7 @@ public record Prefixes(int depth) {
     }
   }
 
-  /// Empty for a key without a slash.
+  /// Returns the key's prefix, which is empty if the key has no slash.
   ByteString of(ByteString key) {
     int end = 0;
     int slashes = 0;
@@ -29,7 +29,7 @@ public record Prefixes(int depth) {
     return head(key, end);
   }
 
-  /// A copy, so that the rest of a long key is not kept.
+  /// Copies the first bytes of a key, so that the rest of a long key is not retained.
   static ByteString head(ByteString key, int bytesMax) {
     return ByteString.copyFrom(key.substring(0, Math.min(key.size(), bytesMax)).toByteArray());
   }

@@ -8,18 +8,18 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Calls and watchers by client, method and prefix. When there are too many rows, further prefixes are merged, and later further clients.
-/// Thread-safe.
+/// Counts calls and watchers by client, method and key prefix. To bound the rows, new prefixes are
+/// merged above a first limit, and new clients above a second. Thread-safe.
 public final class TrafficSample {
   static final int ROWS_WITH_PREFIX_MAX = 1500;
 
-  /// Leaves room for one row of others for each method.
+  /// Leaves space for each method's catch-all row.
   static final int ROWS_WITH_CLIENT_MAX = 1900;
 
   private final Prefixes prefixes;
   private final Map<Row, Traffic.Builder> rows = new HashMap<>();
 
-  /// Who calls; see `Traffic` in `usage.proto`.
+  /// Identifies a client; see `Traffic` in `usage.proto`.
   public record Client(String address, String user) {
     private static final int USER_CHARS_MAX = 256;
 
@@ -28,14 +28,14 @@ public final class TrafficSample {
     }
   }
 
-  /// @param client null: the others
+  /// @param client null in the catch-all row for other clients
   private record Row(@Nullable Client client, String method, @Nullable ByteString prefix) {}
 
   public TrafficSample(Prefixes prefixes) {
     this.prefixes = prefixes;
   }
 
-  /// @param key null: the request has none
+  /// @param key null if the request has no key
   public synchronized void call(
       Client client, String method, @Nullable ByteString key, long requestBytes, long answerBytes) {
     Traffic.Builder row = row(client, method, key);
@@ -50,7 +50,7 @@ public final class TrafficSample {
         .setWatchersBehind(row.getWatchersBehind() + (behind ? 1 : 0));
   }
 
-  /// In no order.
+  /// Returns the rows in no particular order.
   public synchronized List<Traffic> rows() {
     return rows.values().stream().map(Traffic.Builder::build).toList();
   }

@@ -37,7 +37,8 @@ public final class PayloadCodec {
     };
   }
 
-  /// The bytes; those of a command are shared, not copied. Empty if the payload is.
+  /// Encodes a payload. A command's bytes are shared, not copied, and an empty payload has no
+  /// bytes.
   public static byte[] data(Payload payload) {
     return switch (payload) {
       case Payload.Empty _ -> Bytes.EMPTY.unwrap();
@@ -63,9 +64,9 @@ public final class PayloadCodec {
     return false;
   }
 
-  /// The payload that `type` and `data` stand for. `data` is shared: don't write to it again.
+  /// Decodes a payload. The result shares `data`, so the caller must not modify it afterwards.
   ///
-  /// @throws UnreadableEntry if they stand for none that this version knows
+  /// @throws UnreadableEntry if the entry is malformed or this version does not support it
   public static Payload decode(EntryType type, byte[] data) throws UnreadableEntry {
     try {
       return switch (type) {
@@ -87,7 +88,7 @@ public final class PayloadCodec {
           case REMOVE -> ConfChangeType.ConfChangeRemoveNode;
           case UPDATE -> ConfChangeType.ConfChangeUpdateNode;
         };
-    // etcd's request id stays unset: who waits for the change is part of the context.
+    // etcd's request ID stays unset, because the context identifies the waiting request.
     return io.coxswain.api.raftpb.ConfChange.newBuilder()
         .setType(type)
         .setNodeId(change.memberId())

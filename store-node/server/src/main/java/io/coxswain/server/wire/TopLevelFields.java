@@ -1,7 +1,7 @@
 package io.coxswain.server.wire;
 
-/// Walks the fields of an encoded protobuf message without decoding them. Ends early at bytes that are no
-/// protobuf: whoever decodes the message will say so.
+/// Iterates over the fields of an encoded protobuf message without decoding them. It stops silently
+/// at malformed input, which the full decoder reports later.
 final class TopLevelFields {
   private final byte[] data;
   private int start;
@@ -43,12 +43,12 @@ final class TopLevelFields {
     return number;
   }
 
-  /// Where this field's tag begins.
+  /// Returns the offset of the current field's tag.
   int start() {
     return start;
   }
 
-  /// Just behind this field.
+  /// Returns the offset just after the current field.
   int end() {
     return end;
   }

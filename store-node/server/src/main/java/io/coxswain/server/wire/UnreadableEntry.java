@@ -1,7 +1,7 @@
 package io.coxswain.server.wire;
 
-/// Bytes that are no entry this version understands. In the log that is damage or a newer version's
-/// entry; from a peer the message is refused.
+/// Thrown when this version cannot decode a Raft entry. In the WAL, that means corruption or an
+/// entry from a newer version. A peer's message with such an entry is rejected.
 public final class UnreadableEntry extends Exception {
   private static final long serialVersionUID = 1L;
 
