@@ -17,8 +17,9 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Requests of clients on their way into the core and back: writes, reads, membership changes. All requests
-/// and reads of one turn become one append and one read round. Confined to the consensus lane.
+/// Submits clients' writes, reads and membership changes to the Raft core, and handles the results.
+/// The writes of one turn of the lane are batched, and its reads share one ReadIndex round.
+/// Confined to the consensus lane.
 final class ClientRequests {
   private static final Logger LOG = LoggerFactory.getLogger(ClientRequests.class);
 
@@ -29,12 +30,12 @@ final class ClientRequests {
   private final InFlightProposals inFlight;
   private final ReadIndexBatches reads;
 
-  /// Who is told what the core made of its proposals, in the order handed in.
+  /// One callback for each submitted batch, in the order in which the core returns its results.
   private final ArrayDeque<Consumer<ProposalResult>> handedIn = new ArrayDeque<>();
 
-  /// @param core takes an input
-  /// @param applier takes reads that wait for their index
-  /// @param reads made for this lane
+  /// @param core steps the Raft core with an input
+  /// @param applier receives reads that wait for their read index to be applied
+  /// @param reads must be used only by this lane
   ClientRequests(
       Consumer<Input> core,
       Consumer<ApplierEvent> applier,
@@ -68,8 +69,8 @@ final class ClientRequests {
     return reads.slow();
   }
 
-  /// Hands in everything that waits. Only while somebody leads: else calls wait for the next leader, as etcd's do, up
-  /// to their time-out.
+  /// Submits all queued writes and reads. Call it only while a leader is known. Otherwise requests
+  /// wait for the next leader until they time out, as in etcd.
   void handIn(long nowNanos) {
     proposals.release();
     for (var batch = proposals.nextBatch(); !batch.isEmpty(); batch = proposals.nextBatch()) {
@@ -83,10 +84,11 @@ final class ClientRequests {
     }
   }
 
-  /// What this member wants as the leader of a term.
+  /// Proposes the payloads if this member is still the leader of `term`, and otherwise drops them.
   ///
-  /// @param now of the core itself: earlier in this turn it may have met the next leader, to whom it would pass on what
-  ///     the deposed one wants, such as to revoke leases that live on
+  /// @param now the core's current status, not the published view. The core may have learned of a
+  ///     new leader earlier in this turn. It would then forward the deposed leader's proposals,
+  ///     such as revocations of leases that are still alive.
   void proposeAsLeader(RaftStatus now, long term, List<Payload> payloads) {
     if (now.role() == RoleKind.LEADER && now.term() == term) {
       core.accept(new Input.Propose(payloads));
@@ -112,7 +114,7 @@ final class ClientRequests {
     }
   }
 
-  /// Takes the core's answers.
+  /// Handles the read and proposal results in a Ready.
   void take(Ready ready) {
     ready.readStates().forEach(this::serve);
     ready.droppedReads().forEach(reads::dropped);
@@ -152,7 +154,8 @@ final class ClientRequests {
     };
   }
 
-  /// The first entry of a term was applied: what is not in the log by now died with a leader before it.
+  /// Proposes lost requests again once the first entry of `term` is applied. A request from an
+  /// earlier term that is not applied by then can never commit.
   void proposeAgain(long term) {
     List<ConsensusEvent.Propose> lost = inFlight.lostBefore(term);
     if (!lost.isEmpty()) {
@@ -161,7 +164,8 @@ final class ClientRequests {
     }
   }
 
-  /// A snapshot took the place of the state: whether it holds the requests that were on their way can't be told.
+  /// Fails the requests in flight after a snapshot was installed, because it is unknown whether the
+  /// snapshot includes them.
   void giveUpUnknown() {
     List<ConsensusEvent.Propose> unknown = inFlight.unknown();
     if (!unknown.isEmpty()) {

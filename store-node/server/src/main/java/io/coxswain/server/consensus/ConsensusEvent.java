@@ -11,10 +11,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/// Everything that can happen on the consensus lane.
+/// The events of the consensus lane.
 public sealed interface ConsensusEvent {
 
-  /// Something for the core alone: a message, a link that broke, a state that was flushed.
+  /// An input for the Raft core, such as a message, a broken link or a compacted log.
   record Feed(Input input) implements ConsensusEvent {}
 
   /// A snapshot whose files are on disk.
@@ -26,45 +26,47 @@ public sealed interface ConsensusEvent {
   /// Hard state and entries of every Ready up to and including this one are on disk.
   record Persisted(long sequence) implements ConsensusEvent {}
 
-  /// What had arrived from the other members when [ConsensusLoop.Outlets#readPeers()] was called was handed in.
+  /// All peer messages that had arrived when [ConsensusLoop.Outlets#readPeers()] was called have
+  /// been delivered to this lane.
   record PeersRead() implements ConsensusEvent {}
 
-  /// The first entry of `term` was applied here, after all entries before it, and every call that waited for
-  /// one of them has its answer.
+  /// This member has applied the first entry of `term` and all earlier entries, and has responded
+  /// to the calls that waited for them.
   record TermApplied(long term) implements ConsensusEvent {}
 
   /// A request to append.
   record Propose(long requestId, Payload payload, WriteClaim claim) implements ConsensusEvent {
-    /// A request that nobody withdraws.
+    /// Creates a request that cannot be withdrawn.
     public Propose(long requestId, Payload payload) {
       this(requestId, payload, new WriteClaim());
     }
   }
 
-  /// Requests of the leader itself: dropped unless this member leads `term`, never passed on.
+  /// The leader's own proposals. They are dropped unless this member leads `term`, and are never
+  /// forwarded.
   record ProposeAsLeader(long term, List<Payload> payloads) implements ConsensusEvent {
     public ProposeAsLeader {
       payloads = List.copyOf(payloads);
     }
   }
 
-  /// A membership change to append if it passes its gates.
+  /// A membership change to append if it passes the safety checks.
   ///
-  /// @param judge decides on this lane, from the status at that moment; never blocks
-  /// @param judged told what became of it: allowed means appended, not committed
+  /// @param judge runs the checks on this lane against the current Raft status; must not block
+  /// @param judged receives the verdict. Allowed means appended, not committed.
   record ProposeChange(
       Function<RaftStatus, ReconfigCheck.Verdict> judge, Consumer<ReconfigCheck.Verdict> judged)
       implements ConsensusEvent {}
 
-  /// A client wants to read what was committed before now.
+  /// A linearizable read. `reader` completes once everything committed before the read is applied.
   record Read(CompletableFuture<Void> reader, long startNanos) implements ConsensusEvent {}
 
   /// The cluster has removed this member, so no entry or read index will arrive for the calls that wait.
   record Removed() implements ConsensusEvent {}
 
-  /// Transfer leadership; completes when another member leads.
+  /// Requests a leader transfer. `done` completes when the target is the leader.
   record Transfer(long target, CompletableFuture<Void> done) implements ConsensusEvent {}
 
-  /// Somebody wants to know how things stand.
+  /// Requests the current Raft status.
   record Describe(CompletableFuture<RaftStatus> answer) implements ConsensusEvent {}
 }

@@ -14,16 +14,18 @@ import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The consensus lane: the only caller of the [RaftNode]. It never waits, never touches a disk and never
-/// runs a client's code; what the core wants done it hands to the other lanes.
+/// The consensus lane, and the only caller of the [RaftNode]. It never blocks, does disk I/O or
+/// runs a client's code. It passes the core's output to the other lanes.
 ///
-/// Its parts, each of which knows one thing: [ClientRequests] what clients want and which call an answer belongs to,
-/// [DeferredMessages] what may not leave before the disk, [ElectionTimerGuard] whether a timer may be believed, [LeaderTransfers] who waits
-/// for another leader, [ConsensusViews] what other threads are shown.
+/// - [ClientRequests] submits client requests and matches the results to them.
+/// - [DeferredMessages] holds messages until the WAL is synced.
+/// - [ElectionTimerGuard] delays timers that expired during a process pause.
+/// - [LeaderTransfers] tracks the callers that wait for a leader transfer.
+/// - [ConsensusViews] publishes the Raft state to other threads.
 public final class ConsensusLoop implements Lane<ConsensusEvent> {
   private static final Logger LOG = LoggerFactory.getLogger(ConsensusLoop.class);
 
-  /// How often waiting calls are looked through for those whose time is up.
+  /// How often pending calls are checked for timeouts.
   private static final long SWEEP_NANOS = 500_000_000L;
 
   private final RaftNode raft;
@@ -40,53 +42,56 @@ public final class ConsensusLoop implements Lane<ConsensusEvent> {
   private long steppedAtNanos;
   private boolean leaderChanged;
 
-  /// Where the core's decisions go.
+  /// Receives the output of the Raft core.
   public interface Outlets {
-    /// Queues the batch of a Ready for the log; the log answers with [ConsensusEvent.Persisted].
+    /// Queues a Ready's entries and hard state for the WAL writer, which responds with
+    /// [ConsensusEvent.Persisted].
     void persist(Ready ready);
 
-    /// Queues a read of entries that are on disk only; the log answers with [Input.EntriesRead].
+    /// Queues a read of entries that are only on disk. The WAL writer responds with
+    /// [Input.EntriesRead].
     void readLog(Ready.LogRead read);
 
     /// Queues a message; it may be lost.
     void send(Message message);
 
-    /// Queues what applies, in order.
+    /// Queues an event for the applier, preserving order.
     void apply(ApplierEvent event);
 
-    /// Has the sockets of the other members read; answered with [ConsensusEvent.PeersRead].
+    /// Asks the transport to read the peers' sockets and then send [ConsensusEvent.PeersRead].
     void readPeers();
 
-    /// A member needs a snapshot from here.
+    /// Starts sending a snapshot to a member that needs one.
     void sendSnapshot(Ready.SnapshotRequest request);
 
-    /// The state is to be replaced by a snapshot whose files are here.
+    /// Starts replacing the state with a snapshot whose files have been received.
     void installSnapshot(SnapshotMeta meta);
 
-    /// The leader knows that this member has acknowledged an entry that its log lacks. The member must not go on.
+    /// Reports that this member's log lacks an entry that it acknowledged to the leader. The member
+    /// must stop.
     void onLostEntry(long leader, long index);
 
-    /// Role, term or leader changed.
+    /// Called when the term or the leader changes.
     void onConsensus(ConsensusView view);
 
-    /// Bytes of log entries that are in memory now.
+    /// Reports the size of the log entries that are in memory.
     void onLogMemory(long bytes);
 
-    /// The core has taken in a message, or news of a link.
+    /// Called after the core has processed an external input, such as a message or a link failure.
     void onInput(Input input, long nowNanos);
 
-    /// As [#onConsensus], and also when nothing but the role changed.
+    /// Called when the role, the term or the leader changes.
     void onRole(Ready.RoleChange change, long nowNanos);
 
-    /// The first entry of `term` is applied here.
+    /// Called when this member has applied the first entry of `term`.
     void onTermApplied(long term, long nowNanos);
 
-    /// How long ago the newest moment is since which a quorum was heard; only while this member leads,
-    /// before and after an answer comes in.
+    /// Reports the time since the leader last had contact with a quorum. Called only on the leader,
+    /// with the values before and after each heartbeat response.
     void onContactGap(long nanos);
   }
 
-  /// @param views shows the others how things stand; made of the present status
+  /// @param views publishes the Raft state; must be created from the current status of `raft`
   public ConsensusLoop(
       RaftNode raft,
       Clock clock,
@@ -109,7 +114,7 @@ public final class ConsensusLoop implements Lane<ConsensusEvent> {
     this.sweepAtNanos = steppedAtNanos + SWEEP_NANOS;
   }
 
-  /// How things stand. Any thread.
+  /// The latest published Raft state. Any thread.
   public ConsensusView view() {
     return views.view();
   }
@@ -119,7 +124,7 @@ public final class ConsensusLoop implements Lane<ConsensusEvent> {
     return views.leads();
   }
 
-  /// Times a leader became known, since the start. Any thread.
+  /// Leader changes seen since the start. Any thread.
   public long leaderChanges() {
     return views.leaderChanges();
   }
@@ -149,8 +154,8 @@ public final class ConsensusLoop implements Lane<ConsensusEvent> {
         deferred.releaseUpTo(sequence);
       }
       case ConsensusEvent.PeersRead() -> {
-        // A follower waits for the guard's whole time: a leader on the same host was paused too,
-        // and its heartbeat is about to come.
+        // A follower waits for the guard's full delay, because a leader on the same host was paused
+        // too and is about to send its heartbeat.
         if (leads() || view().leader() == 0) {
           timerGuard.wasRead();
         }
@@ -189,8 +194,8 @@ public final class ConsensusLoop implements Lane<ConsensusEvent> {
     outlets.onLogMemory(raft.logBytesInMemory());
   }
 
-  /// A proposal goes on to the disk, and what the disk has reported to the applier, without a switch of
-  /// threads.
+  /// Runs on the caller's thread, so that a proposal reaches the WAL, and a persisted entry reaches
+  /// the applier, without a context switch.
   @Override
   public boolean admitsGuests() {
     return true;
@@ -203,7 +208,8 @@ public final class ConsensusLoop implements Lane<ConsensusEvent> {
     return core == Long.MAX_VALUE || core - sweepAtNanos > 0 ? sweepAtNanos : core;
   }
 
-  /// The core's deadline is the one that was set when the lane asked for it just before.
+  /// Ticks the core and expires calls. The core's deadline is the one that the preceding call of
+  /// [#nextDeadlineNanos()] stored in the guard.
   @Override
   public void onDeadline() {
     long now = clock.nanoTime();
@@ -237,7 +243,7 @@ public final class ConsensusLoop implements Lane<ConsensusEvent> {
     }
     outlets.onInput(input, steppedAtNanos);
     if (answer && !raft.isOnlyVoter()) {
-      // The core's time had stood still since its last step.
+      // The core's clock advances only in steps, so add the time since the previous step.
       outlets.onContactGap(gapBefore + steppedAtNanos - stepBefore);
       outlets.onContactGap(raft.quorumContactGapNanos());
     }
@@ -252,16 +258,16 @@ public final class ConsensusLoop implements Lane<ConsensusEvent> {
   }
 
   private void carryOut(Ready ready) {
-    // 1. What depends on no disk leaves first: heartbeats, and a leader's appends, which race its
-    //    own disk (thesis 10.2.1).
+    // 1. Send the messages that need not wait for the disk: heartbeats, and a leader's appends,
+    // which go out in parallel with its own write (thesis 10.2.1).
     ready.messagesNow().forEach(this::send);
-    // 2. The log takes the batch; what depends on it waits for Persisted.
+    // 2. Write to the WAL. Messages that depend on the write wait for Persisted.
     if (ready.needsPersist()) {
       outlets.persist(ready);
     }
     ready.logReads().forEach(outlets::readLog);
     deferred.hold(ready);
-    // 3. Snapshots, in and out.
+    // 3. Install and send snapshots.
     ready.snapshotToInstall().ifPresent(outlets::installSnapshot);
     ready.snapshotsToSend().forEach(outlets::sendSnapshot);
     // 4. Apply in order, then serve the reads that wait for it.
@@ -269,7 +275,7 @@ public final class ConsensusLoop implements Lane<ConsensusEvent> {
       outlets.apply(new ApplierEvent.Committed(ready.committed()));
     }
     calls.take(ready);
-    // 5. Show the others how things stand now.
+    // 5. Publish the new state to other threads.
     boolean leader = views.show(ready, steppedAtNanos);
     ready.timing().ifPresent(timing -> deadlines.follow(timing.current().electionNanos()));
     ready.roleChange().ifPresent(change -> outlets.onRole(change, steppedAtNanos));

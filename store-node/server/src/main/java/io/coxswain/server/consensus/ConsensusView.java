@@ -5,11 +5,11 @@ import io.coxswain.raft.HardState;
 import io.coxswain.raft.Ready;
 import io.coxswain.raft.RoleKind;
 
-/// A snapshot of the consensus state for other threads, published as a whole.
+/// A snapshot of the consensus state for other threads, published atomically.
 ///
-/// @param leader 0 if none is known
-/// @param leaderSinceNanos when the present leader, or that there is none, became known here
-/// @param electedNanos when a leader last became known here, whether or not there is one now
+/// @param leader the leader's ID, or 0 if none is known
+/// @param leaderSinceNanos when `leader` last changed, including a change to 0
+/// @param electedNanos when this member last learned of a new leader, even if that leader is gone
 /// @param electionNanos the replicated election timeout
 public record ConsensusView(
     RoleKind role,
@@ -21,9 +21,9 @@ public record ConsensusView(
     long electionNanos,
     boolean learner) {
 
-  /// Which of etcd's time-outs a call that began at `startNanos` gets: whether it waited while one leader
-  /// was lost and the next one found. As in etcd, a cluster that finds none just times out
-  /// (`server/etcdserver/server.go`, `parseProposeCtxErr`).
+  /// Chooses etcd's timeout error for a call that began at `startNanos`. The error blames a leader
+  /// failure if the call began shortly before the last election. As in etcd, a cluster that elects
+  /// no leader returns a plain timeout (`server/etcdserver/server.go`, `parseProposeCtxErr`).
   WireError timeoutError(long startNanos) {
     long lostNanos = electedNanos - 2 * electionNanos;
     boolean leaderFailed = startNanos - lostNanos > 0 && electedNanos - startNanos > 0;

@@ -5,13 +5,14 @@ import io.coxswain.raft.Ready;
 import io.coxswain.raft.RoleKind;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// Publishes the consensus state to other threads. Written by the consensus lane alone, one immutable view after the other.
+/// Publishes the consensus state to other threads as immutable views. Only the consensus lane
+/// writes it.
 public final class ConsensusViews {
   private final long id;
   private final AtomicLong leaderChanges = new AtomicLong();
   private volatile ConsensusView view;
 
-  /// @param status at the start
+  /// @param status the Raft status at startup
   public ConsensusViews(RaftStatus status, long nowNanos) {
     this.id = status.id();
     this.view =
@@ -26,7 +27,7 @@ public final class ConsensusViews {
             status.conf().isLearner(id));
   }
 
-  /// How things stand. Any thread.
+  /// The latest published Raft state. Any thread.
   public ConsensusView view() {
     return view;
   }
@@ -36,14 +37,14 @@ public final class ConsensusViews {
     return view.role() == RoleKind.LEADER;
   }
 
-  /// Times a leader became known, since the start. Any thread.
+  /// Leader changes seen since the start. Any thread.
   long leaderChanges() {
     return leaderChanges.get();
   }
 
-  /// Shows what a Ready has changed.
+  /// Publishes the changes in a Ready.
   ///
-  /// @return whether there is another leader, or another term
+  /// @return whether the leader or the term changed
   boolean show(Ready ready, long nowNanos) {
     ConsensusView before = view;
     ConsensusView after = before;

@@ -6,20 +6,20 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// Messages that promise something about this disk (votes, acknowledgements): each waits behind every batch that
-/// must be synced first, in order. Confined to the consensus lane.
+/// Holds votes and acknowledgements until the WAL writes that they depend on are synced, then sends
+/// them in order. Confined to the consensus lane.
 final class DeferredMessages {
   private final Consumer<Message> send;
   private final ArrayDeque<Held> held = new ArrayDeque<>();
 
-  /// With `disk` false the messages only keep their place.
+  /// If `disk` is false, the messages wait only for the ones ahead of them.
   private record Held(long sequence, boolean disk, List<Message> messages) {}
 
   DeferredMessages(Consumer<Message> send) {
     this.send = send;
   }
 
-  /// Takes what may leave after the batch of this Ready; sends it if there is nothing to wait for.
+  /// Holds the Ready's `messagesAfterPersist`, or sends them at once if no fsync is outstanding.
   void hold(Ready ready) {
     boolean disk = ready.needsPersist() && ready.mustSync();
     if (disk || !held.isEmpty()) {
@@ -31,7 +31,7 @@ final class DeferredMessages {
     }
   }
 
-  /// Every batch up to and including this one is on disk.
+  /// Sends the messages that waited for batches up to and including `sequence`, which are on disk.
   void releaseUpTo(long sequence) {
     while (!held.isEmpty() && (held.getFirst().sequence <= sequence || !held.getFirst().disk)) {
       held.removeFirst().messages.forEach(send);

@@ -1,14 +1,17 @@
 package io.coxswain.server.consensus;
 
-/// A member that was paused wakes with its timers overdue, and with signs of life in its sockets that nobody
-/// has read yet: a timer that goes off late is held back until they are read, so that a follower that slept
-/// doesn't campaign against a leader that spoke all the time. A deadline that was set in the past (a leader is
-/// proven gone, an order to campaign) is not late: it was never slept through. Confined to the consensus lane.
+/// Prevents needless elections after a process pause. A member resumes with overdue timers and with
+/// unread heartbeats in its sockets. The guard delays a late timer until the sockets are read, so
+/// that a follower does not campaign against a healthy leader.
+///
+/// A deadline that was already due when it was set does not count as late. This happens when the
+/// leader is known to be down, or has told this member to campaign. Confined to the consensus lane.
 final class ElectionTimerGuard {
-  /// How late a timer must go off to be held back: beyond what a busy host does to every thread.
+  /// A timer is delayed if it fires at least this late, which exceeds the normal scheduling delay
+  /// on a busy host.
   static final long LATE_NANOS = 20_000_000L;
 
-  /// After this a timer is believed whatever is still unread.
+  /// The longest delay. After it, the timer fires even if the sockets have not been read.
   static final long READING_NANOS_MAX = 50_000_000L;
 
   private static final long NONE = Long.MAX_VALUE;
@@ -17,21 +20,21 @@ final class ElectionTimerGuard {
   private boolean reading;
   private long readingUntilNanos;
 
-  /// The deadline that was set last, and when.
+  /// The current deadline. `setAtNanos` is the time at which it was set.
   private long setNanos = NONE;
 
   private long setAtNanos;
 
-  /// The overdue deadline that was held back last.
+  /// The last deadline that was delayed. Each deadline is delayed at most once.
   private long heldNanos = NONE;
 
-  /// @param read begins to read; its end is told to [#wasRead()]
+  /// @param read starts reading the peers' sockets; [#wasRead()] reports completion
   ElectionTimerGuard(Runnable read) {
     this.read = read;
   }
 
-  /// The next deadline, as it was set by what was taken in last, at `atNanos`. If the one before was late by
-  /// then, so is this: both were slept through.
+  /// Sets the next deadline, which the core computed at `atNanos`. If the previous deadline was
+  /// already late then, the pause covered both, so the new one can count as late too.
   void set(long deadlineNanos, long atNanos) {
     if (deadlineNanos != setNanos) {
       boolean sleptThrough = setNanos != NONE && atNanos - setNanos >= LATE_NANOS;
@@ -42,7 +45,7 @@ final class ElectionTimerGuard {
     }
   }
 
-  /// Whether the deadline that was set has passed, and is to be believed.
+  /// Whether the deadline has passed and is not being delayed. Starts a delay if the timer is late.
   boolean goesOff(long nowNanos) {
     return setNanos != NONE && nowNanos - setNanos >= 0 && !holds(nowNanos);
   }
@@ -62,13 +65,13 @@ final class ElectionTimerGuard {
     return reading;
   }
 
-  /// What had arrived has been handed to the lane.
+  /// Ends the delay, because the messages in the sockets have been delivered to the lane.
   void wasRead() {
     reading = false;
   }
 
-  /// When to look at the timers again. Only a deadline that has passed by then is looked at while the sockets
-  /// are being read: what was read meanwhile may have moved it on, beyond the end of the reading.
+  /// When to check the timer next. While the sockets are being read, this is the later of the end
+  /// of the delay and the deadline, which a received message may have extended.
   long lookAtNanos() {
     boolean heldBack = reading && setNanos != NONE && setNanos - readingUntilNanos < 0;
     return heldBack ? readingUntilNanos : setNanos;

@@ -21,10 +21,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 
-/// Plays hand-overs and fail-overs among three cores in memory, which share nothing with the member's own.
+/// Warms up the election code by running a leader transfer and a failover among three in-memory
+/// Raft nodes, which share nothing with the member's own node.
 ///
-/// The JVM links each pattern switch when it is first reached, which takes milliseconds and which the AOT cache can't hold. Without this, a
-/// member would do so in its first election, while all writes wait (decision 033).
+/// The JVM links each pattern switch on first use. That takes milliseconds, and the AOT cache
+/// cannot store the result. Without a warm-up, it would happen in the member's first election,
+/// while all writes wait (decision 033).
 public final class ElectionWarmUp {
   private static final List<Long> VOTERS = List.of(1L, 2L, 3L);
   private static final Timing TIMING = new Timing(0, 100_000_000, 1_000_000_000, 100_000_000);
@@ -45,9 +47,9 @@ public final class ElectionWarmUp {
     }
   }
 
-  /// Takes some tens of milliseconds, on any thread.
+  /// Runs the warm-up, which takes tens of milliseconds. Any thread.
   ///
-  /// @return of the last leader
+  /// @return the status of the last leader
   public static RaftStatus run() {
     ElectionWarmUp cluster = new ElectionWarmUp();
     cluster.play(1, new Input.Campaign());

@@ -5,8 +5,9 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
 
-/// Counts the heartbeats that leave late: more than two intervals after the one before, in the same term, to the same member (what
-/// etcd calls a heartbeat that was not sent on time). The consensus lane's; the count is anybody's.
+/// Counts heartbeats that are sent more than two intervals after the previous one to the same
+/// member in the same term. etcd reports these as not sent on time. Only the consensus lane records
+/// heartbeats. Any thread may read the count.
 public final class HeartbeatDelays {
   private static final int INTERVALS_MAX = 2;
 

@@ -5,32 +5,33 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongPredicate;
 
-/// Requests that the core has taken in, here or by passing them on to the leader, until their callers are
-/// answered. Confined to the consensus lane.
+/// Tracks requests that the core has appended or forwarded to the leader, until their callers have
+/// a response. Confined to the consensus lane.
 ///
-/// A request that was handed in under a term can be appended in that term only: the leader drops what comes
-/// from another one. The terms of a log never fall, so once an entry of a later term was applied here, and
-/// every one before it, a request of an earlier term that was not among them can never commit. Then, and
-/// only then, it is safe to propose it again (timing.md, "Requests in flight survive"; Raft thesis 3.6.3).
+/// A request can be appended only in the term in which it was submitted, because the leader drops
+/// proposals from other terms. Terms in a log never decrease. So once this member has applied an
+/// entry of a later term, a request from an earlier term that was not applied can never commit.
+/// Only then is it safe to propose it again (timing.md, "Requests in flight survive"; Raft thesis
+/// 3.6.3).
 final class InFlightProposals {
   private record Handed(ConsensusEvent.Propose request, long term) {}
 
   private final LongPredicate wanted;
   private final ArrayDeque<Handed> handed = new ArrayDeque<>();
 
-  /// @param wanted whether anybody still waits for a request id
+  /// @param wanted whether a caller still waits for a request ID
   InFlightProposals(LongPredicate wanted) {
     this.wanted = wanted;
   }
 
-  /// The core took these in under `term`.
+  /// Records requests that the core accepted in `term`.
   void add(List<ConsensusEvent.Propose> requests, long term) {
     dropAnsweredHead();
     requests.forEach(request -> handed.add(new Handed(request, term)));
   }
 
-  /// Takes out the requests that were handed in before `term` and still wait: an entry of `term` was applied
-  /// here and they were not, so they are lost for certain. In the order in which they were handed in.
+  /// Removes and returns the pending requests submitted before `term`, in submission order. They
+  /// are certainly lost if an entry of `term` has been applied.
   List<ConsensusEvent.Propose> lostBefore(long term) {
     List<ConsensusEvent.Propose> lost = new ArrayList<>();
     while (!handed.isEmpty() && handed.element().term < term) {
@@ -42,12 +43,12 @@ final class InFlightProposals {
     return lost;
   }
 
-  /// Takes out all that still wait: a snapshot took the place of entries, and theirs may be among them.
+  /// Removes and returns all pending requests. Used after installing a snapshot, which may or may
+  /// not include them.
   List<ConsensusEvent.Propose> unknown() {
     return lostBefore(Long.MAX_VALUE);
   }
 
-  /// Forgets those whose callers have their answer.
   void forgetAnswered() {
     handed.removeIf(each -> !wanted.test(each.request.requestId()));
   }

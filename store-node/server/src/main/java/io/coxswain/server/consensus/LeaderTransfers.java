@@ -14,9 +14,9 @@ final class LeaderTransfers {
 
   private record Transfer(long target, CompletableFuture<Void> done, long startNanos) {}
 
-  /// Answers at once what needs no transfer; else keeps who asked.
+  /// Registers a transfer, or completes `done` at once if the transfer is invalid or unnecessary.
   ///
-  /// @return whether the core is to hand over
+  /// @return whether the core must start the transfer
   boolean begin(RaftStatus status, long target, CompletableFuture<Void> done, long nowNanos) {
     if (status.role() != RoleKind.LEADER) {
       done.completeExceptionally(new RequestFailed(WireError.NOT_LEADER));
@@ -31,7 +31,7 @@ final class LeaderTransfers {
     return false;
   }
 
-  /// Answers those whose target leads now.
+  /// Completes the transfers whose target is the new leader.
   void onLeader(long leader) {
     waiting.removeIf(transfer -> {
       boolean there = transfer.target == leader;
@@ -42,7 +42,7 @@ final class LeaderTransfers {
     });
   }
 
-  /// Fails those that began before `oldestNanos`.
+  /// Fails the transfers that began before `oldestNanos`.
   void expire(long oldestNanos) {
     waiting.removeIf(transfer -> {
       boolean over = transfer.startNanos - oldestNanos < 0;

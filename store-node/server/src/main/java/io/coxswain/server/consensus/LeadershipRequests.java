@@ -7,9 +7,10 @@ import io.coxswain.server.contract.RequestFailed;
 import io.coxswain.server.lane.Mailbox;
 import java.util.concurrent.CompletableFuture;
 
-/// Asks the consensus lane how things stand, and to transfer leadership. Thread-safe, never blocks.
+/// Requests the Raft status and leader transfers from the consensus lane. Thread-safe, never
+/// blocks.
 public record LeadershipRequests(Mailbox<ConsensusEvent> consensus) implements Leadership {
-  /// How consensus stands; completes on its lane.
+  /// Returns the Raft status. The future completes on the consensus lane.
   public CompletableFuture<RaftStatus> describe() {
     CompletableFuture<RaftStatus> status = new CompletableFuture<>();
     return consensus.offerUrgent(new ConsensusEvent.Describe(status)) ? status : stopped();
@@ -21,10 +22,10 @@ public record LeadershipRequests(Mailbox<ConsensusEvent> consensus) implements L
     return consensus.offerUrgent(new ConsensusEvent.Transfer(targetId, done)) ? done : stopped();
   }
 
-  /// Transfers leadership to the voter with the longest log. Answers false at once if this member doesn't lead, or no other voter answers; fails as
-  /// [#transferTo(long)].
+  /// Transfers leadership to the voter with the longest log. Completes with false if this member is
+  /// not the leader or no other voter responds. Fails like [#transferTo(long)].
   ///
-  /// @param except not to this one; [io.coxswain.raft.MemberId#NONE] leaves nobody out
+  /// @param except a member to exclude, or [io.coxswain.raft.MemberId#NONE]
   public CompletableFuture<Boolean> stepDown(long except) {
     return describe()
         .thenCompose(status ->

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /// Confirms leadership for the lessor and proposes its revocations and checkpoints.
 public final class LeaseProposer implements LeaseAuthority {
-  /// Some 7 KB.
+  /// Limits an entry to about 7 KB.
   private static final int CHECKPOINTS_PER_ENTRY = 400;
 
   private final RequestProposer requests;
@@ -31,8 +31,9 @@ public final class LeaseProposer implements LeaseAuthority {
     this.consensus = consensus;
   }
 
-  /// A read round. Should leadership be lost before it ends, the lessor has heard so by then: the consensus
-  /// lane tells it before it asks the next leader for the round. It may not have heard yet that the cluster was demoted.
+  /// Confirms leadership with a ReadIndex round. If leadership is lost during the round, the lessor
+  /// learns of it first: the consensus lane notifies it before retrying the round at the next
+  /// leader. The lessor may not know yet that the cluster was demoted, so the role is checked here.
   @Override
   public CompletableFuture<Void> confirmLead() {
     return requests.linearizable().thenRun(() -> role.get().requirePrimary());

@@ -9,7 +9,7 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Passes on to the consensus lane what the log lane has done.
+/// Reports the WAL writer's completed work to the consensus lane.
 ///
 /// @param disk measures how long batches take
 public record LogReports(DiskMeter disk, Mailbox<ConsensusEvent> consensus)

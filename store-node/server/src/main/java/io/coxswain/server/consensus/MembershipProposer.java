@@ -15,8 +15,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/// Judges and proposes membership changes. The leader judges; another member passes the question on and answers
-/// when it has applied the change itself. Thread-safe, never blocks.
+/// Checks and proposes membership changes. Only the leader runs the checks. Any other member
+/// forwards the request, and responds once it has applied the change itself. Thread-safe, never
+/// blocks.
 public final class MembershipProposer implements Membership {
   private final long memberId;
   private final Clock clock;
@@ -27,13 +28,14 @@ public final class MembershipProposer implements Membership {
   private final PromotionCounts promotions;
   private volatile boolean askedToRemoveItself;
 
-  /// The rest of the member, as far as it is needed here.
+  /// The proposer's dependencies.
   ///
-  /// @param members the list as applied here
-  /// @param view what the consensus lane says
-  /// @param longConnected members heard from for [ReconfigCheck#HEALTHY_SECONDS] without a break
+  /// @param members the member list that this member has applied
+  /// @param view the published Raft state
+  /// @param longConnected the members that have been connected continuously for
+  ///     [ReconfigCheck#HEALTHY_SECONDS]
   /// @param strict `--strict-reconfig-check`
-  /// @param toLeader passes a question on
+  /// @param toLeader forwards a change to the leader
   public record World(
       Supplier<MemberList> members,
       Supplier<ConsensusView> view,
@@ -41,9 +43,10 @@ public final class MembershipProposer implements Membership {
       boolean strict,
       ToLeader toLeader) {}
 
-  /// Asks the leader to judge and propose a change for this member.
+  /// Asks the leader to check and propose a change on this member's behalf.
   public interface ToLeader {
-    /// @param refused told if the leader did not propose it; silence means that it did, or a time-out
+    /// @param refused called if the leader did not propose the change; not called on success or on
+    ///     a timeout
     void ask(
         long leader,
         Change change,
@@ -68,7 +71,7 @@ public final class MembershipProposer implements Membership {
     this.promotions = new PromotionCounts(world.members());
   }
 
-  /// What became of the promotions that were judged here.
+  /// The outcomes of the learner promotions that this member checked.
   public PromotionCounts promotions() {
     return promotions;
   }
@@ -116,9 +119,9 @@ public final class MembershipProposer implements Membership {
     return waiting.get().thenApply(after -> new Result(subject(change, before, after), after));
   }
 
-  /// Judges and proposes here, on behalf of `proposer`; this member should be the leader.
+  /// Checks and proposes a change on behalf of `proposer`. This member should be the leader.
   ///
-  /// @param told what became of it, on the consensus lane
+  /// @param told receives the verdict on the consensus lane, or at once if its mailbox is full
   void propose(
       Change change,
       OptionalLong expectedIndex,

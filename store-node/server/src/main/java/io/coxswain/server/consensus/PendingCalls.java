@@ -7,20 +7,20 @@ import io.coxswain.server.contract.Membership;
 import io.coxswain.server.contract.Proposals;
 import io.coxswain.server.membership.MemberList;
 
-/// All calls of this member's clients that wait for an entry to be applied here. Thread-safe.
+/// The client calls that wait for this member to apply their entry. Thread-safe.
 ///
-/// @param memberId of this member; what others have proposed is not waited for here
+/// @param memberId this member's ID. Outcomes of other members' proposals are ignored.
 public record PendingCalls(
     long memberId,
     PendingRequests<Proposals.Applied> requests,
     PendingRequests<Membership.Snapshot> changes)
     implements Callers.Waiting {
-  /// Far above what a busy member has in flight; beyond, a client is better told so.
+  /// Far above what a busy member has in flight. Further requests are rejected.
   private static final int COUNT_MAX = 50_000;
 
   private static final int CHANGES_MAX = 64;
 
-  /// @param bytesMax of requests that wait
+  /// @param bytesMax the limit on the total size of pending requests
   public static PendingCalls within(long memberId, long bytesMax) {
     return new PendingCalls(
         memberId,
@@ -40,7 +40,7 @@ public record PendingCalls(
     }
   }
 
-  /// Answers the call that waits for this entry, if one does.
+  /// Completes the call that waits for this outcome, if there is one.
   public void answer(Outcome outcome) {
     switch (outcome) {
       case Outcome.Silent() -> {}
@@ -56,7 +56,7 @@ public record PendingCalls(
       }
       case Outcome.Unanswerable(long proposer, long requestId) -> {
         if (proposer == memberId) {
-          // It was carried out: an error that says "refused" would be a lie.
+          // The request was applied, so the error must not suggest that it was rejected.
           requests.fail(requestId, WireError.TIMEOUT);
         }
       }

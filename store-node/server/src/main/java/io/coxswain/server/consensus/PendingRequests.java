@@ -12,10 +12,11 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 
-/// Client calls that wait for their request to be applied here, by request id. Bounded by count and by
-/// bytes. Thread-safe: clients register, the applier answers, the consensus lane lets them expire.
+/// The client calls that wait for this member to apply their request, by request ID. Bounded by
+/// count and by bytes. Thread-safe: clients register calls, the applier completes them, and the
+/// consensus lane expires them.
 ///
-/// @param <T> what applying answers
+/// @param <T> the result of applying a request
 public final class PendingRequests<T> {
   private final int countMax;
   private final long bytesMax;
@@ -30,7 +31,7 @@ public final class PendingRequests<T> {
     this.bytesMax = bytesMax;
   }
 
-  /// Remembers a call; empty if too much waits already.
+  /// Registers a call. Returns empty if that would exceed the count or byte limit.
   Optional<CompletableFuture<T>> register(long id, int sizeBytes, long startNanos) {
     int countNow = count.incrementAndGet();
     long bytesNow = bytes.addAndGet(sizeBytes);
@@ -44,17 +45,17 @@ public final class PendingRequests<T> {
     return Optional.of(future);
   }
 
-  /// Answers the call, if it still waits.
+  /// Completes the call if it is still pending.
   void complete(long id, T answer) {
     take(id).ifPresent(waiting -> waiting.future.complete(answer));
   }
 
-  /// Answers the call with an error, if it still waits.
+  /// Fails the call if it is still pending.
   void fail(long id, WireError error) {
     fail(id, new RequestFailed(error));
   }
 
-  /// Answers the call with a failure, if it still waits.
+  /// Fails the call if it is still pending.
   void fail(long id, RuntimeException failure) {
     take(id)
         .ifPresent(waiting -> {
@@ -63,14 +64,15 @@ public final class PendingRequests<T> {
         });
   }
 
-  /// Lets a call wait for as long as its request takes: it is being carried out, so "timed out" would tell the client less than is known.
+  /// Exempts a call from expiry. Its request is being applied, so a timeout would report a known
+  /// outcome as unknown.
   void keep(long id) {
     byId.computeIfPresent(id, (_, waiting) -> waiting.kept());
   }
 
-  /// Fails every call that began at or before `startedNanos`, but for those to [#keep].
+  /// Fails every call that began at or before `startedNanos`, except those passed to [#keep].
   ///
-  /// @param reason which error, by the moment the call began
+  /// @param reason chooses the error from the call's start time
   void expire(long startedNanos, Function<Long, WireError> reason) {
     Iterator<Map.Entry<Long, Waiting<T>>> entries = byId.entrySet().iterator();
     while (entries.hasNext()) {
@@ -82,22 +84,21 @@ public final class PendingRequests<T> {
     }
   }
 
-  /// Whether anybody still waits for this id.
   boolean isWaiting(long id) {
     return byId.containsKey(id);
   }
 
-  /// Calls since the start.
+  /// The number of calls registered since the start.
   public long registered() {
     return registered.sum();
   }
 
-  /// Calls that were answered with a failure, since the start.
+  /// The number of calls that have failed since the start.
   public long failures() {
     return failures.get();
   }
 
-  /// For how long the oldest call has waited; 0 if none does.
+  /// How long the oldest pending call has waited, or 0 if there is none.
   public long oldestNanos(long nowNanos) {
     return byId.values().stream()
         .mapToLong(waiting -> nowNanos - waiting.startNanos)

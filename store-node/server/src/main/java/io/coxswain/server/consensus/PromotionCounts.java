@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
-/// Counts the promotions that this member judged as the leader, by outcome. Thread-safe.
+/// Counts the learner promotions that this member checked as the leader, by outcome. Thread-safe.
 public final class PromotionCounts {
   private final Supplier<MemberList> members;
   private final Set<Long> proposed = ConcurrentHashMap.newKeySet();
@@ -29,7 +29,8 @@ public final class PromotionCounts {
     }
   }
 
-  /// Learners that are voters since this member proposed it: looked up now, since nobody else needs to know.
+  /// The number of proposed promotions that took effect. It is updated from the member list on each
+  /// call, because nothing else needs the outcome.
   public synchronized long successes() {
     Iterator<Long> each = proposed.iterator();
     while (each.hasNext()) {
@@ -44,7 +45,7 @@ public final class PromotionCounts {
     return promoted;
   }
 
-  /// Refusals by what was answered.
+  /// The number of rejected promotions, by error text.
   public Map<String, Long> failures() {
     return Map.copyOf(refusals);
   }

@@ -9,12 +9,13 @@ import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
 import java.util.function.LongPredicate;
 
-/// Requests on their way into the log: batched for the core, held back while nobody leads, handed in
-/// again when the core could not take them yet. Confined to the consensus lane.
+/// Queues proposals and batches them for the Raft core. Proposals wait while there is no leader,
+/// and are retried if the core refuses them temporarily. Confined to the consensus lane.
 ///
-/// Nothing here expires: a request whose caller has given up is dropped when its turn comes.
+/// The queue has no timeouts. A request whose caller has stopped waiting is dropped when it reaches
+/// the head.
 final class ProposalQueue {
-  /// One append of the core; etcd's size too.
+  /// The size of one append message, the same as in etcd.
   private static final long BATCH_BYTES_MAX = 1 << 20;
 
   private static final int BATCH_COUNT_MAX = 1024;
@@ -24,8 +25,9 @@ final class ProposalQueue {
   private final LongConsumer withdrawn;
   private boolean held;
 
-  /// @param wanted whether anybody still waits for a request id
-  /// @param withdrawn receives the ID of each request that is dropped because its client was redirected
+  /// @param wanted whether a caller still waits for a request ID
+  /// @param withdrawn receives the ID of each request that is dropped because its client was
+  ///     redirected
   ProposalQueue(LongPredicate wanted, LongConsumer withdrawn) {
     this.withdrawn = withdrawn;
     this.wanted = wanted;
@@ -35,24 +37,25 @@ final class ProposalQueue {
     waiting.add(request);
   }
 
-  /// Puts requests before all others: they came first.
+  /// Returns requests to the head of the queue, because they arrived before the others.
   void addFirst(List<ConsensusEvent.Propose> requests) {
     for (int i = requests.size() - 1; i >= 0; i--) {
       waiting.addFirst(requests.get(i));
     }
   }
 
-  /// Requests that wait for a leader or for room.
+  /// The number of requests that wait for a leader or for space in the log.
   int size() {
     return waiting.size();
   }
 
-  /// Try again: a leader is known, or there is room.
+  /// Resumes batching after a temporary refusal.
   void release() {
     held = false;
   }
 
-  /// The next batch for the core, or an empty list. A timing change travels alone, as the core demands.
+  /// The next batch for the core, or an empty list. The core requires a timing change to be in a
+  /// batch of its own.
   List<ConsensusEvent.Propose> nextBatch() {
     List<ConsensusEvent.Propose> batch = new ArrayList<>();
     long bytes = 0;
@@ -79,9 +82,9 @@ final class ProposalQueue {
     return batch;
   }
 
-  /// The core did not take a batch.
+  /// Requeues a batch that the core refused, or fails it if the reason is not temporary.
   ///
-  /// @param refused told of each request that will never be appended, and why
+  /// @param refused receives each request that will never be appended, with the reason
   void refused(
       List<ConsensusEvent.Propose> batch,
       ProposalResult.Reason reason,
@@ -95,7 +98,6 @@ final class ProposalQueue {
     }
   }
 
-  /// Whether waiting cures the reason.
   private static boolean passes(ProposalResult.Reason reason) {
     return switch (reason) {
       case NO_LEADER, TRANSFERRING, FULL, NOT_READY -> true;

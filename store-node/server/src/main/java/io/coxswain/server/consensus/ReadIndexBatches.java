@@ -13,11 +13,12 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
-/// Linearizable reads that wait for their index. All that arrive in one turn of the lane share a round; a
-/// round takes nobody in after it was asked, because its response could then be older than the read (etcd #20418). The core repeats lost
-/// requests, so a round is asked again, under a fresh ID, only when the core drops it. Confined to the consensus lane.
+/// Batches the linearizable reads that wait for a read index. All reads that arrive in one turn of
+/// the lane share a round. No read joins a round that has started, because its index could then be
+/// older than the read (etcd #20418). The core resends lost requests, so a round is retried, with a
+/// new ID, only when the core drops it. Confined to the consensus lane.
 public final class ReadIndexBatches {
-  /// Reads that may wait at this member; more are turned away.
+  /// The limit on pending reads. Further reads are rejected.
   private static final int WAITING_MAX = 100_000;
 
   private final LongSupplier freshId;
@@ -41,7 +42,7 @@ public final class ReadIndexBatches {
     arriving.add(read);
   }
 
-  /// Closes the round of everything that has arrived; the id to ask the core with, if there is anybody.
+  /// Starts a round for the queued reads. Returns its request ID, or empty if no read is queued.
   public OptionalLong close(long nowNanos) {
     if (arriving.isEmpty()) {
       return OptionalLong.empty();
@@ -52,7 +53,8 @@ public final class ReadIndexBatches {
     return OptionalLong.of(id);
   }
 
-  /// The readers of an answered round; empty if it was asked again under another id meanwhile.
+  /// Removes a confirmed round and returns its reads. Returns none if the round was already retried
+  /// with another ID.
   List<ConsensusEvent.Read> answered(long id) {
     Round round = asked.remove(id);
     if (round == null) {
@@ -62,7 +64,7 @@ public final class ReadIndexBatches {
     return round.readers;
   }
 
-  /// The core will not answer this round: its readers join the next one.
+  /// Moves the reads of a round that the core dropped to the next round.
   void dropped(long id) {
     Round round = asked.remove(id);
     if (round != null) {
@@ -70,7 +72,7 @@ public final class ReadIndexBatches {
     }
   }
 
-  /// Counts each round once that has waited for `slowNanos`. Its readers keep waiting for the response.
+  /// Counts the rounds that have waited for `slowNanos`, each only once. Their reads keep waiting.
   public void countSlow(long nowNanos, long slowNanos) {
     for (Round round : asked.values()) {
       if (!round.counted && nowNanos - round.askedNanos >= slowNanos) {
@@ -80,7 +82,7 @@ public final class ReadIndexBatches {
     }
   }
 
-  /// Fails the readers that `chosen` picks.
+  /// Fails the reads that match `chosen`.
   void fail(Predicate<ConsensusEvent.Read> chosen, WireError error) {
     asked.values().forEach(round -> fail(round.readers, chosen, error));
     fail(arriving, chosen, error);

@@ -21,9 +21,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/// Proposes writes and registers reads of clients: encodes a write on the client's thread, remembers the call and
-/// leaves it with the consensus lane. Refuses at the door what the member could not keep up with.
-/// Thread-safe, never blocks.
+/// Submits clients' writes and linearizable reads to the consensus lane. It encodes a write on the
+/// caller's thread and registers the pending call. It rejects requests at once when the member is
+/// overloaded. Thread-safe, never blocks.
 public final class RequestProposer implements Proposals, Reads {
   /// etcd's bound on entries that are committed and not applied (`maxGapBetweenApplyAndCommitIndex`).
   private static final long UNAPPLIED_MAX = 5000;
@@ -38,7 +38,7 @@ public final class RequestProposer implements Proposals, Reads {
   private final Supplier<FeatureLevel> level;
   private volatile boolean closed;
 
-  /// How far applying lags behind.
+  /// The commit index and the applied index, whose difference is the apply backlog.
   public record Backlog(long committed, long applied) {}
 
   public RequestProposer(
@@ -82,9 +82,9 @@ public final class RequestProposer implements Proposals, Reads {
     } catch (RequestFailed refused) {
       return CompletableFuture.failedFuture(refused);
     }
-    // A member's word of itself is none of its clients' requests: it can't serve before it is
-    // through. An import and a replay wrap requests of the largest size; gRPC bounds them.
-    // The coordination record has its own limit.
+    // Some requests are exempt from the size limit. A member cannot serve until it has published
+    // its attributes. Import and standby requests wrap requests of the maximum size, and gRPC
+    // bounds them. The coordination record has its own limit.
     if (bytes.size() > requestBytesMax
         && kind != RequestKind.CLUSTER_MEMBER_ATTR_SET
         && kind != RequestKind.IMPORT
@@ -95,7 +95,7 @@ public final class RequestProposer implements Proposals, Reads {
     return hand(id, new Payload.Command(bytes), claim);
   }
 
-  /// A request of the leader itself, for which nobody waits.
+  /// Encodes one of the leader's own requests, for which no caller waits.
   ///
   /// @throws RequestFailed `NOT_CAPABLE` if the kind needs a higher feature level
   public Payload leaderCommand(RequestKind kind, MessageLite request) {
@@ -103,7 +103,7 @@ public final class RequestProposer implements Proposals, Reads {
         RequestEncoder.encode(level.get(), ids.next(), 0, Caller.MEMBER, kind, request));
   }
 
-  /// Proposes a payload that the caller has built under an id of [RequestIds].
+  /// Proposes a payload that the caller has encoded with an ID from [RequestIds].
   CompletableFuture<Applied> hand(long id, Payload payload) {
     return hand(id, payload, new WriteClaim());
   }
@@ -120,7 +120,8 @@ public final class RequestProposer implements Proposals, Reads {
     return waiting.get();
   }
 
-  /// Proposes a timing for the whole cluster; answers what is in force once that was applied here.
+  /// Proposes a heartbeat interval and election timeout for the cluster. Completes with the values
+  /// in effect once this member has applied the entry.
   public CompletableFuture<SetTimingResponse> retime(Timing next) {
     if (closed) {
       return failed(WireError.STOPPED);
@@ -157,7 +158,7 @@ public final class RequestProposer implements Proposals, Reads {
     return reader;
   }
 
-  /// Takes nothing in any more.
+  /// Rejects all further requests.
   public void close() {
     closed = true;
   }

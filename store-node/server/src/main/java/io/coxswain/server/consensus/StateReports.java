@@ -6,7 +6,7 @@ import io.coxswain.server.lane.LaneStuck;
 import io.coxswain.server.lane.Mailbox;
 import io.coxswain.server.state.RaftProgress;
 
-/// Passes on to the consensus lane how far the state is.
+/// Reports the progress of applying and of snapshots to the consensus lane.
 public record StateReports(Mailbox<ConsensusEvent> consensus) implements RaftProgress {
   @Override
   public void applied(long index) {

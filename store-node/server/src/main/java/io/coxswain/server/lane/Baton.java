@@ -2,18 +2,24 @@ package io.coxswain.server.lane;
 
 import java.util.concurrent.atomic.AtomicReference;
 
-/// Decides which thread runs a lane's turns: its own thread, or, while that sleeps, a guest: a thread that offers an event.
-/// One at a time; what one holder did, the next one sees.
+/// The right to run a lane's turns. It is held by the lane's own thread or, while that sleeps, by a
+/// guest: a thread that offers an event. There is one holder at a time, and each holder's writes
+/// are visible to the next.
 ///
-/// ```
-///            layDown               promise              redeem
-///   THREAD ----------> NOBODY ----------------> PROMISED ------> GUEST -- giveBack --> NOBODY
-///     ^                  |  \------------- take -------------------^ |
-///     \--- reclaim, -----+------ reclaim ----------/                 | reclaim: refused, but then giveBack
-///          wake                                                      \-------------> goes to THREAD
-/// ```
+/// | From | Call | To |
+/// |---|---|---|
+/// | `THREAD` | [#layDown()] | `NOBODY` |
+/// | `NOBODY` | [#wake()], [#reclaim()] | `THREAD` |
+/// | `NOBODY` | [#promise()] | `PROMISED` |
+/// | `NOBODY` | [#take()] | `GUEST` |
+/// | `PROMISED` | [#redeem()], [#take()] | `GUEST` |
+/// | `PROMISED` | [#reclaim()] | `THREAD` |
+/// | `GUEST` | [#giveBack()] | `NOBODY` |
+/// | `GUEST` | [#reclaim()] | `GUEST_WITH_THREAD_WAITING` |
+/// | `GUEST_WITH_THREAD_WAITING` | [#giveBack()] | `THREAD` |
 ///
-/// A promise binds nobody: whoever is faster, an urgent event or the thread's deadline, takes the baton.
+/// A reservation (`PROMISED`) is not exclusive. A thread with an urgent event, or the lane's thread
+/// at its deadline, can take the baton first.
 final class Baton {
   private enum Holder {
     THREAD,
@@ -25,14 +31,14 @@ final class Baton {
 
   private final AtomicReference<Holder> holder = new AtomicReference<>(Holder.THREAD);
 
-  /// The lane's thread is about to sleep.
+  /// Releases the baton before the lane's thread sleeps.
   void layDown() {
     holder.set(Holder.NOBODY);
   }
 
-  /// The lane's thread wants to run.
+  /// Acquires the baton for the lane's thread.
   ///
-  /// @return false: a guest is at it, who will wake the thread
+  /// @return false if a guest is running a turn. The guest wakes the thread when it finishes.
   boolean reclaim() {
     while (true) {
       switch (holder.get()) {
@@ -49,29 +55,31 @@ final class Baton {
     }
   }
 
-  /// Gives the baton to the sleeping thread, which the caller must wake if this answers true.
+  /// Gives a free baton to the sleeping thread. If this returns true, the caller must wake the
+  /// thread.
   boolean wake() {
     return pass(Holder.NOBODY, Holder.THREAD);
   }
 
-  /// The caller will [#redeem()] soon; nobody else need do anything about ordinary events meanwhile.
+  /// Reserves a free baton for the caller, which must call [#redeem()] soon. Until then, other
+  /// producers only need to queue their ordinary events.
   boolean promise() {
     return pass(Holder.NOBODY, Holder.PROMISED);
   }
 
-  /// The caller is the guest now, unless somebody was faster than the promise.
+  /// Acquires a reserved baton as a guest. Returns false if another thread took it first.
   boolean redeem() {
     return pass(Holder.PROMISED, Holder.GUEST);
   }
 
-  /// The caller is the guest now, if nobody ran the lane.
+  /// Acquires the baton as a guest. Returns false if another thread is running the lane.
   boolean take() {
     return pass(Holder.NOBODY, Holder.GUEST) || redeem();
   }
 
-  /// The guest is done.
+  /// Releases the baton after a guest's turn.
   ///
-  /// @return whether the thread waits for the baton: it has it now, and the caller must wake it
+  /// @return true if the baton went to the lane's waiting thread, which the caller must wake
   boolean giveBack() {
     if (pass(Holder.GUEST, Holder.NOBODY)) {
       return false;

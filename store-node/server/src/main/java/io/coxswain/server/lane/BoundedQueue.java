@@ -4,12 +4,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
-/// A bounded first-in first-out queue for many producers and one consumer, without locks.
+/// A bounded, lock-free FIFO queue for many producers and one consumer.
 ///
-/// A producer reserves a place by moving `tail`, then fills it; the consumer empties a place, then moves
-/// `head`. A place that is reserved and not yet filled looks empty, and so does the queue behind it, until
-/// its producer has filled it. Filling is a volatile write, so a producer that looks afterwards whether
-/// the consumer sleeps can't miss one that looked for this element in vain.
+/// A producer reserves a slot by advancing `tail`, and then fills it. The consumer clears a slot,
+/// and then advances `head`. While the head slot is reserved but not filled, the queue appears
+/// empty. Filling is a volatile write, which prevents lost wake-ups: either the consumer sees the
+/// element, or the producer sees afterwards that the consumer is going to sleep.
 final class BoundedQueue<E> {
   private final int capacity;
   private final int mask;
@@ -24,7 +24,7 @@ final class BoundedQueue<E> {
     this.places = new AtomicReferenceArray<>(length);
   }
 
-  /// False when `capacity` elements wait.
+  /// Returns false if the queue is full.
   boolean offer(E element) {
     long place;
     do {
@@ -54,7 +54,7 @@ final class BoundedQueue<E> {
     return places.get((int) head.get() & mask) == null;
   }
 
-  /// Elements waiting, those being put in included.
+  /// The number of elements, including reserved slots that are not filled yet.
   int size() {
     long waiting = tail.get() - head.get();
     return (int) Math.max(0, Math.min(waiting, capacity));

@@ -1,29 +1,32 @@
 package io.coxswain.server.lane;
 
-/// One sequential actor. All methods are called one at a time.
+/// A sequential actor. Its methods are never called concurrently.
 ///
-/// A turn = some events through [#on(Object)], urgent ones first, then one [#endOfTurn()]: batch there.
+/// A lane works in turns. A turn passes some events to [#on(Object)], urgent ones first, and then
+/// calls [#endOfTurn()] once, which is the place for batched work.
 ///
-/// @param <E> what its mailbox holds, usually a sealed interface of records
+/// @param <E> the event type, usually a sealed interface of records
 public interface Lane<E> {
 
-  /// Takes one event. Must not throw for anything a peer or client sent: an exception ends the process.
+  /// Handles one event. It must not throw for any input from a peer or client, because an exception
+  /// terminates the process.
   void on(E event);
 
-  /// After the mailbox was drained or the turn's budget was used up.
+  /// Called when the mailbox is empty or the turn has reached its event limit.
   default void endOfTurn() {}
 
-  /// Monotonic nanoseconds at which the lane wants [#onDeadline()]; `Long.MAX_VALUE` = never. Asked after
-  /// each turn, and once more right before [#onDeadline()].
+  /// The monotonic time at which to call [#onDeadline()], or `Long.MAX_VALUE` for never. It is
+  /// queried after each turn, and again just before [#onDeadline()].
   default long nextDeadlineNanos() {
     return Long.MAX_VALUE;
   }
 
-  /// The deadline has passed (it may be later than asked). Belongs to a turn: [#endOfTurn()] follows.
+  /// Called at or after the deadline. It is part of a turn, so [#endOfTurn()] follows.
   default void onDeadline() {}
 
-  /// Whether a turn may run on the thread that offers an event while the lane's own thread sleeps. It saves
-  /// two switches of threads for each event; only for lanes that never block, and it must not change.
+  /// Whether a turn may run on the thread that offers an event, while the lane's own thread sleeps.
+  /// This saves two context switches for each event. Only a lane that never blocks may return true,
+  /// and the result must be constant.
   default boolean admitsGuests() {
     return false;
   }

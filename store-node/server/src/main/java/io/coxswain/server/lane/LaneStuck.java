@@ -1,6 +1,6 @@
 package io.coxswain.server.lane;
 
-/// A lane took nothing in any more, and what it would miss could not be made up for.
+/// Thrown when a lane's mailbox rejects an event that must not be lost.
 public final class LaneStuck extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
@@ -8,7 +8,7 @@ public final class LaneStuck extends RuntimeException {
     super("%s is not accepting work: it is stuck or has stopped".formatted(lane));
   }
 
-  /// @param taken what the lane's mailbox answered
+  /// @param taken whether the lane's mailbox accepted the event
   public static void require(boolean taken, String lane) {
     if (!taken) {
       throw new LaneStuck(lane);

@@ -4,11 +4,12 @@ import io.coxswain.server.world.Clock;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/// One lane with its thread and its mailbox.
+/// A lane with its thread and its mailbox.
 ///
-/// While the thread sleeps, a lane that admits guests runs on the thread of whoever offers an event: at once
-/// for an urgent one, else when that thread has taken in what it is at, so that one turn serves all of it.
-/// A guest runs one turn; what remains is for the lane's own thread.
+/// If [Lane#admitsGuests()] is true and the lane's thread sleeps, the thread that offers an event
+/// runs the turn. An urgent event runs at once. An ordinary event waits until the caller has
+/// processed its current input, so that one turn handles the whole batch. The caller runs only one
+/// turn, and leaves remaining events to the lane's own thread.
 final class LaneThread<E> implements Lanes.Unstarted<E> {
   private final Lanes.Bounds bounds;
   private final BoundedQueue<E> ordinary;
@@ -19,7 +20,8 @@ final class LaneThread<E> implements Lanes.Unstarted<E> {
   private final String name;
   private final Baton baton = new Baton();
 
-  /// Until it is set, the thread that is still to start has the baton.
+  /// A placeholder until the lane starts. It never runs, because the unstarted thread holds the
+  /// baton.
   private Lane<E> lane = _ -> {};
 
   /// When the sleeping thread will wake by itself.
@@ -74,7 +76,7 @@ final class LaneThread<E> implements Lanes.Unstarted<E> {
     if (!put(ordinary, event)) {
       return false;
     }
-    // The thread looks at the queue again after it has changed this.
+    // No wake-up is lost, because the thread checks the queue again after it sets wakeAtNanos.
     if (wakeAtNanos == Long.MAX_VALUE) {
       wake();
     }
@@ -104,13 +106,14 @@ final class LaneThread<E> implements Lanes.Unstarted<E> {
     LockSupport.unpark(thread);
   }
 
-  /// Whether it has stopped because of a failure of its own, not because another lane took nothing in.
+  /// Whether this lane stopped because of its own failure, and not because another lane rejected an
+  /// event.
   boolean hasFailed() {
     Throwable thrown = failure;
     return thrown != null && !(thrown instanceof LaneStuck);
   }
 
-  /// Waits until the thread has ended, unless it is the caller. An interrupt ends the waiting.
+  /// Waits for the thread to exit, unless it is the calling thread. Returns early on an interrupt.
   void join() {
     Thread own = thread;
     if (own == null || Thread.currentThread().equals(own)) {
@@ -169,14 +172,15 @@ final class LaneThread<E> implements Lanes.Unstarted<E> {
     try {
       turns.run();
     } catch (Throwable thrown) {
-      failure = thrown; // first: who finds the box closed can see why
+      // Set before `stopped`, so that a thread whose offer is rejected sees the cause.
+      failure = thrown;
       stopped = true;
       uncaught.inLane(name, thrown);
     }
   }
 
-  /// Takes at most `turnMax` ordinary events, looking for urgent ones before each. Urgent ones are bounded
-  /// per turn as well, so that the batch always ends.
+  /// Handles at most `turnMax` ordinary events, and checks for urgent ones before each. Urgent
+  /// events are limited too, so that every turn ends.
   private void turn() {
     boolean worked = false;
     int ordinaryLeft = bounds.turnMax();
@@ -210,7 +214,7 @@ final class LaneThread<E> implements Lanes.Unstarted<E> {
     }
     wakeAtNanos = deadline;
     baton.layDown();
-    // Whoever offers after this look finds the baton free.
+    // A producer that offers after this check finds the baton free, so no event is missed.
     if (!stopped && !somethingWaits()) {
       if (deadline == Long.MAX_VALUE) {
         LockSupport.park(this);

@@ -3,14 +3,14 @@ package io.coxswain.server.lane;
 /// Opens lanes: threads in production, one seeded scheduler in the simulation.
 public interface Lanes extends AutoCloseable {
 
-  /// Makes the mailbox of a lane that is started later. Lanes that offer to each other in circles are made when all
-  /// their mailboxes are there.
+  /// Creates the mailbox of a lane that is started later. This lets lanes that send events to each
+  /// other be constructed after all their mailboxes exist.
   ///
   /// @param name thread name and metric label
-  /// @param bounds how much may wait and how much one turn may take
+  /// @param bounds the limits on queued events and on events per turn
   <E> Unstarted<E> mailbox(String name, Bounds bounds);
 
-  /// Starts a lane at once. `make` receives the lane's own mailbox and answers the lane.
+  /// Creates and starts a lane. The factory receives the lane's own mailbox.
   default <E> Mailbox<E> open(String name, Bounds bounds, Factory<E> make) {
     Unstarted<E> mailbox = mailbox(name, bounds);
     mailbox.start(make.make(mailbox));
@@ -25,22 +25,22 @@ public interface Lanes extends AutoCloseable {
   ///
   /// @param <E> event type
   interface Unstarted<E> extends Mailbox<E> {
-    /// Starts the lane that takes them. Once.
+    /// Starts the lane that consumes this mailbox. Call it only once.
     void start(Lane<E> lane);
   }
 
-  /// Makes the lane, once, before its first event.
+  /// Creates a lane. It is called once, before the first event.
   ///
   /// @param <E> event type
   interface Factory<E> {
     Lane<E> make(Mailbox<E> own);
   }
 
-  /// Bounds of one lane.
+  /// The limits of one lane.
   ///
-  /// @param waitingMax ordinary events that may wait
-  /// @param urgentMax urgent events that may wait
-  /// @param turnMax ordinary events taken in one turn; urgent ones are looked for between any two
+  /// @param waitingMax the most ordinary events that may be queued
+  /// @param urgentMax the most urgent events that may be queued
+  /// @param turnMax the most ordinary events in one turn; urgent events are polled before each
   record Bounds(int waitingMax, int urgentMax, int turnMax) {
     public Bounds {
       if (waitingMax < 1 || urgentMax < 1 || turnMax < 1) {

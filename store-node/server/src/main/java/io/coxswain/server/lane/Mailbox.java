@@ -5,8 +5,8 @@ package io.coxswain.server.lane;
 /// @param <E> the lane's event type
 public interface Mailbox<E> {
 
-  /// Queues an event behind its kind; false when the bounded box is full or the lane has stopped: the
-  /// caller must answer its client or drop.
+  /// Queues an ordinary event. Returns false if the mailbox is full or the lane has stopped. The
+  /// caller must then fail its client's request or drop the event.
   boolean offer(E event);
 
   /// As [#offer], for an event that can wait for the lane's next deadline. A lane without a deadline takes it at once.
@@ -14,9 +14,10 @@ public interface Mailbox<E> {
     return offer(event);
   }
 
-  /// Queues in front of all ordinary events (heartbeats, votes, "persisted up to"); a separate bound.
+  /// Queues an event ahead of all ordinary events. Urgent events, such as heartbeats, votes and WAL
+  /// completions, have their own limit.
   boolean offerUrgent(E event);
 
-  /// Ordinary events waiting now.
+  /// The number of queued ordinary events.
   int size();
 }

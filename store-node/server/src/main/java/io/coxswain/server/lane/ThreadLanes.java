@@ -4,27 +4,27 @@ import io.coxswain.server.world.Clock;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Lanes for production: each is a thread of its own that drains its mailbox and then sleeps until its
-/// deadline or the next event. A producer pays for waking it only when it really sleeps, or runs the turn
-/// itself as a guest.
+/// The production implementation of [Lanes]. Each lane has a thread that drains its mailbox and
+/// then sleeps until its deadline or the next event. A producer wakes the thread only if it is
+/// asleep, or runs the turn itself if the lane allows that.
 ///
-/// Threads are daemons: they don't keep a process alive whose `main` has given up.
+/// The threads are daemons, so they do not keep the process alive after `main` has failed.
 public final class ThreadLanes implements Lanes {
-  /// Told, on the lane's thread, of an exception that a lane let out. The lane is dead afterwards, so the
-  /// member can't be trusted to go on: end the process.
+  /// Handles an exception thrown by a lane, on the thread that ran the turn. The lane has stopped
+  /// and the member cannot safely continue, so the handler must terminate the process.
   @FunctionalInterface
   public interface UncaughtFailure {
     void inLane(String lane, Throwable failure);
   }
 
-  /// How a thread that offers an event is asked to run something once it has taken in what it is at: an event
-  /// loop, when it has read from all its sockets.
+  /// Defers a task until the calling thread has processed its current input. An event loop runs the
+  /// task after it has read all its sockets.
   @FunctionalInterface
   public interface Afterwards {
-    /// No thread is asked: a guest runs its turn at once.
+    /// Never defers, so a caller runs the lane's turn at once.
     Afterwards NONE = _ -> false;
 
-    /// Runs `task` soon on the calling thread, or answers false: that thread can't.
+    /// Schedules `task` on the calling thread. Returns false if that thread cannot defer tasks.
     boolean run(Runnable task);
   }
 
@@ -50,8 +50,8 @@ public final class ThreadLanes implements Lanes {
     return lane;
   }
 
-  /// Who still runs while the lanes are stopped, or after one has failed, finds others that take nothing in any
-  /// more. That is no news: the one that failed tells why itself.
+  /// Reports a lane's failure. [LaneStuck] is ignored during shutdown and after another lane has
+  /// failed: it is then only a consequence, and the failed lane reports the cause.
   private void failed(String lane, Throwable failure) {
     if (!(failure instanceof LaneStuck) || !(closed || oneHasFailed())) {
       uncaught.inLane(lane, failure);
@@ -62,8 +62,9 @@ public final class ThreadLanes implements Lanes {
     return threads.stream().anyMatch(LaneThread::hasFailed);
   }
 
-  /// Stops the lanes, newest first: a lane is opened after those it feeds. May be called on a lane's own
-  /// thread, which isn't waited for, but not in the turn of a guest.
+  /// Stops the lanes, newest first, because a lane is opened after those that it sends events to.
+  /// It may be called on a lane's own thread, which is then not joined, but not in a turn that runs
+  /// on a caller's thread.
   @Override
   public void close() {
     List<LaneThread<?>> stopping;

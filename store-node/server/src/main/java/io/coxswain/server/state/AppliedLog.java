@@ -16,9 +16,10 @@ import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/// Hands out the entries that were applied, from the log on disk. No reader keeps the log from being released. Thread-safe.
+/// Reads applied entries from the WAL. Readers do not prevent WAL truncation. Thread-safe.
 public final class AppliedLog {
-  /// The log lane reads this much between two syncs: a few milliseconds.
+  /// The size limit of one read. The WAL writer reads between two fsyncs, and this much takes it a
+  /// few milliseconds.
   private static final long BYTES_MAX = 256 << 10;
 
   private final AppliedState state;
@@ -38,8 +39,8 @@ public final class AppliedLog {
         .thenCompose(_ -> {
           AppliedState.Position applied = position();
           CompletableFuture<List<Entry>> entries = new CompletableFuture<>();
-          // An entry goes to the log lane before it goes to the applier: none that it has replaced
-          // is found.
+          // An entry is queued for the WAL writer before it reaches the applier, so this read
+          // cannot return an entry that an applied one has overwritten.
           if (from <= 0 || from > applied.index()) {
             entries.complete(List.of());
           } else if (!log.offer(new LogCommand.Copy(from, BYTES_MAX, entries::complete))) {

@@ -46,12 +46,12 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// The state of this member, whichever directory it lies in: an installed snapshot replaces what is behind
-/// this object, and nobody who reads or applies has to know. Reads by any thread; applying, replacing and
-/// closing by the applier.
+/// This member's applied state. Installing a snapshot switches the underlying directory, which is
+/// transparent to readers and the applier. Any thread may read. Only the applier may apply, replace
+/// and close.
 public final class AppliedState implements StateMachine, KvReads, PastChanges, AutoCloseable {
-  /// What a store without a single key is said to hold: membership, versions and alarms, as four pages of 4 KiB
-  /// (etcd's, which has a page for each bucket, is of that size too).
+  /// The size reported for an empty store: four 4 KiB pages for membership, versions and alarms. An
+  /// empty etcd database, which has a page for each bucket, has the same size.
   private static final long EMPTY_DB_BYTES = 4 * 4096;
 
   private final StateStore.Opener opener;
@@ -65,9 +65,9 @@ public final class AppliedState implements StateMachine, KvReads, PastChanges, A
 
   private record Open(StateStore store, MvccStore kv, ReplicatedState state) {}
 
-  /// @param directory the state to begin with
-  /// @param configured the timing to go by while none was ever replicated
-  /// @param memory that keys and cached values take a part of
+  /// @param directory the state directory to open
+  /// @param configured the timeouts to use until the cluster has replicated any
+  /// @param memory the memory budget for keys and cached values
   public AppliedState(
       StateStore.Opener opener,
       String directory,
@@ -104,7 +104,7 @@ public final class AppliedState implements StateMachine, KvReads, PastChanges, A
     return new Open(store, kv, ReplicatedState.open(store, kv, neighbours, configured));
   }
 
-  /// Goes on with the state in another directory. Readers of the old one end in peace.
+  /// Switches to the state in another directory. Reads in progress on the old state end safely.
   void replace(String directory) throws IOException {
     replacing = true;
     Open old = open;
@@ -202,7 +202,7 @@ public final class AppliedState implements StateMachine, KvReads, PastChanges, A
     return open.state.role();
   }
 
-  /// The role and the revision at one moment; any thread.
+  /// Reads the role and the revision from one consistent view. Any thread.
   public StandbyStatus standbyStatus() throws IOException {
     return ask(now -> {
       try (StateStore.View view = now.store.view()) {
@@ -217,7 +217,7 @@ public final class AppliedState implements StateMachine, KvReads, PastChanges, A
   /// An applied index, and the revision and feature level after it.
   public record Position(long index, long revision, ClusterLevel features) {}
 
-  /// All at one moment; any thread.
+  /// Reads the position from one consistent view. Any thread.
   public Position position() throws IOException {
     return ask(now -> {
       try (StateStore.View view = now.store.view()) {
@@ -253,27 +253,27 @@ public final class AppliedState implements StateMachine, KvReads, PastChanges, A
     return open.state.clusterVersion();
   }
 
-  /// Ranges read since the start, those inside of writing transactions not counted.
+  /// The number of range reads since the start, excluding those in write transactions.
   public long ranges() {
     return ranges.sum();
   }
 
-  /// Whether a snapshot is taking the place of the state just now.
+  /// Whether a snapshot is currently replacing the state.
   public boolean isReplacing() {
     return replacing;
   }
 
-  /// What was done since the start.
+  /// The store's operation counters since the start.
   public StoreStats tally() {
     return tally;
   }
 
-  /// What keys, leases, users and roles take in memory.
+  /// The memory used by keys, leases, users and roles.
   public long indexBytes() {
     return open.kv.indexBytes() + neighbours.leases().bytes() + open.state.auth().bytes();
   }
 
-  /// What values in memory take that can be read again from the files.
+  /// The memory used by cached values, which can be read again from disk.
   public long cachedBytes() {
     return open.kv.cachedBytes();
   }
@@ -282,8 +282,8 @@ public final class AppliedState implements StateMachine, KvReads, PastChanges, A
     return open.kv.keys();
   }
 
-  /// etcd's `dbSize`: bytes that every member counts alike. Never 0, because clients divide by it (etcdctl
-  /// 3.7 does, in `endpoint status`).
+  /// etcd's `dbSize`: a logical size that is the same on every member. It is never 0, because
+  /// clients divide by it (etcdctl 3.7 does, in `endpoint status`).
   public long dbSizeBytes() {
     return EMPTY_DB_BYTES + open.kv.publishedBytes();
   }
@@ -292,7 +292,8 @@ public final class AppliedState implements StateMachine, KvReads, PastChanges, A
     return ask(now -> now.store.sizeBytes());
   }
 
-  /// What the files hold that was deleted, roughly; 0 while that is still going on, and less than there is if values can be packed well.
+  /// Estimates the size of the deleted data that is still in the files. Returns 0 while a
+  /// compaction is still deleting, and underestimates if values compress well.
   public long deletedBytes() {
     return ask(now -> {
       long inFiles = now.store.sizeBytes() - now.store.unflushedBytes();
@@ -300,7 +301,7 @@ public final class AppliedState implements StateMachine, KvReads, PastChanges, A
     });
   }
 
-  /// What a flush has to write, at most.
+  /// An upper bound on the bytes that a flush would write.
   public long unflushedBytes() {
     return ask(now -> now.store.unflushedBytes());
   }
@@ -320,7 +321,7 @@ public final class AppliedState implements StateMachine, KvReads, PastChanges, A
     act(StateStore::flush);
   }
 
-  /// A complete copy of the state in a new directory. Blocks; any thread.
+  /// Copies the whole state to a new directory. Blocks; any thread.
   public void checkpoint(String directory) throws IOException {
     act(store -> store.checkpoint(directory));
   }
@@ -341,7 +342,8 @@ public final class AppliedState implements StateMachine, KvReads, PastChanges, A
     T to(Open open) throws E;
   }
 
-  /// A snapshot may take the place of the state just before its files are used: then the next one is asked.
+  /// Runs a function on the current state. If a snapshot has just replaced and closed that state,
+  /// retries on the new one.
   @SuppressWarnings("ReferenceEquality")
   private <T, E extends Exception> T ask(Question<T, E> question) throws E {
     while (true) {

@@ -15,8 +15,9 @@ import java.util.PriorityQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/// The apply lane: the only writer of the state. Applies committed entries in groups, tells what came of each,
-/// then completes the reads that wait for their index. May block inside the state store.
+/// The apply lane, and the only writer of the state. It applies committed entries in groups,
+/// reports each outcome, and then completes the reads that wait for their index. It may block in
+/// the state store.
 public final class Applier implements Lane<ApplierEvent> {
   /// Bounds on the entries that wait to be applied together.
   private static final int GROUP_ENTRIES_MAX = 1024;
@@ -26,7 +27,7 @@ public final class Applier implements Lane<ApplierEvent> {
   /// Housekeeping starts when no entry has been applied for this long.
   private static final long TIDY_PAUSE_NANOS = 10_000_000;
 
-  /// The pause between its steps, which is about as long as a step.
+  /// The pause between housekeeping steps, which is about as long as a step.
   private static final long TIDY_STEP_PAUSE_NANOS = 1_000_000;
 
   private final StateMachine state;
@@ -43,16 +44,16 @@ public final class Applier implements Lane<ApplierEvent> {
   private MemberList members;
   private long tidyAtNanos = Long.MAX_VALUE;
 
-  /// Who wants to know what was applied; called on this lane, must not block.
+  /// Observes the applier's progress. It is called on the apply lane and must not block.
   public interface Listener {
-    /// The state stands here now, after entries of `bytes` more.
+    /// Reports the new applied metadata, and the size of the entries applied since the last call.
     void onApplied(AppliedMetadata standing, long bytes);
 
-    /// The member list is another one now.
+    /// Called when the member list changes.
     void onMembers(MemberList members);
   }
 
-  /// @param outcomes told what came of each entry, in order, once readers see it
+  /// @param outcomes receives the outcome of each entry, in order, once readers can see its effect
   public Applier(
       StateMachine state,
       Clock clock,
@@ -132,7 +133,7 @@ public final class Applier implements Lane<ApplierEvent> {
       bytes += entry.sizeBytes();
     }
     tidyAtNanos = clock.nanoTime() + TIDY_PAUSE_NANOS;
-    // The core first: its bound on what is unapplied is what lets the next group come.
+    // Notify the Raft core first. It limits unapplied entries, so this releases the next group.
     afterChange(bytes);
     applied.forEach(outcomes);
     noteTerm(state.standing().term());

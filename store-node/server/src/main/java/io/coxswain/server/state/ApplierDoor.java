@@ -4,19 +4,19 @@ import io.coxswain.server.lane.Mailbox;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 
-/// The way from consensus to the applier. Reads of what is applied already need not go through: they are let
-/// go at the door.
+/// Passes events from the consensus lane to the applier. Reads whose index is already applied
+/// bypass the applier and complete at once.
 public final class ApplierDoor {
   private final Mailbox<ApplierEvent> applier;
   private final LongSupplier applied;
 
-  /// @param applied index up to which readers see the state; any thread
+  /// @param applied supplies the applied index that is visible to readers; must be thread-safe
   public ApplierDoor(Mailbox<ApplierEvent> applier, LongSupplier applied) {
     this.applier = applier;
     this.applied = applied;
   }
 
-  /// False when the applier takes nothing in any more.
+  /// Returns false if the applier's mailbox rejects the event.
   public boolean take(ApplierEvent event) {
     if (event instanceof ApplierEvent.Serve(long index, var readers)
         && index <= applied.getAsLong()) {

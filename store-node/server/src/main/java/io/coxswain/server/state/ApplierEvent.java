@@ -9,22 +9,22 @@ import java.util.concurrent.CompletableFuture;
 /// Events of the apply lane; their order matters.
 public sealed interface ApplierEvent {
 
-  /// Entries that are committed and on this disk, without a gap.
+  /// Consecutive entries that are committed and in this member's WAL.
   record Committed(List<Entry> entries) implements ApplierEvent {}
 
   /// Reads that may be served once `index` is applied.
   record Serve(long index, List<CompletableFuture<Void>> readers) implements ApplierEvent {}
 
-  /// The state is to be replaced by a snapshot whose files have arrived; nothing is applied until then.
+  /// Starts replacing the state with a received snapshot. No entry is applied until that is done.
   record Install(SnapshotMeta meta) implements ApplierEvent {}
 
-  /// The log goes on after that snapshot, on disk.
+  /// The snapshot's marker is durable in the WAL.
   record InstallLogged(SnapshotMeta meta) implements ApplierEvent {}
 
   /// Consensus does not need a received snapshot. This lane deletes its files, because an installation may be deleting them too.
   record Declined(Runnable discard) implements ApplierEvent {}
 
-  /// Copy the state into a new directory; answered with where the copy stands.
+  /// Copies the state to a new directory. The future completes with the copy's applied metadata.
   record Checkpoint(String directory, CompletableFuture<AppliedMetadata> made)
       implements ApplierEvent {}
 }

@@ -28,7 +28,7 @@ public final class DamageMarker {
     boolean isDamaged(String directory) throws IOException;
   }
 
-  /// Only logs a failure, because the disk is already known to be bad.
+  /// Writes the marker. A failure is only logged, because the disk is already known to be bad.
   public synchronized void record(StateStore.Damaged damage) {
     try {
       file.replace(String.valueOf(damage.getMessage()).getBytes(StandardCharsets.UTF_8));

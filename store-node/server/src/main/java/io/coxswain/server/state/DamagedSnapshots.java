@@ -9,13 +9,16 @@ import java.util.function.LongFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Looks into a snapshot of this leader's state that was refused as damaged: its own disk or the receiver's has
-/// changed it, and only the sender can tell which. If its own copy is damaged, no member that is behind can ever
-/// be helped by it, so it transfers leadership to the voter with the longest log. If there is none, leading on is better than
-/// nobody leading; the next snapshot asks again. If its copy is whole, the receiver's disk is at fault, and the
-/// lead stays: else such a receiver would drive it round.
+/// Verifies the leader's copy of a snapshot that the receiver rejected as corrupt. Either member's
+/// disk may be at fault, and only the sender can tell which.
 ///
-/// Blocks for as long as it takes to read the state once. Thread-safe.
+/// - If the leader's copy is corrupt, it can never catch up a lagging member, so it transfers
+///   leadership to the voter with the longest log. If there is no such voter, it stays leader,
+///   which is better than having none, and the next rejected snapshot repeats the check.
+/// - If the copy is intact, the receiver's disk is at fault and the leader stays. Otherwise that
+///   receiver would cause endless leader transfers.
+///
+/// Blocks while it reads the whole state. Thread-safe.
 public final class DamagedSnapshots {
   private static final Logger LOG = LoggerFactory.getLogger(DamagedSnapshots.class);
 
@@ -23,20 +26,21 @@ public final class DamagedSnapshots {
   private final LongFunction<CompletableFuture<Boolean>> stepDown;
   private final AtomicLong found = new AtomicLong();
 
-  /// @param stepDown transfers leadership to another voter than the one it is given; answers whether there was one
+  /// @param stepDown transfers leadership to a voter other than the given one, and returns whether
+  ///     there was such a voter
   public DamagedSnapshots(SnapshotCheck check, LongFunction<CompletableFuture<Boolean>> stepDown) {
     this.check = check;
     this.stepDown = stepDown;
   }
 
-  /// How many snapshots of this member's state were damaged here.
+  /// The number of snapshots whose local copy was corrupt.
   public long found() {
     return found.get();
   }
 
-  /// Looks into it.
+  /// Verifies a snapshot that was rejected, and steps down if the local copy is corrupt.
   ///
-  /// @param copy directory of what was sent
+  /// @param copy the directory of the snapshot that was sent
   void refused(long by, String copy) {
     try {
       check.verify(copy);

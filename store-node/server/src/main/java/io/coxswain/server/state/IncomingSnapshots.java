@@ -9,7 +9,8 @@ import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Checks snapshots that have arrived, and puts them where the next step of the installation finds them. Blocks for as long as it takes to read one.
+/// Verifies received snapshots and moves them into the state directory for installation. Blocks
+/// while it reads a snapshot.
 public final class IncomingSnapshots {
   private static final Logger LOG = LoggerFactory.getLogger(IncomingSnapshots.class);
 
@@ -24,11 +25,12 @@ public final class IncomingSnapshots {
     this.check = check;
   }
 
-  /// Takes over a snapshot that lies complete and on disk in `directory`, then passes its message on.
+  /// Takes ownership of the complete, durable snapshot in `directory`, and offers it to consensus.
   ///
   /// @param appliedIndex the last entry that this member has applied
-  /// @param consensus is offered the snapshot with an action that discards it, or answers false
-  /// @throws IOException why it is refused: [SnapshotDamaged] if the files are not what was once written
+  /// @param consensus receives an action that discards the snapshot, and returns whether it queued
+  ///     the offer
+  /// @throws IOException if the snapshot is rejected; [SnapshotDamaged] if its files are corrupt
   public void take(
       Message.InstallSnapshot message,
       String directory,
@@ -39,7 +41,7 @@ public final class IncomingSnapshots {
     try {
       Runnable discard = () -> {};
       if (index <= appliedIndex) {
-        // The log has overtaken the transfer, so consensus only acknowledges the message.
+        // The member has already applied this index, so consensus only acknowledges the message.
         home.discard(directory);
       } else {
         verify(directory);
@@ -62,7 +64,7 @@ public final class IncomingSnapshots {
 
   private synchronized void adopt(String directory, long index) throws IOException {
     if (!offers.contains(index) && home.holds(index)) {
-      // The member has started from that directory.
+      // The member started from that directory. An extra count protects it from deletion.
       offers.add(index);
     }
     home.adopt(directory, index);

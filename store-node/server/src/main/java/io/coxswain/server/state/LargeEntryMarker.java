@@ -54,9 +54,9 @@ public final class LargeEntryMarker implements LargeEntries {
     }
   }
 
-  /// Applies the log up to the entry at which the last process ended, if there is one.
+  /// Applies the log up to and including the marked entry, if the previous process left a marker.
   ///
-  /// @param log reads some entries from an index on; none if it lacks that index
+  /// @param log returns a batch of entries that starts at an index, or none if it lacks that index
   public void retry(StateMachine state, LongFunction<List<Entry>> log) {
     Optional<Mark> found = read();
     if (found.isEmpty()) {
@@ -80,7 +80,7 @@ public final class LargeEntryMarker implements LargeEntries {
     delete();
   }
 
-  /// @return whether the entry at `index` is the next one
+  /// Applies the entries before `index`, and returns whether all of them are applied.
   private static boolean applyBefore(
       long index, StateMachine state, LongFunction<List<Entry>> log) {
     while (state.standing().index() + 1 < index) {

@@ -33,7 +33,7 @@ public final class LogHolds {
     holds.computeIfPresent(member, (_, hold) -> accepted ? new Hold(hold.index, now) : null);
   }
 
-  /// Is told of every message to another member.
+  /// Renews or ends the receiver's hold. Called for every message sent to another member.
   public void sent(Message message) {
     if (holds.isEmpty() || !(message instanceof Message.Append append)) {
       return;

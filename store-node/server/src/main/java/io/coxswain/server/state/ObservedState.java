@@ -8,7 +8,7 @@ import io.coxswain.server.apply.StateMachine;
 import io.coxswain.server.world.Clock;
 import java.util.List;
 
-/// A state machine that is looked at while it works.
+/// Wraps a state machine, and reports each applied group and its duration to an observer.
 public record ObservedState(StateMachine state, Clock clock, ApplyObserver witness)
     implements StateMachine {
   @Override

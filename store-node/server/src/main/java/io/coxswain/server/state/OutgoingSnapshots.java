@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Copies of the state on their way to other members. Thread-safe.
+/// Creates snapshots of the state and sends them to other members. Thread-safe.
 public final class OutgoingSnapshots {
   private static final Logger LOG = LoggerFactory.getLogger(OutgoingSnapshots.class);
 
@@ -35,7 +35,7 @@ public final class OutgoingSnapshots {
   private final SnapshotPauses pauses;
   private final LogHolds holds;
 
-  /// Peers to whom a snapshot is on its way.
+  /// The peers that are receiving a snapshot.
   private final Set<Long> receiving = ConcurrentHashMap.newKeySet();
 
   public OutgoingSnapshots(
@@ -60,8 +60,9 @@ public final class OutgoingSnapshots {
     disk.createDirectories(DataLayout.OUTGOING);
   }
 
-  /// One at a time for each peer. A leader that was elected anew asks again for what is still on its way, and
-  /// is told when that has ended: it stands for any term.
+  /// Sends a snapshot, at most one at a time to each peer. A re-elected leader may request a
+  /// snapshot that is still in transit. It is notified when that transfer ends, because the
+  /// snapshot is valid in any term.
   public void send(Ready.SnapshotRequest request) {
     if (!pauses.areOver(request.to())) {
       progress.sent(request.to(), false);

@@ -2,15 +2,16 @@ package io.coxswain.server.state;
 
 import io.coxswain.raft.SnapshotMeta;
 
-/// Tells consensus how far this member's state is, and where copies of it have gone. Thread-safe; nothing blocks.
+/// Reports the progress of applying and of snapshots to consensus. Thread-safe, never blocks.
 public interface RaftProgress {
   /// Everything up to this entry is applied.
   void applied(long index);
 
-  /// The first entry of `term` was applied, after all entries before it, and every call that waited for one of them has its answer.
+  /// The first entry of `term` and all earlier entries are applied, and their callers have a
+  /// response.
   void termApplied(long term);
 
-  /// A snapshot has taken the place of the state.
+  /// A snapshot has replaced the state.
   void installed(SnapshotMeta meta);
 
   /// The transfer of a snapshot to another member has ended.

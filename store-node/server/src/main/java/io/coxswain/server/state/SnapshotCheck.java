@@ -2,9 +2,9 @@ package io.coxswain.server.state;
 
 import java.io.IOException;
 
-/// Reads a snapshot that has arrived, before this member gives up anything for it: its sender's disk may
-/// have changed it, and its checksums on the way are of what was sent.
+/// Verifies a received snapshot before it replaces any local data. The transfer's checksums cover
+/// only the bytes sent, so they miss corruption on the sender's disk.
 public interface SnapshotCheck {
-  /// @throws IOException if it can't be trusted
+  /// @throws IOException if the snapshot is corrupt or unreadable
   void verify(String directory) throws IOException;
 }

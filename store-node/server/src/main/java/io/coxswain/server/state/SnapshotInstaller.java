@@ -13,16 +13,17 @@ import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Copies the state for others, and puts a copy that has arrived, complete and on disk, in its place. On the
-/// apply lane, so that a copy stands exactly where the state does. A crash while it is replaced leaves either
-/// the old state with the old log, or a log that names the snapshot, which the next start finishes
-/// ([StateDirectory#current(long)]):
+/// Creates and installs snapshots. It runs on the apply lane, so that a snapshot matches the
+/// applied index exactly. A complete, durable snapshot is installed in three steps:
 ///
-/// 1. the log notes the snapshot and forgets what it replaces;
-/// 2. the pointer to the state directory is switched;
-/// 3. the state is opened from there; consensus is told, and goes on applying after it.
+/// 1. The WAL records the snapshot and drops the entries that it replaces.
+/// 2. The pointer to the state directory is switched.
+/// 3. The new state is opened, and consensus is notified and resumes after the snapshot's index.
 ///
-/// Until consensus is told, it takes no entries: a lane that can't take its part ends the member.
+/// A crash leaves either the old state with the old WAL, or a WAL that records the snapshot. In the
+/// second case, the next start completes the installation ([StateDirectory#current(long)]).
+///
+/// Consensus accepts no entries until it is notified, so the member exits if a lane rejects a step.
 public final class SnapshotInstaller {
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotInstaller.class);
 
@@ -45,7 +46,8 @@ public final class SnapshotInstaller {
     this.progress = progress;
   }
 
-  /// Copies the state, as it stands, into a new directory and says where it stands. Blocks.
+  /// Copies the current state to a new directory, and completes the future with its applied
+  /// metadata. Blocks.
   void copy(String directory, CompletableFuture<AppliedMetadata> made) {
     try {
       state.checkpoint(directory);
@@ -55,7 +57,7 @@ public final class SnapshotInstaller {
     }
   }
 
-  /// Step 1; goes on with [ApplierEvent.InstallLogged].
+  /// Starts step 1. The installation continues at [ApplierEvent.InstallLogged].
   public void begin(SnapshotMeta meta) {
     LogSnapshot snapshot =
         new LogSnapshot(meta.index(), meta.term(), meta.conf().voters(), meta.conf().learners());
@@ -63,12 +65,12 @@ public final class SnapshotInstaller {
         log.offer(new LogCommand.Install(snapshot, () -> logged(meta))), "the WAL writer");
   }
 
-  /// On the log's lane.
+  /// Runs on the WAL writer's lane.
   private void logged(SnapshotMeta meta) {
     LaneStuck.require(applier.offerUrgent(new ApplierEvent.InstallLogged(meta)), "the applier");
   }
 
-  /// Steps 2 and 3.
+  /// Runs steps 2 and 3.
   public void finish(SnapshotMeta meta) {
     try {
       home.switchTo(meta.index());

@@ -6,13 +6,14 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// Delays the next snapshot for a member after one has failed: consensus asks again with every heartbeat, and each copy costs the
-/// leader a checkpoint and the network gigabytes. The pause doubles with every failure in a row. Thread-safe.
+/// Applies exponential backoff to a member's snapshots after a failure. Consensus retries on every
+/// heartbeat, and each attempt costs a checkpoint and up to gigabytes of traffic. Thread-safe.
 final class SnapshotPauses {
-  /// Most failures are a restart or a broken connection, and over at once.
+  /// Short, because most failures are transient: a restart or a broken connection.
   static final Duration MIN = Duration.ofMillis(200);
 
-  /// A disk that is too small stays so until a person acts; then nobody wants to wait.
+  /// Limits the wait after an administrator fixes a lasting cause, such as a disk that is too
+  /// small.
   static final Duration MAX = Duration.ofSeconds(30);
 
   private static final Backoff BACKOFF = new Backoff(MIN, MAX);

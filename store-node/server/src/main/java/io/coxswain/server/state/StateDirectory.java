@@ -10,8 +10,9 @@ import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Which of the state directories is the state. A file names it; replacing that file is the one moment in
-/// which an installed snapshot becomes the state. Whatever else lies there was left by a crash.
+/// Tracks which state directory is current. The file `CURRENT` names it, and replacing that file
+/// atomically switches to an installed snapshot. Other directories found at startup are leftovers
+/// of a crash.
 public final class StateDirectory {
   private static final Logger LOG = LoggerFactory.getLogger(StateDirectory.class);
   private static final String FIRST = "0000000000000000";
@@ -31,19 +32,20 @@ public final class StateDirectory {
     this.pointer = new AtomicFile(disk, DataLayout.STATE, "CURRENT");
   }
 
-  /// Whether there ever was a state.
+  /// Whether a state directory has ever been made current.
   public boolean exists() throws IOException {
     return pointer.exists();
   }
 
-  /// The directory that holds the state, named (and to be made by whoever opens it) if there was none;
-  /// deletes all others. Finishes an installation that a crash cut off after the log had noted it.
+  /// Returns the current state directory and deletes all others. If there is none, it chooses a
+  /// name, and opening the store creates the directory. It also completes an installation that
+  /// crashed after the WAL recorded the snapshot.
   ///
-  /// @param loggedIndex snapshot that the log goes on from
+  /// @param loggedIndex the index of the snapshot after which the WAL continues
   public String current(long loggedIndex) throws IOException {
     disk.createDirectories(DataLayout.STATE);
     disk.syncDirectory(
-        DataLayout.MEMBER); // or a crash takes the state along after the log was let go
+        DataLayout.MEMBER); // Or a crash could lose the state after the WAL is truncated.
     if (loggedIndex > 0 && disk.exists(directoryOf(loggedIndex))) {
       finish(loggedIndex);
     }
@@ -73,8 +75,8 @@ public final class StateDirectory {
     switchTo(loggedIndex);
   }
 
-  /// Where a snapshot of this index lies when it is complete and on disk (it is put together elsewhere and
-  /// renamed); gone at the next start unless the log notes it.
+  /// The directory for the complete, durable snapshot at this index. A snapshot is assembled
+  /// elsewhere and then renamed. The next start deletes it unless the WAL records it.
   public String directoryOf(long index) {
     return DataLayout.STATE + "/" + nameOf(index);
   }
@@ -83,8 +85,8 @@ public final class StateDirectory {
     return disk.exists(directoryOf(index));
   }
 
-  /// Takes over a directory that holds a snapshot of this index, complete and on disk. If there is one of
-  /// that index already, that one stays: it holds the same.
+  /// Moves a complete, durable snapshot to the directory for its index. If that directory exists,
+  /// it has the same contents, so the new copy is deleted.
   public void adopt(String directory, long index) throws IOException {
     String own = directoryOf(index);
     if (disk.exists(own)) {
@@ -123,7 +125,8 @@ public final class StateDirectory {
     disk.delete(directory);
   }
 
-  /// Deletes an adopted snapshot that was not installed. It loses its name first, so that [#adopt] never finds a part of it.
+  /// Deletes an adopted snapshot that was not installed. The directory is renamed first, so that
+  /// [#adopt] never finds a partly deleted one.
   void withdraw(long index) throws IOException {
     if (holds(index)) {
       disk.delete(WITHDRAWN);
@@ -133,7 +136,7 @@ public final class StateDirectory {
     }
   }
 
-  /// Deletes what older snapshots left.
+  /// Deletes the directories of snapshots older than `index`.
   void deleteBefore(long index) throws IOException {
     String first = nameOf(index);
     for (String other : disk.list(DataLayout.STATE)) {
@@ -143,7 +146,7 @@ public final class StateDirectory {
     }
   }
 
-  /// From here on the state is the one in [#directoryOf(long)], also after a crash.
+  /// Durably makes [#directoryOf(long)] the current state directory.
   void switchTo(long index) throws IOException {
     point(nameOf(index));
   }

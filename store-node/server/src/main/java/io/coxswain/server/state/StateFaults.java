@@ -9,7 +9,7 @@ import io.coxswain.server.world.StateStore;
 public final class StateFaults {
   private StateFaults() {}
 
-  /// The operator deletes the volume of a member that exits with this.
+  /// The fault for a corrupt store. The operator deletes the volume of a member that exits with it.
   public static StoreFault damaged(StateStore.Damaged damage) {
     return new StoreFault(
         FaultCode.STATE_DAMAGED,

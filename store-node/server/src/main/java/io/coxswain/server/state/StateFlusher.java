@@ -21,11 +21,13 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The background lane: long reads and flushes that nobody waits for in a hurry. May block.
+/// The background lane for flushes, file compactions and hashes, none of which is
+/// latency-sensitive. It may block.
 public final class StateFlusher implements Lane<StateFlusher.Task> {
   private static final Logger LOG = LoggerFactory.getLogger(StateFlusher.class);
 
-  /// The log is held for a follower only while this much of the disk, or a quarter of it, is free.
+  /// The WAL is retained for a follower only while this many bytes, or a quarter of the disk, are
+  /// free.
   private static final long HOLD_FREE_BYTES = 2L << 30;
 
   private final ReservedDisk disk;
@@ -35,10 +37,10 @@ public final class StateFlusher implements Lane<StateFlusher.Task> {
 
   /// The events of this lane.
   public sealed interface Task {
-    /// Make the state durable at least up to `standing`, then let go of the log before it.
+    /// Makes the state durable at least up to the given index, and then releases the WAL before it.
     record Flush(AppliedMetadata standing) implements Task {}
 
-    /// Write the state's files anew, without what was deleted.
+    /// Rewrites the state's files to reclaim the space of deleted data.
     record CompactFiles() implements Task {}
 
     /// Hash the history.
@@ -49,7 +51,7 @@ public final class StateFlusher implements Lane<StateFlusher.Task> {
   ///
   /// @param catchUpEntries entries before a flush that stay in the log for slow followers
   /// @param neededAfter see [LogHolds#neededAfter()]
-  /// @param heldEntriesMax the most entries that stay for that reason
+  /// @param heldEntriesMax the most entries that are retained for `neededAfter`
   public record Retention(long catchUpEntries, LongSupplier neededAfter, long heldEntriesMax) {}
 
   public StateFlusher(
@@ -60,7 +62,7 @@ public final class StateFlusher implements Lane<StateFlusher.Task> {
     this.log = log;
   }
 
-  /// Hashes through a mailbox of this lane.
+  /// Returns a [Hashes] that computes its hashes on this lane.
   public static Hashes hashes(Mailbox<Task> flusher) {
     return revision -> {
       CompletableFuture<HashAnswer> answer = new CompletableFuture<>();
@@ -79,7 +81,9 @@ public final class StateFlusher implements Lane<StateFlusher.Task> {
     }
   }
 
-  /// A flush that finds no room would end the member: RocksDB takes no writes after it. The flush covers at least what was applied when it was asked for; only that index is passed on.
+  /// Flushes the state and releases the WAL up to the index that was applied when the flush was
+  /// requested. The flush is postponed if disk space is short, because RocksDB rejects all writes
+  /// after a failed flush and the member would exit.
   private void flush(AppliedMetadata standing) {
     long heldAfter;
     try {
@@ -128,7 +132,7 @@ public final class StateFlusher implements Lane<StateFlusher.Task> {
   private void compactFiles() {
     try {
       long before = state.bytesOnDisk();
-      // Asked for again while the last one was at work: there is little left to give back.
+      // A request queued during the previous compaction has little left to reclaim.
       boolean done = state.deletedBytes() < before / 100;
       if (!done && disk.hasRoomFor(state.unflushedBytes())) {
         state.compactFiles();
@@ -138,7 +142,7 @@ public final class StateFlusher implements Lane<StateFlusher.Task> {
             .log("rewrote the state store's files to reclaim disk space");
       }
     } catch (IOException failed) {
-      // The next flush decides.
+      // Not fatal. If the disk is broken, the next flush fails.
       LOG.atWarn()
           .addKeyValue("reason", failed.getMessage())
           .log("failed to reclaim the disk space of deleted data");

@@ -8,9 +8,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/// State stores whose commits are timed: a store that stalls holds up every write of the member.
+/// Opens state stores that measure their commit latency, because a stalled store delays all of the
+/// member's writes.
 ///
-/// @param witness told on the thread that did it
+/// @param witness called on the thread that ran the operation
 public record TimedStateStores(StateStore.Opener stores, Clock clock, Witness witness)
     implements StateStore.Opener {
 
@@ -24,11 +25,11 @@ public record TimedStateStores(StateStore.Opener stores, Clock clock, Witness wi
     stores.verify(directory);
   }
 
-  /// Told of what was timed.
+  /// Receives the measurements.
   ///
-  /// @param commitNanos of every batch
-  /// @param copyNanos of every copy of a whole state
-  /// @param openViews how many views are open
+  /// @param commitNanos receives the duration of each batch commit
+  /// @param copyNanos receives the duration of each checkpoint
+  /// @param openViews the number of open views
   public record Witness(LongConsumer commitNanos, LongConsumer copyNanos, AtomicLong openViews) {}
 
   private record Timed(StateStore store, Clock clock, Witness witness) implements StateStore {
