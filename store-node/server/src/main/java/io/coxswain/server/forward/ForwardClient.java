@@ -20,7 +20,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/// Asks the other members over the network, in the words of [ForwardCodec].
+/// Sends requests to other members over the peer network, encoded by [ForwardCodec].
 public final class ForwardClient implements PeerCalls {
 
   private final MemberNetwork transport;

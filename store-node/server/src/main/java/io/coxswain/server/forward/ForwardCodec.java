@@ -26,7 +26,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 
-/// Questions to one member, most of which only the leader can answer, in the words of the wire, and its answers.
+/// Encodes and decodes forwarded requests and their replies.
 public final class ForwardCodec {
   private static final long NO_SUCH_LEASE = -1;
 
@@ -44,7 +44,8 @@ public final class ForwardCodec {
         .build();
   }
 
-  /// A member without feature levels does not know the question and returns an error, which stands for the empty response.
+  /// Decodes a member's feature support. A release without feature levels rejects the request, and
+  /// that error is treated as an empty response.
   static FeatureSupport featureSupport(ForwardReply reply) {
     if (reply.getError().equals(WireError.UNHEALTHY.name())) {
       throw new RequestFailed(WireError.UNHEALTHY);
@@ -72,7 +73,7 @@ public final class ForwardCodec {
     return ForwardRequest.newBuilder().setMembershipChange(wire).build();
   }
 
-  /// The change that was asked for; empty if it names none.
+  /// Decodes a membership change, or returns empty if none is set.
   static Optional<Change> change(MembershipChange wire) {
     return switch (wire.getChangeCase()) {
       case ADD ->
@@ -161,13 +162,13 @@ public final class ForwardCodec {
     return ForwardReply.newBuilder().setError(error.name()).build();
   }
 
-  /// Turns a failure of this member into an answer.
+  /// Encodes a local failure as an error reply.
   static ForwardReply failed(Throwable failure) {
     return failed(
         Causes.of(failure) instanceof RequestFailed known ? known.error() : WireError.NOT_LEADER);
   }
 
-  /// The answer, if it is one; else the leader's error. A leader that can't be reached is none.
+  /// Fails the future if the reply holds an error. A transport failure becomes `NO_LEADER`.
   static CompletableFuture<ForwardReply> orFailure(CompletableFuture<ForwardReply> asked) {
     return asked.handle((reply, failure) -> {
       if (failure != null) {

@@ -17,10 +17,11 @@ import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/// Answers requests that other members forward to this one, most of which only the leader can answer. Thread-safe; nothing blocks.
+/// Handles requests that other members forward to this one. Most of them need the leader.
+/// Thread-safe, never blocks.
 ///
-/// @param leads whether this member does
-/// @param telemetry takes who asks and its assessment
+/// @param leads whether this member is the leader
+/// @param telemetry returns this member's telemetry, given the caller's ID and assessment
 public record ForwardHandler(
     BooleanSupplier leads,
     Lessor lessor,
@@ -29,7 +30,7 @@ public record ForwardHandler(
     BiFunction<Long, Assessment, Telemetry> telemetry,
     Supplier<FeatureSupport> features) {
 
-  /// A failure becomes an answer that names it.
+  /// Handles a request. A failure is returned as an error reply.
   public CompletableFuture<ForwardReply> answer(ForwardRequest request) {
     boolean ofAnyMember =
         request.hasHashInspection() || request.hasAssessment() || request.hasFeatureInspection();

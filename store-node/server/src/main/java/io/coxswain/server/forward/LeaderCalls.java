@@ -11,8 +11,9 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongFunction;
 
-/// Sends idempotent requests to the leader, and repeats those that still wait when another member leads. A leader that is cut off never
-/// responds, and a short lease would expire before the request times out. Thread-safe.
+/// Sends idempotent requests to the leader, and resends pending ones when the leader changes. A
+/// partitioned leader never responds, and a short lease would expire before the request timed out.
+/// Thread-safe.
 final class LeaderCalls {
   /// A new leader rejects requests until it has applied its first entry.
   private static final int RETRIES_MAX = 3;
@@ -47,7 +48,8 @@ final class LeaderCalls {
     }
   }
 
-  /// The read waits until the leader has committed an entry, and moves the work off the consensus lane.
+  /// Resends the calls after a linearizable read. The read waits until the new leader has committed
+  /// an entry, and moves the work off the consensus lane.
   private void retry(List<Call<?>> calls) {
     var _ = reads.linearizable().whenComplete((_, _) -> calls.forEach(Call::send));
   }

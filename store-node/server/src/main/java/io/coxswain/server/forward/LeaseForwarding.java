@@ -11,8 +11,8 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/// Questions about leases. Those about time go to whoever keeps it: this member's lessor if it leads, else the
-/// leader's. Which leases there are, and what they hold, is replicated: this member knows. Thread-safe.
+/// Serves lease requests. Keepalives and TTL queries go to the leader's lessor, which tracks
+/// expiry. The leases and their keys are replicated, so they are read locally. Thread-safe.
 public final class LeaseForwarding implements LeaseReads {
   private final long memberId;
   private final LeaderCalls leader;

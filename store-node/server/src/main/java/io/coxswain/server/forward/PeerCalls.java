@@ -10,14 +10,14 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/// Requests that only another member can answer. Thread-safe; nothing blocks. Questions fail with
-/// `RequestFailed` when the one who is asked can't be reached, or doesn't lead where only the leader knows.
+/// Requests to other members. Thread-safe, never blocks. A call fails with `RequestFailed` if the
+/// member is unreachable, or if the request needs the leader and the member is not the leader.
 public interface PeerCalls extends MembershipProposer.ToLeader {
 
-  /// Has the leader renew a lease.
+  /// Asks the leader to renew a lease.
   CompletableFuture<Long> renew(long leader, long leaseId);
 
-  /// Asks the leader how much is left of a lease.
+  /// Asks the leader for a lease's remaining TTL.
   CompletableFuture<Optional<TimeToLive>> inspect(long leader, long leaseId);
 
   /// Asks a member for a hash of everything up to a revision.
@@ -25,7 +25,7 @@ public interface PeerCalls extends MembershipProposer.ToLeader {
   /// @param own how long this member took for the same hash
   CompletableFuture<HashAnswer> hash(long member, long revision, Duration own);
 
-  /// Asks a member for its telemetry, and shows it an assessment.
+  /// Sends an assessment to a member and returns that member's telemetry.
   CompletableFuture<Telemetry> telemetry(long member, Assessment assessment);
 
   /// Asks a member which feature level it supports.

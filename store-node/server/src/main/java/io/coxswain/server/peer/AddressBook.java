@@ -6,12 +6,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Addresses of the other members: by this member's own list, and by the word of callers whose list is newer.
+/// The peer URLs of the other members. They come from this member's own member list, and from
+/// connecting peers whose list is newer.
 ///
-/// A member that was away for long may know nobody of those who run the cluster now. The new leader finds it, but it could not answer,
-/// and would never catch up. etcd learns the addresses of such callers as well (`rafthttp`, header `X-PeerURLs`). Thread-safe.
+/// A member that was down for a long time may know none of the current members. Without the new
+/// leader's address it could not respond, and would never catch up. etcd learns callers' addresses
+/// too (`rafthttp`, header `X-PeerURLs`). Thread-safe.
 public final class AddressBook {
-  /// More than a cluster has members; who calls itself by ever new ids must not cost ever more connections.
+  /// Exceeds any cluster's size. It bounds the connections caused by a caller that keeps changing
+  /// its member ID.
   private static final int CALLERS_MAX = 32;
 
   private final PeerIdentity self;
@@ -21,19 +24,20 @@ public final class AddressBook {
 
   private record Caller(long membershipIndex, List<URI> addresses) {}
 
-  /// @param self whose book it is
   public AddressBook(PeerIdentity self) {
     this.self = self;
   }
 
-  /// Takes this member's own list, itself included. Callers are believed no longer if their list was not newer.
+  /// Sets the member list, which includes this member. Drops the addresses learned from callers
+  /// whose list is not newer.
   public synchronized void update(long index, Map<Long, List<URI>> addresses) {
     membershipIndex = index;
     members = Map.copyOf(addresses);
     callers.values().removeIf(caller -> caller.membershipIndex <= index);
   }
 
-  /// Somebody has opened a stream to this member. Answers whether its addresses are news.
+  /// Learns the addresses of a peer that opened a stream, if its member list is newer. Returns
+  /// whether they changed.
   public synchronized boolean called(Route route) {
     long id = route.getFromId();
     boolean newer = route.getMembershipIndex() > membershipIndex && route.getPeerUrlsCount() > 0;
@@ -46,11 +50,11 @@ public final class AddressBook {
       callers.put(id, new Caller(route.getMembershipIndex(), addresses));
       return !known;
     } catch (IllegalArgumentException _) {
-      return false; // no URL; nothing is lost, for the member could not be answered before either
+      return false; // Ignore an invalid URL. The member was unreachable before too.
     }
   }
 
-  /// Everybody but this member.
+  /// The addresses of all other members, by member ID.
   public synchronized Map<Long, List<URI>> others() {
     Map<Long, List<URI>> others = new HashMap<>(members);
     callers.forEach((id, caller) -> others.put(id, caller.addresses));
@@ -58,12 +62,12 @@ public final class AddressBook {
     return others;
   }
 
-  /// Forgets everybody, and takes in nobody any more.
+  /// Drops all addresses and stops learning new ones.
   synchronized void close() {
     update(Long.MAX_VALUE, Map.of());
   }
 
-  /// What this member says first on a stream to the member `to`.
+  /// Builds the route that this member sends first on a stream to the member `to`.
   public synchronized Route introduce(long to) {
     Route.Builder route = self.routeTo(to).toBuilder().setMembershipIndex(membershipIndex);
     members

@@ -15,7 +15,8 @@ final class CallerAddresses {
     calls.put(member, new Call(stream, address));
   }
 
-  /// The stream of a member's previous process can end after that of the next has opened.
+  /// Removes the address only if it belongs to `stream`, because a restarted member's old stream
+  /// can end after its new one has opened.
   void ended(long member, IncomingStream stream) {
     calls.computeIfPresent(member, (_, call) -> call.stream.equals(stream) ? null : call);
   }

@@ -12,7 +12,7 @@ import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.util.Optional;
 
-/// Tells a stream that is being opened where it comes from.
+/// Makes the caller's socket address available to a stream while it is being opened.
 final class CallerSocket implements ServerInterceptor {
   private static final Origin NO_TCP = new Origin(0, Optional.empty(), Optional.empty());
   private static final Context.Key<Origin> ORIGIN = Context.keyWithDefault("caller", NO_TCP);
@@ -31,7 +31,8 @@ final class CallerSocket implements ServerInterceptor {
           Optional.of(local.getAddress()));
     }
 
-    /// The address that a caller states, if a sidecar hides the real one and it can be that of a member.
+    /// Returns the address that the caller reports, if a sidecar hides the socket's real address
+    /// and the reported one is a unicast address of another host.
     Optional<InetAddress> behindSidecar(byte[] stated) {
       try {
         InetAddress caller = InetAddress.getByAddress(stated);

@@ -10,10 +10,12 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// A second dial of a link that is down: to the IP address from which the member has connected to this one.
+/// Dials the IP address from which a member has connected, as a fallback while the link to that
+/// member is down.
 ///
-/// After a pod restarts, DNS caches serve its old address, or none, for up to 30 s. This dial runs beside the dial by name, because the
-/// address can be that of a NAT gateway. For the same reason its failure proves nothing about the member. Runs on the link's event loop.
+/// After a pod restarts, DNS caches serve its old address, or none, for up to 30 s. This dial runs
+/// in parallel with the dial by name, because the address may belong to a NAT gateway. For the same
+/// reason, its failure proves nothing about the member. Runs on the link's event loop.
 final class DialBack {
   /// The name is dialed first, so a working name rarely costs a second connection. RFC 8305 suggests this delay.
   private static final Duration HEAD_START = Duration.ofMillis(250);
@@ -55,19 +57,19 @@ final class DialBack {
     return connection == other;
   }
 
-  /// The link takes the connection over.
+  /// Transfers ownership of the connection to the link.
   void release() {
     connection = null;
   }
 
-  /// Closes the connection if it has been silent for longer than this.
+  /// Closes the connection if it has received nothing for longer than `silence`.
   void expire(long nowNanos, Duration silence) {
     if (connection != null && connection.silentNanos(nowNanos, true) > silence.toNanos()) {
       abandon();
     }
   }
 
-  /// Closes the connection. A scheduled dial stays.
+  /// Closes the connection, but does not cancel a scheduled dial.
   void abandon() {
     LinkConnection last = connection;
     connection = null;

@@ -29,13 +29,13 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.Nullable;
 
-/// Makes channels to members. A channel is used for one connection and thrown away with it: so every dial
-/// resolves the name again, and nothing else decides when to dial.
+/// Creates gRPC channels to members. Each channel serves one connection and is then discarded, so
+/// every dial resolves the name again and gRPC does not control reconnects.
 final class Dialer {
   private static final int DEFAULT_PORT = 2380;
 
-  /// Stands for a URL without a host: nobody has this name (RFC 6761), and the member's other
-  /// addresses have their turn.
+  /// Replaces a URL that has no host. The name never resolves (RFC 6761), so the dial fails and the
+  /// member's next URL is tried.
   private static final Endpoint NOWHERE = new Endpoint("no-host.invalid", DEFAULT_PORT);
 
   private final OpenChannels channels = new OpenChannels();
@@ -53,14 +53,14 @@ final class Dialer {
     return channels;
   }
 
-  /// @param pinned asked before each lookup; an IP address that it gives replaces the lookup
-  /// @param group where the channel's connection and calls run
+  /// @param pinned supplies an IP address to use instead of DNS; queried before each lookup
+  /// @param group runs the channel's connection and calls
   ManagedChannel channel(
       URI address, Supplier<Optional<InetAddress>> pinned, EventLoopGroup group) {
     return channel(address, pinned, group, _ -> {});
   }
 
-  /// @param sockets told of the socket, if it is one of TCP
+  /// @param sockets receives each TCP socket that the channel creates
   ManagedChannel channel(
       URI address,
       Supplier<Optional<InetAddress>> pinned,
@@ -137,7 +137,8 @@ final class Dialer {
         .overrideAuthority(Objects.requireNonNullElse(address.getHost(), "localhost"));
   }
 
-  /// A member with an https URL is not called in the clear, even by one that has no certificate.
+  /// Configures TLS. An https URL is never dialed in plaintext, even if this member has no
+  /// certificate.
   private NettyChannelBuilder secured(NettyChannelBuilder builder, URI address) {
     if (!Endpoint.isTls(address)) {
       return builder.usePlaintext();
@@ -162,8 +163,8 @@ final class Dialer {
     return given.port() < 0 ? new Endpoint(given.host(), DEFAULT_PORT) : given;
   }
 
-  /// Whether a dial failed because nobody listens there: proof that no process of that member runs, which
-  /// silence, a missing route or a missing name are not.
+  /// Whether a dial failed with "Connection refused". This proves that the member's process is not
+  /// running, unlike a timeout, a missing route or a failed lookup.
   static boolean refused(Throwable failure) {
     @Nullable Throwable cause = failure;
     while (cause != null) {

@@ -9,7 +9,8 @@ import io.netty.channel.EventLoop;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import java.util.List;
 
-/// Gives an accepted connection to [IncomingFrames] or to gRPC, by its first byte after TLS. gRPC's handshake timer closes a silent one.
+/// Routes an accepted connection to [IncomingFrames] or to gRPC, depending on its first byte after
+/// the TLS handshake. gRPC's handshake timer closes a connection that sends nothing.
 final class FrameDetector extends ByteToMessageDecoder {
   private final GrpcConnection grpc;
   private final LinkContext member;

@@ -11,7 +11,7 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import org.jspecify.annotations.Nullable;
 
-/// The calling end of a connection that carries [Frames].
+/// The client side of a connection that carries [Frames].
 final class FrameStream implements OutgoingStream {
   private final LinkContext context;
   private final Purpose purpose;
@@ -19,8 +19,9 @@ final class FrameStream implements OutgoingStream {
   private final InetSocketAddress remote;
   private @Nullable Channel socket;
 
-  /// @param address decides about TLS, and names the host that the certificate must be valid for
-  /// @param remote where a gRPC stream has found the member
+  /// @param address determines whether TLS is used, and the host that the certificate must be valid
+  ///     for
+  /// @param remote the socket address at which a gRPC stream reached the member
   FrameStream(LinkContext context, Purpose purpose, URI address, InetSocketAddress remote) {
     this.context = context;
     this.purpose = purpose;
@@ -81,7 +82,8 @@ final class FrameStream implements OutgoingStream {
     }
   }
 
-  /// Closing here could reset the connection, and lose what the other side has not read yet.
+  /// Asks the receiver to close the connection. Closing it here could cause a TCP reset and lose
+  /// unread data.
   @Override
   public void finish() {
     if (socket != null) {
@@ -97,7 +99,8 @@ final class FrameStream implements OutgoingStream {
     }
   }
 
-  /// Events that a write can cause become tasks, so that the link is not entered again while it writes.
+  /// Passes socket events to the listener. Events that a write can trigger run as separate tasks,
+  /// so that the link is not re-entered during a write.
   private static final class Responses extends SimpleChannelInboundHandler<Envelope> {
     private final Listener listener;
 

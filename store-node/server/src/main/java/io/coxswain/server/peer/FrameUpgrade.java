@@ -6,8 +6,8 @@ import java.time.Duration;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Tries to replace a link's gRPC stream with plain frames. The stream serves until the new connection is accepted, and stays if it is not.
-/// Confined to the link's event loop.
+/// Tries to replace a link's gRPC stream with plain frames. The gRPC stream stays in use unless the
+/// peer accepts the new connection. Confined to the link's event loop.
 final class FrameUpgrade {
   /// The longest pause between attempts, in probe intervals.
   private static final int PAUSE_INTERVALS_MAX = 1024;

@@ -13,12 +13,14 @@ import java.util.List;
 
 /// Writes and reads envelopes as plain frames.
 ///
-/// The caller begins with one byte that names the purpose, and with which neither TLS nor HTTP begins. A frame is a length in four bytes,
-/// big-endian, then its complement, then that many bytes of [EnvelopeCodec]. An empty frame asks the receiver to close the connection.
+/// The client first sends one byte that identifies the [Purpose] and cannot start a TLS or HTTP
+/// connection. A frame is a four-byte big-endian length, its bitwise complement, and that many
+/// bytes encoded by [EnvelopeCodec]. An empty frame asks the receiver to close the connection.
 final class Frames extends ByteToMessageDecoder {
   private static final int HEADER_BYTES = 2 * Integer.BYTES;
 
-  /// The first envelope holds only a route, and its sender is not known yet.
+  /// The size limit of the first envelope, which holds only a route and comes from an unidentified
+  /// sender.
   private static final int FIRST_BYTES_MAX = 64 << 10;
 
   private final int messageBytesMax;

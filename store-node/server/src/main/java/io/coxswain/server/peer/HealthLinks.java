@@ -10,7 +10,8 @@ import java.util.concurrent.CompletableFuture;
 /// The part of the peer network with which members check each other's health. Thread-safe; nothing blocks.
 public interface HealthLinks {
 
-  /// Sends the report to every member, and makes each idle connection for entries carry something. Either may be lost.
+  /// Sends the report to every member, and a keepalive on each idle append connection. Either may
+  /// be lost.
   void broadcast(HealthReport report);
 
   /// Returns each other member's signs of life since the previous call, by member ID.

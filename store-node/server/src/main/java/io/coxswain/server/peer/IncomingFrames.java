@@ -12,10 +12,11 @@ import io.netty.handler.codec.TooLongFrameException;
 import io.netty.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
-/// The called end of a connection that carries [Frames].
+/// The server side of a connection that carries [Frames].
 ///
-/// After its first envelope the connection moves to the event loop that sends for the same purpose, so that a response wakes no other thread.
-/// The caller sends nothing until that envelope is answered.
+/// After its first envelope, the connection moves to the event loop that sends for the same
+/// purpose, so that a response wakes no other thread. The client sends nothing more until it has
+/// the response to that envelope.
 final class IncomingFrames extends SimpleChannelInboundHandler<Envelope>
     implements IncomingStream.Replies {
   private final Channel channel;
@@ -93,7 +94,8 @@ final class IncomingFrames extends SimpleChannelInboundHandler<Envelope>
     channel.flush();
   }
 
-  /// The caller dials again at once, over gRPC, and learns of a refusal there.
+  /// Closes the connection without sending the status. The client reconnects at once over gRPC,
+  /// which reports any rejection.
   @Override
   public void end(Status why) {
     close();

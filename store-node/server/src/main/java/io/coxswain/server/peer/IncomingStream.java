@@ -16,8 +16,8 @@ import io.grpc.stub.StreamObserver;
 import java.util.Map;
 import java.util.Optional;
 
-/// A stream that a peer has opened: takes its messages and echoes its probes. Runs on the connection's event
-/// loop.
+/// A stream that a peer has opened. It delivers the peer's messages and echoes its probes. Runs on
+/// the connection's event loop.
 final class IncomingStream implements StreamObserver<Envelope> {
   private final Purpose purpose;
   private final PeerService service;
@@ -32,10 +32,11 @@ final class IncomingStream implements StreamObserver<Envelope> {
   private long peer = MemberId.NONE;
   private boolean ended;
 
-  /// Once a checksum has come, a missing one is damage too.
+  /// Set by the first envelope with a checksum. After that, a missing checksum counts as
+  /// corruption.
   private boolean sealed;
 
-  /// The way back to the caller.
+  /// Sends responses to the peer that opened the stream.
   interface Replies {
     boolean isReady();
 
@@ -107,7 +108,8 @@ final class IncomingStream implements StreamObserver<Envelope> {
     }
   }
 
-  /// Subscribes each time, because this member's own link to the peer can be created after the stream.
+  /// Records the peer's signs of life. It subscribes each time, because this member's own link to
+  /// the peer can be created after the stream.
   private void noteSigns(Reception reception, Envelope envelope) {
     service.reads().subscribe(origin, () -> reception.arrived(purpose));
     reception.arrived(purpose);
@@ -125,7 +127,7 @@ final class IncomingStream implements StreamObserver<Envelope> {
       known.heard(arrivedNanos, probe.getSettling());
       service.progress().heard(peer, route.getBootId(), probe.getAppliedIndex());
     });
-    // An echo that can't leave now would measure the queue: the next probe will do.
+    // Skip an echo that would be queued, because it would measure the queue and not the network.
     if (replies.isReady()) {
       replies.send(
           Envelope.newBuilder()

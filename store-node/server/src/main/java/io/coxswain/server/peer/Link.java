@@ -21,17 +21,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
-/// The way of messages from this member to one other, for one purpose: a connection that is dialled again
-/// whenever it breaks.
+/// An outgoing connection to one member for one [Purpose]. It reconnects whenever it breaks.
 ///
-/// [#send(Message)] may be called by any thread. All else happens on the link's event loop, so nothing here
-/// is locked. A link is *up* from the moment the other side has said who it is until anything goes wrong;
-/// while it isn't, messages are dropped, because the core repeats what matters.
+/// Any thread may call [#send(Message)]. Everything else runs on the link's event loop, so there
+/// are no locks. A link is *up* from the peer's handshake response until the first failure. While
+/// it is down, messages are dropped, because Raft retries the ones that matter.
 ///
-/// After a break it dials at once: if the port then refuses, or another incarnation answers, the process is
-/// known to be gone after one round trip instead of a timeout. After that the pauses grow.
-/// While it is down, [DialBack] also tries the address from which the other member has connected.
-/// Every dial uses gRPC. While the link is up, [FrameUpgrade] may replace the connection.
+/// The first redial is immediate. If the connection is refused or a different process responds, the
+/// old process is known to be dead after one round trip instead of a timeout. Later redials back
+/// off. While the link is down, [DialBack] also tries the address from which the peer has
+/// connected. Every dial uses gRPC. While the link is up, [FrameUpgrade] may replace the
+/// connection.
 final class Link {
 
   private final long peer;
@@ -48,12 +48,12 @@ final class Link {
   private volatile boolean up;
   private volatile Optional<InetAddress> pinnedTo = Optional.empty();
 
-  // Event loop only from here on.
+  // The following fields are confined to the event loop.
   private List<URI> addresses = List.of();
   private int turn;
   private @Nullable LinkConnection connection;
 
-  /// Dialled because the addresses have changed; `connection` serves until it is up.
+  /// The connection being dialed after an address change. `connection` is used until it is up.
   private @Nullable LinkConnection successor;
 
   private boolean closed;
@@ -61,13 +61,13 @@ final class Link {
   private long bootId;
   private @Nullable Future<?> ticks;
 
-  /// Who wants to know how a link fares; called on its event loop.
+  /// Observes the state of a link. Called on the link's event loop.
   interface LinkListener {
     void onUp();
 
     void onDown();
 
-    /// The incarnation that this link spoke to runs no more.
+    /// The peer process that this link was connected to has exited.
     void onGone();
 
     /// The other side says that this member was removed from the cluster.
@@ -90,12 +90,12 @@ final class Link {
     this.upgrade = new FrameUpgrade(peer, context);
   }
 
-  /// The IP address at which the link is up, if [DialBack] found it. It stands for the host of the member's first URL.
+  /// The link's IP address, if [DialBack] found it. It replaces the host of the member's first URL.
   Optional<InetAddress> pinnedTo() {
     return pinnedTo;
   }
 
-  /// The other member has connected to this one, so it runs.
+  /// Starts a dial-back if the link is down, because the peer has connected and so is running.
   void called() {
     loop.execute(() -> {
       if (!up && !closed && !addresses.isEmpty()) {
@@ -115,7 +115,7 @@ final class Link {
     return next;
   }
 
-  /// The dial back has answered before the dial by name.
+  /// Switches to the dial-back connection, which responded before the dial by name.
   private void adopt(LinkConnection next, Route route) {
     if (!isPeer(route)) {
       dialBack.abandon();
@@ -130,7 +130,8 @@ final class Link {
     greet(next, route, context.clock().nanoTime());
   }
 
-  /// Dials these addresses in turn from now on; a standing connection to one of them stays.
+  /// Sets the addresses to dial in rotation. A working connection is used until its replacement is
+  /// up.
   void connect(List<URI> next) {
     loop.execute(() -> {
       boolean first = addresses.isEmpty();
@@ -149,7 +150,7 @@ final class Link {
     });
   }
 
-  /// Queues a message; false if the link is down or full, and the message is dropped.
+  /// Queues a message. Drops it and returns false if the link is down or its queue is full.
   boolean send(Message message) {
     if (!up || !waiting.offer(message)) {
       meter.sendFailed(1);
@@ -172,8 +173,8 @@ final class Link {
     });
   }
 
-  /// Ends the link once what was sent has left: a removed member learns from its leader's last append that its
-  /// removal has committed.
+  /// Closes the link after flushing queued messages, because a removed member learns from the
+  /// leader's last append that its removal has committed.
   void close() {
     loop.execute(() -> {
       closed = true;
@@ -190,7 +191,7 @@ final class Link {
         last.close();
       }
       goDown();
-      dialSuccessor(); // that is, give it up
+      dialSuccessor(); // On a closed link, this only closes the successor.
     });
   }
 
@@ -205,7 +206,7 @@ final class Link {
     next.open(context.addresses().introduce(peer));
   }
 
-  /// Nothing that was handed over is lost on the way from one address to another.
+  /// Dials a new address while the old connection stays in use, so that no queued message is lost.
   private void dialSuccessor() {
     upgrade.abandon();
     LinkConnection before = successor;
@@ -223,7 +224,8 @@ final class Link {
     next.open(context.addresses().introduce(peer));
   }
 
-  /// The successor has answered. If that is another incarnation, it is as if the connection had broken.
+  /// Switches to the successor after its handshake. If a different process responded, the old
+  /// connection is treated as broken.
   private void takeOver(LinkConnection next, Route route) {
     LinkConnection before = connection;
     long now = context.clock().nanoTime();
@@ -253,7 +255,7 @@ final class Link {
     drain();
   }
 
-  /// Ends a connection once what was sent has left.
+  /// Closes a connection gracefully, or by force after the linger timeout.
   private void retire(LinkConnection last) {
     last.finish();
     long linger = context.settings().deadlines().linger(peer).toNanos();
@@ -289,7 +291,7 @@ final class Link {
     ticks = loop.scheduleAtFixedRate(this::tick, interval, interval, TimeUnit.NANOSECONDS);
   }
 
-  /// Measures an idle link and gives up one that is silent.
+  /// Probes an idle connection, and closes one that does not respond.
   private void tick() {
     long now = context.clock().nanoTime();
     dialBack.expire(now, context.settings().deadlines().silence());
@@ -312,7 +314,7 @@ final class Link {
     }
   }
 
-  /// The stream can take more.
+  /// Resumes sending when the stream becomes writable.
   void onReady(LinkConnection from) {
     onLoop(() -> {
       if (from == connection) {

@@ -17,11 +17,12 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Optional;
 
-/// One TCP connection with one stream on it, from dial to end. Used on its link's event loop; what the stream
-/// reports is handed on to the link, which sorts out what comes late.
+/// One TCP connection that carries one stream. Used on its link's event loop. It passes the
+/// stream's events to the link, which ignores those of a replaced connection.
 final class LinkConnection implements OutgoingStream.Listener {
 
-  /// Each round of linearizable reads is a heartbeat, and an echo for each would double their messages. Tuned heartbeats are at least twice as far apart.
+  /// The minimum time between probes. Each ReadIndex round sends a heartbeat, and an echo for each
+  /// would double its messages. The tuned heartbeat interval is at least twice this long.
   private static final long PROBE_SPACING_NANOS = 10_000_000;
 
   private final Link link;
@@ -32,7 +33,7 @@ final class LinkConnection implements OutgoingStream.Listener {
   private final OutgoingStream stream;
   private final long dialledAtNanos;
 
-  /// When the probes were sent that aren't answered yet, oldest first.
+  /// The send times of the probes that have no echo yet, oldest first.
   private final ArrayDeque<Long> unanswered = new ArrayDeque<>();
 
   private long lastSentNanos;
@@ -40,7 +41,7 @@ final class LinkConnection implements OutgoingStream.Listener {
   private long lastHeardNanos;
   private boolean heard;
 
-  /// How long the last answer took.
+  /// The latest round-trip time.
   private long roundTripNanos;
 
   private TcpInfo inspected = TcpInfo.NONE;
@@ -50,7 +51,7 @@ final class LinkConnection implements OutgoingStream.Listener {
 
   private final LossCounter losses;
 
-  /// @param pinnedTo the IP address to connect to; empty: the host of the URL is resolved
+  /// @param pinnedTo the IP address to connect to, or empty to resolve the URL's host
   LinkConnection(
       Link link,
       LinkContext context,
@@ -98,7 +99,8 @@ final class LinkConnection implements OutgoingStream.Listener {
     stream.open(Envelope.newBuilder().setRoute(route).build(), this);
   }
 
-  /// A connection with plain frames to the same socket address, if one may replace this one. A proxy may understand only HTTP/2.
+  /// Creates a plain-frame connection to the same socket address, if this connection can be
+  /// upgraded. One through a proxy cannot, because the proxy may understand only HTTP/2.
   Optional<LinkConnection> withFrames() {
     Channel dialled = stream.socket();
     boolean allowed =
@@ -126,7 +128,7 @@ final class LinkConnection implements OutgoingStream.Listener {
     return stream.isReady();
   }
 
-  /// Writes an envelope, with a probe in it if wanted; answers its length.
+  /// Writes an envelope, with a probe if requested, and returns its size in bytes.
   ///
   /// @param settling whether this member is starting or catching up
   int send(Envelope.Builder envelope, boolean probe, boolean settling, long nowNanos) {
@@ -145,7 +147,7 @@ final class LinkConnection implements OutgoingStream.Listener {
     return complete.getSerializedSize() + EnvelopeCodec.CHECKSUM_BYTES;
   }
 
-  /// Notes an echo and answers the round trip.
+  /// Records an echo and returns its round-trip time.
   long answered(Probe echo, long nowNanos) {
     lastHeardNanos = nowNanos;
     losses.echoed(echo.getEchoNanos());
@@ -157,7 +159,8 @@ final class LinkConnection implements OutgoingStream.Listener {
     return roundTripNanos;
   }
 
-  /// Tells the meter what the kernel knows of this connection (TCP_INFO). Retransmissions into a path that is cut are no loss that a timing could cover.
+  /// Reports this connection's TCP_INFO to the meter. Retransmissions during a partition do not
+  /// count as packet loss, because no timeout could compensate for them.
   void inspect(LinkMeter meter, long nowNanos) {
     TcpInfo before = inspected;
     inspected = TcpInfo.of(stream.socket()).orElse(before);
@@ -174,7 +177,7 @@ final class LinkConnection implements OutgoingStream.Listener {
     TcpInfo.of(stream.socket()).ifPresent(info -> meter.inspected(nowNanos, info, direct));
   }
 
-  /// Whether a message that leaves now is to measure the link.
+  /// Whether the next message should carry a probe.
   boolean carriesProbe(long nowNanos) {
     return purpose == Purpose.CONTROL
         ? nowNanos - lastProbeNanos >= PROBE_SPACING_NANOS
@@ -187,7 +190,7 @@ final class LinkConnection implements OutgoingStream.Listener {
     return due && (purpose == Purpose.CONTROL || unanswered.isEmpty());
   }
 
-  /// The other side has said who it is.
+  /// Records the peer's handshake response.
   void greeted(Route route, long nowNanos) {
     Channel dialled = stream.socket();
     direct =
@@ -207,7 +210,8 @@ final class LinkConnection implements OutgoingStream.Listener {
         : Optional.empty();
   }
 
-  /// For how long the other side owes something: its first word, an answer, or room for what waits. The time that its distance takes does not count.
+  /// How long this connection has waited for the peer: for the handshake, an echo, or send buffer
+  /// space. The time allowed for the handshake and the normal round-trip time are excluded.
   long silentNanos(long nowNanos, boolean nothingWaits) {
     if (!heard) {
       Channel dialled = stream.socket();
@@ -223,7 +227,7 @@ final class LinkConnection implements OutgoingStream.Listener {
     return nothingWaits || isReady() ? 0 : nowNanos - Math.max(lastHeardNanos, lastSentNanos);
   }
 
-  /// Ends the connection when the other side has taken what was sent.
+  /// Closes the connection after the peer has received everything that was sent.
   void finish() {
     stream.finish();
   }

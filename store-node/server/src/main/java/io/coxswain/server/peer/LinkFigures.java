@@ -5,14 +5,14 @@ import java.util.OptionalLong;
 
 /// Measurements of the link to one member, taken on the connection for heartbeats and votes.
 ///
-/// @param connectedSinceNanos monotonic time since when the other side has answered without a break; empty
-///     if it doesn't
-/// @param bootId incarnation that answered last, 0 if none ever did
-/// @param samples round trips that the tails are drawn from (the last 5 to 10 minutes); at 0 all are 0
-/// @param rttMeanNanos smoothed (RFC 6298's SRTT)
+/// @param connectedSinceNanos the monotonic time at which the link came up; empty if it is down
+/// @param bootId the boot ID of the last process that responded, or 0 if none has
+/// @param samples the number of round trips behind the percentiles, from the last five to six
+///     minutes; without samples, the percentiles are 0
+/// @param rttMeanNanos the smoothed round-trip time (RFC 6298's SRTT)
 /// @param rttVariationNanos its smoothed deviation (RFC 6298's RTTVAR)
-/// @param reconnects how often the connection had to be made anew
-/// @param telemetry for the timing and the diagnosis
+/// @param reconnects how often the link has reconnected
+/// @param telemetry the input for timeout tuning and diagnosis
 public record LinkFigures(
     OptionalLong connectedSinceNanos,
     long bootId,

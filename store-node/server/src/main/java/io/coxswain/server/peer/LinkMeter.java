@@ -8,11 +8,11 @@ import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// Measures the way to one member, over all its links. Thread-safe.
+/// Measures the network path to one member, across all links to it. Thread-safe.
 public final class LinkMeter {
   private static final double MICROS_PER_MILLI = 1e3;
 
-  /// Probes come twice a second.
+  /// A peer counts as heard for this long after a probe. It sends two probes a second.
   private static final long HEARD_NANOS = 3_000_000_000L;
 
   private final long peer;
@@ -44,7 +44,7 @@ public final class LinkMeter {
     return reception;
   }
 
-  /// @param boot which process answers
+  /// @param boot the boot ID of the process that responded
   public void up(long nowNanos, long boot) {
     if (boot != bootId) {
       roundTrips.coldUntil(nowNanos + warmUp.toNanos());
@@ -64,7 +64,7 @@ public final class LinkMeter {
     witness.sent(peer, bytes);
   }
 
-  /// Messages that found the link down or full, or were waiting when it broke.
+  /// Counts messages dropped because the link was down, was full, or broke while they were queued.
   void sendFailed(int messages) {
     witness.dropped(peer, messages);
   }
@@ -92,20 +92,20 @@ public final class LinkMeter {
     return settling;
   }
 
-  /// Whether an echo took so much longer than the distance that the kernel should be asked about it.
+  /// Whether an echo exceeded the baseline round-trip time by enough to warrant reading TCP_INFO.
   public boolean isLate(long roundTripNanos) {
     return roundTrips.isLate(roundTripNanos);
   }
 
-  /// A probe has come on a connection that the other member has dialled.
+  /// Records a probe received on a connection that the peer opened.
   ///
-  /// @param peerSettling whether the other member says that it is starting or catching up
+  /// @param peerSettling whether the peer reports that it is starting or catching up
   void heard(long nowNanos, boolean peerSettling) {
     this.peerSettling = peerSettling;
     heardNanos = OptionalLong.of(nowNanos);
   }
 
-  /// A message has come with a wrong checksum.
+  /// Records a message with a wrong checksum.
   void damaged(long nowNanos) {
     damaged.record(nowNanos, 1);
     witness.unreadable(peer);

@@ -1,10 +1,10 @@
 package io.coxswain.server.peer;
 
-/// Hears of every byte and round trip on the ways to the other members. Called on event loops: must be
-/// cheap, must not block.
+/// Observes the traffic and round trips on peer links. It is called on event loops, so it must be
+/// fast and must not block.
 public interface LinkObserver {
 
-  /// Wants to hear nothing.
+  /// Ignores all events.
   LinkObserver NONE =
       new LinkObserver() {
         @Override
@@ -35,17 +35,17 @@ public interface LinkObserver {
 
   void received(long peer, int bytes);
 
-  /// Messages that found the link down or full, or were waiting when it broke.
+  /// Messages were dropped because the link was down, was full, or broke while they were queued.
   void dropped(long peer, int messages);
 
   void roundTrip(long peer, long nanos);
 
-  /// The link broke, or was given up.
+  /// The link broke or was closed.
   void disconnected(long peer);
 
-  /// A message that could not be understood was thrown away.
+  /// A corrupt or invalid message was discarded.
   void unreadable(long peer);
 
-  /// Who hears of the snapshots on these ways.
+  /// The observer of snapshot transfers.
   SnapshotObserver snapshots();
 }

@@ -4,8 +4,9 @@ import io.coxswain.server.platform.TcpInfo;
 
 /// Counts the segments that one connection has lost. Not thread-safe.
 ///
-/// TCP also retransmits segments that are only late, and the receiver then reports the duplicates. That report can be as late as they were. So
-/// a retransmission counts only after a later probe has been echoed.
+/// TCP also retransmits segments that are only delayed, and the receiver then reports the
+/// duplicates. That report can be delayed just as long, so a retransmission counts as a loss only
+/// after a later probe has been echoed.
 final class LossCounter {
   private long counted;
 

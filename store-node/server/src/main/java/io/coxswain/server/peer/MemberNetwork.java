@@ -10,35 +10,38 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/// Sends messages and snapshots to the other members: the [PeerTransport] over TCP, or a simulated network.
-/// Thread-safe; nothing blocks but [#close()]. What comes the other way is for a [PeerHandler].
+/// Sends messages and snapshots to the other members, through the [PeerTransport] or a simulated
+/// network. A [PeerHandler] receives incoming traffic. Thread-safe; only [#close()] blocks.
 public interface MemberNetwork extends Network<Message>, HealthLinks, AutoCloseable {
 
-  /// Talks to these members at these addresses from now on, and to no others but callers whose list is newer ([AddressBook]).
+  /// Sets the members to connect to. The only other connections are to callers with a newer member
+  /// list (see [AddressBook]).
   ///
-  /// @param membershipIndex of the member list that says so
-  /// @param members this one among them, which is how others learn where to answer it; addresses must not be empty
+  /// @param membershipIndex the index of this member list
+  /// @param members at least one peer URL for each member. It includes this member, whose URLs are
+  ///     advertised so that peers can respond.
   void update(long membershipIndex, Map<Long, List<URI>> members);
 
-  /// Queues a message for `message.to()`. False if it was dropped: the member isn't known, its link is down
-  /// or full, or it is a snapshot, which goes by [#sendSnapshot].
+  /// Queues a message for `message.to()`. Drops it and returns false if the member is unknown, if
+  /// its link is down or full, or if the message is a snapshot, which needs [#sendSnapshot].
   @Override
   boolean send(Message message);
 
-  /// Sends the files of `directory` (flat, complete, unchanging until the future completes) and then the
-  /// message. Fails with the reason if the other side didn't take it: [SnapshotDamaged] if the files can't be
-  /// read here, or are not what was once written as the other side finds.
+  /// Sends the files in `directory` and then the message. The directory must be flat and complete,
+  /// and must not change until the future completes. The future fails if the receiver does not
+  /// accept the snapshot. The cause is [SnapshotDamaged] if the files cannot be read here or the
+  /// receiver finds them corrupt.
   CompletableFuture<Void> sendSnapshot(Message.InstallSnapshot message, String directory);
 
-  /// Asks whoever listens at `address` what it knows of a member. Needs no link, so it can be asked before
-  /// the members are known.
+  /// Asks the process at `address` what it has recorded about a member. This needs no link, so it
+  /// works before the member list is known.
   CompletableFuture<RecallReply> recall(URI address, RecallRequest request, Duration patience);
 
-  /// Runs `done` once, on any thread, when all messages that have arrived at this host before the call were
-  /// handed to the [PeerHandler].
+  /// Runs `done` once, on any thread, after all messages that reached this host before the call
+  /// have been delivered to the [PeerHandler].
   void afterReads(Runnable done);
 
-  /// How the links to the other members fare, by member id.
+  /// The measurements of each link, by member ID.
   Map<Long, LinkFigures> figures();
 
   /// Tells the meters at both ends of each link whether this member is starting or catching up.

@@ -4,11 +4,11 @@ import io.coxswain.raft.Message;
 import io.coxswain.server.world.Network.Purpose;
 import java.util.Optional;
 
-/// Which connection a message takes.
+/// Chooses the connection for a Raft message.
 public final class MessagePurpose {
   private MessagePurpose() {}
 
-  /// Empty for a snapshot, which doesn't travel as a message.
+  /// Returns empty for a snapshot, which has a connection of its own.
   public static Optional<Purpose> of(Message message) {
     if (message instanceof Message.InstallSnapshot) {
       return Optional.empty();

@@ -11,7 +11,7 @@ final class OpenChannels {
   private final Set<ManagedChannel> open = ConcurrentHashMap.newKeySet();
   private volatile boolean terminating;
 
-  /// Returns its argument.
+  /// Tracks the channel and returns it.
   ManagedChannel add(ManagedChannel channel) {
     open.removeIf(ManagedChannel::isTerminated);
     open.add(channel);
@@ -21,7 +21,7 @@ final class OpenChannels {
     return channel;
   }
 
-  /// Shuts down all channels, also later ones, and waits up to `patience` for each.
+  /// Shuts down all channels, including any added later, and waits up to `patience` for each.
   void terminate(Duration patience) throws InterruptedException {
     terminating = true;
     open.forEach(ManagedChannel::shutdownNow);

@@ -10,49 +10,51 @@ import io.coxswain.server.version.FeatureLevel;
 import io.coxswain.server.world.Network.Purpose;
 import java.util.concurrent.CompletableFuture;
 
-/// Handles everything that comes from peers. Called on event loops and lanes of the
-/// transport, several at a time: nothing here may block.
+/// Handles all incoming peer traffic. It is called concurrently on the transport's event loops and
+/// lanes, and must not block.
 public interface PeerHandler {
 
-  /// A message for this member. Whatever a peer sent, nothing may be thrown.
+  /// Handles a Raft message. It must not throw, whatever the peer sent.
   void onMessage(Purpose purpose, Message message);
 
-  /// The link for appends stands: the other side has answered.
+  /// The append link to the peer is up.
   void onReachable(long peer);
 
-  /// The link for appends is down, and what waited on it is lost.
+  /// The append link to the peer is down, and its queued messages are lost.
   void onUnreachable(long peer);
 
-  /// The process that was `peer` is proven gone: its port refuses, or another incarnation answers.
+  /// The peer's process has certainly exited: its port refuses connections, or a process with
+  /// another boot ID responds.
   void onGone(long peer);
 
-  /// A peer has turned this member away, because the cluster has removed it for good.
+  /// A peer has rejected this member because it was permanently removed from the cluster.
   void onRemoved();
 
-  /// A question to this member; most only a leader can answer.
+  /// Handles a forwarded request. Most kinds need this member to be the leader.
   CompletableFuture<ForwardReply> onForward(ForwardRequest request);
 
-  /// What this member knows of another.
+  /// Returns what this member has recorded about another member.
   CompletableFuture<RecallReply> onRecall(RecallRequest request);
 
-  /// A snapshot lies complete and on disk in `directory`, which is the handler's from now on. The reply goes
-  /// out when the future completes: normally if consensus was told, else with the reason of the failure,
-  /// [SnapshotDamaged] if the files are not what was once written.
+  /// Takes ownership of `directory`, which holds a complete, durable snapshot. The reply is sent
+  /// when the future completes. It succeeds once the snapshot is offered to consensus, and fails
+  /// with [SnapshotDamaged] if the files are corrupt.
   CompletableFuture<Void> onSnapshot(Message.InstallSnapshot message, String directory);
 
   /// The last entry that this member has applied.
   long appliedIndex();
 
-  /// A peer has accepted a stream, and says how far it remembers this member to have been. Blocks only to end the process.
+  /// Receives, from a peer's handshake, the highest applied index that the peer has seen from this
+  /// member. It may block only to terminate the process.
   void onRemembered(long peer, AppliedProgress progress);
 
   /// The feature level in force at this member.
   FeatureLevel featureLevel();
 
-  /// Whether this id was a member and was removed: it is turned away.
+  /// Whether this ID belongs to a removed member, whose connections are rejected.
   boolean isRemoved(long memberId);
 
-  /// Whether only this member can have admitted the one with this id and knows nothing of it: then it has lost
-  /// its data, and ends.
+  /// Whether the member is unknown here although only this member can have added it. If so, this
+  /// member has lost its data and exits.
   boolean hasForgotten(long memberId);
 }

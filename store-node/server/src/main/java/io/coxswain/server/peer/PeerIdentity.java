@@ -10,8 +10,8 @@ import java.util.function.Supplier;
 ///
 /// @param clusterId uint64
 /// @param memberId uint64
-/// @param bootId drawn at every process start: tells a restart from a reconnect
-/// @param level the feature level in force at it
+/// @param bootId chosen randomly at each process start, to distinguish a restart from a reconnect
+/// @param level supplies the member's current feature level
 public record PeerIdentity(
     long clusterId, long memberId, long bootId, Supplier<FeatureLevel> level) {
 
@@ -24,7 +24,7 @@ public record PeerIdentity(
     return new PeerIdentity(clusterId, memberId, bootId, inForce);
   }
 
-  /// The envelope address of what this member says to `to`.
+  /// Builds the route header for traffic from this member to `to`.
   Route routeTo(long to) {
     return Route.newBuilder()
         .setClusterId(clusterId)
@@ -36,7 +36,8 @@ public record PeerIdentity(
         .build();
   }
 
-  /// Why this member and the sender of `route` must not talk: one of them does not support the feature level in force at the other.
+  /// Returns a rejection if either this member or the sender of `route` does not support the
+  /// other's current feature level.
   Optional<Status> levelConflict(Route route) {
     long theirs = FeatureLevel.numberOf(route.getSupportedFeatureLevel());
     int inForce = level.get().number();

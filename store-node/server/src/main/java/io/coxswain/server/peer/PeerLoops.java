@@ -9,12 +9,14 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/// The event loops of the transport. What is dialled for heartbeats and votes has a loop of its own, appends
-/// another, questions and snapshots a third. What purpose an accepted connection has is known only when it
-/// speaks, so accepted ones are spread over as many loops as five members make connections; a loop without
-/// connections costs no thread. A connection with plain frames then moves to the loop of its purpose.
+/// The transport's event loops. Outgoing connections use one loop for heartbeats and votes, one for
+/// appends, and one for unary calls and snapshots.
+///
+/// The purpose of an accepted connection is unknown until it sends data, so there are enough loops
+/// to give each its own in a five-member cluster. An unused loop starts no thread. A connection
+/// with plain frames then moves to the loop for its purpose.
 final class PeerLoops implements AutoCloseable {
-  /// Four peers with control, appends, questions, and now and then a snapshot.
+  /// Four peers, each with connections for control, appends, unary calls and a snapshot.
   private static final int ACCEPTED_LOOPS = 16;
 
   private static final long CLOSE_MILLIS_MAX = 1000;

@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.DoubleConsumer;
 import java.util.stream.Collectors;
 
-/// Counts what the links carry, by member. Thread-safe.
+/// Records peer traffic metrics for each member. Thread-safe.
 public final class PeerMetrics implements LinkObserver {
   private static final double NANOS_PER_SECOND = 1e9;
 
@@ -62,7 +62,7 @@ public final class PeerMetrics implements LinkObserver {
     return snapshots;
   }
 
-  /// How often the connection to each member broke, by the labels of etcd's family.
+  /// The number of disconnects from each member, keyed by the label values of etcd's metric.
   public Map<List<String>, Double> disconnects(String local) {
     return disconnects.entrySet().stream()
         .collect(

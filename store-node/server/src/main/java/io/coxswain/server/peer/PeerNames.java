@@ -21,8 +21,9 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/// Looks up members for gRPC, whose own resolver refuses names that `java.net.URI` does not know as hosts
-/// (`milvus_etcd`). A name is looked up once for each channel, as [Dialer] needs it.
+/// Resolves member host names for gRPC, whose own resolver rejects names that `java.net.URI` does
+/// not accept as hosts, such as `milvus_etcd`. Each channel resolves its name once, as [Dialer]
+/// requires.
 final class PeerNames extends NameResolverProvider {
   private static final String SCHEME = "coxswain-peer";
 
@@ -63,7 +64,8 @@ final class PeerNames extends NameResolverProvider {
     return true;
   }
 
-  /// Below gRPC's own, which stays the one for targets without a scheme.
+  /// Lower than the priority of gRPC's resolver, which stays the default for targets without a
+  /// scheme.
   @Override
   protected int priority() {
     return 1;

@@ -27,8 +27,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 
-/// The gRPC service for peers. Every stream and call says first whose it is and to whom it speaks;
-/// what doesn't belong here is turned away with the reason.
+/// The gRPC service for peers. Streams and calls start with a route that names the cluster, the
+/// sender and the receiver. A mismatch is rejected with the reason.
 final class PeerService extends PeerGrpc.PeerImplBase {
   private final PeerIdentity self;
   private final PeerHandler handler;
@@ -41,7 +41,7 @@ final class PeerService extends PeerGrpc.PeerImplBase {
   private final ProgressMemory progress = new ProgressMemory();
   private final SocketReads reads = new SocketReads();
 
-  /// @param onCaller told who has opened a stream and is not turned away
+  /// @param onCaller receives the route of each accepted stream
   PeerService(
       PeerIdentity self,
       PeerHandler handler,
@@ -121,7 +121,7 @@ final class PeerService extends PeerGrpc.PeerImplBase {
     return all.build();
   }
 
-  /// Why a stream or call is not for this member, if so.
+  /// Returns the status with which to reject a stream or call, or empty to accept it.
   Optional<Status> check(Route route) {
     Optional<Status> refusal;
     if (route.getClusterId() != self.clusterId()) {
@@ -143,7 +143,8 @@ final class PeerService extends PeerGrpc.PeerImplBase {
     return refusal;
   }
 
-  /// Why the sender must not take part in this cluster, if so. A removed member may learn of its removal in no other way.
+  /// Returns a rejection if the sender must not take part in this cluster. This may be the only way
+  /// in which a removed member learns of its removal.
   Optional<Status> refusalOfSender(Route route) {
     if (handler.isRemoved(route.getFromId())) {
       return Optional.of(Refusal.removed(route.getFromId()));
@@ -154,7 +155,7 @@ final class PeerService extends PeerGrpc.PeerImplBase {
     return self.levelConflict(route);
   }
 
-  /// Empty: this member has no link to that one.
+  /// Returns empty if this member has no link to the peer.
   Optional<LinkMeter> meter(long peer) {
     return meters.apply(peer);
   }

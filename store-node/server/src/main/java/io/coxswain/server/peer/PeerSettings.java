@@ -3,18 +3,19 @@ package io.coxswain.server.peer;
 import io.coxswain.server.timing.Deadlines;
 import java.time.Duration;
 
-/// Bounds and paces of the transport.
+/// The transport's limits and intervals.
 ///
-/// @param messageBytesMax largest message taken in; an append holds at most 1 MiB or one larger entry
-/// @param waitingMax messages that may wait on one link
-/// @param waitingBytesMax bytes that may wait on one link
-/// @param probeInterval how often an idle link is measured
-/// @param deadlines for dials, silent connections and snapshots
-/// @param redialMin first pause after a failed dial; doubles up to `redialMax`, each drawn between half and
-///     the whole
-/// @param redialMax longest pause between dials
-/// @param warmUp for how long after a process was first met its round trips count in no percentile
-/// @param snapshotBytesPerSecond how fast snapshots leave, all together; 0 = as fast as the receiver takes them
+/// @param messageBytesMax the largest message accepted; an append holds at most 1 MiB or one larger
+///     entry
+/// @param waitingMax the most messages queued on one link
+/// @param waitingBytesMax the most bytes queued on one link
+/// @param probeInterval how often an idle link is probed
+/// @param deadlines the timeouts for dials, silent connections and snapshots
+/// @param redialMin the backoff after the first failed dial. It doubles up to `redialMax`, and each
+///     delay is a random 50 to 100 % of it.
+/// @param redialMax the longest delay between dials
+/// @param warmUp how long round trips to a newly seen process are excluded from the percentiles
+/// @param snapshotBytesPerSecond the total rate limit for sending snapshots, or 0 for no limit
 public record PeerSettings(
     int messageBytesMax,
     int waitingMax,
@@ -28,8 +29,9 @@ public record PeerSettings(
   /// Other members may have a higher request limit, or had one: a member must be able to receive every entry that they have committed.
   private static final int OTHERS_REQUEST_BYTES_MAX = 10 << 20;
 
-  /// Suits requests of up to `requestBytesMax`: a link holds what the core lets be on its way to one member
-  /// (64 MiB). Pauses between dials stay short, because a member that came back should not wait.
+  /// Returns the settings for requests of up to `requestBytesMax`. A link's queue holds all that
+  /// Raft allows in flight to one member (64 MiB). Redial delays are short, so that a restarted
+  /// member is reached quickly.
   public static PeerSettings of(
       int requestBytesMax, long snapshotBytesPerSecond, Deadlines deadlines) {
     int overhead = 512 << 10;

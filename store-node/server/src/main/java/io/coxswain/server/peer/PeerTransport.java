@@ -42,17 +42,18 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 
-/// Everything between this member and the others. Thread-safe; nothing blocks but [#listen] and [#close()].
+/// The network transport between members. Thread-safe; only [#listen] and shutdown block.
 ///
-/// Per other member: a link for heartbeats and votes, one for appends (each dials by itself and carries only
-/// what this member says; the other dials back for what it says), a connection for questions, and one per
-/// snapshot.
+/// For each peer it has a link for heartbeats and votes, a link for appends, a connection for unary
+/// calls, and a connection for each snapshot. Each link dials independently and carries only this
+/// member's messages. The peer opens its own links for the other direction.
 public final class PeerTransport implements MemberNetwork {
 
-  /// One transfer at a time has a chunk under way; the rest is orders and ends.
+  /// Only one transfer at a time has a chunk in flight. The other events start and end transfers.
   private static final Lanes.Bounds SNAPSHOT_BOUNDS = new Lanes.Bounds(256, 1024, 16);
 
-  /// Operators ping as on the client port, and gRPC's default of five minutes would disconnect them.
+  /// The operator sends keepalive pings as often as on the client port. gRPC's default minimum of
+  /// five minutes would disconnect it.
   private static final long PING_SECONDS_MIN = 5;
 
   private final World world;
@@ -68,11 +69,11 @@ public final class PeerTransport implements MemberNetwork {
   private final ReadBarrier readBarrier = new ReadBarrier();
   private final List<Server> servers = new CopyOnWriteArrayList<>();
 
-  /// What the transport needs of the world.
+  /// The transport's dependencies.
   ///
-  /// @param staging directory of `disk` for snapshots that are arriving; emptied at start
-  /// @param witness counts what the links carry
-  /// @param tls for members with https URLs; empty: this one has no certificate
+  /// @param staging the directory on `disk` for incoming snapshots; emptied at startup
+  /// @param witness observes the links' traffic
+  /// @param tls for members with https URLs; empty if this member has no certificate
   public record World(
       Clock clock,
       Randomness randomness,
@@ -84,7 +85,7 @@ public final class PeerTransport implements MemberNetwork {
 
   private record Peer(List<URI> addresses, Link control, Link append, LinkMeter meter) {}
 
-  /// Opens the lanes for snapshots; dials and listens only when told.
+  /// Opens the snapshot lanes, but does not dial or listen yet.
   public PeerTransport(
       PeerIdentity identity, PeerSettings settings, World world, PeerHandler handler) {
     PeerIdentity self = identity.withLevel(handler::featureLevel);
@@ -138,9 +139,10 @@ public final class PeerTransport implements MemberNetwork {
     return made[0];
   }
 
-  /// Takes connections of peers at this address; answers the one really bound, if port 0 was asked for.
+  /// Listens for peer connections. Returns the bound address, which has the real port if port 0 was
+  /// requested.
   ///
-  /// @param more services beside that for other members
+  /// @param more services to serve in addition to the peer service
   public SocketAddress listen(
       SocketAddress address, PortSecurity security, List<ServerServiceDefinition> more)
       throws IOException {
@@ -195,7 +197,7 @@ public final class PeerTransport implements MemberNetwork {
     return Optional.ofNullable(peers.get(id)).flatMap(peer -> peer.control.pinnedTo());
   }
 
-  /// Keeps links to everybody in the address book, and to nobody else.
+  /// Opens, updates and closes links to match the address book.
   private synchronized void dialAll() {
     Map<Long, List<URI>> members = addresses.others();
     peers
@@ -375,7 +377,7 @@ public final class PeerTransport implements MemberNetwork {
     }
   }
 
-  /// Ends all connections and gives the ports free. The lanes are closed by who opened them.
+  /// Closes all connections and listeners. The owner of the lanes must close those.
   @Override
   public void close() {
     servers.forEach(Server::shutdownNow);

@@ -24,7 +24,7 @@ final class RateLimitedLog {
   }
 
   /// @param message a fixed text
-  /// @param facts what varies, by the keys of the log
+  /// @param facts the structured log fields
   void warn(String message, long member, Map<String, Object> facts) {
     say(Level.WARN, message, member, facts);
   }

@@ -1,34 +1,34 @@
 package io.coxswain.server.peer;
 
-/// Holds a stream of bytes down to a rate: after each piece, the next one waits until as much could have passed.
+/// Limits the byte rate of a stream by delaying each chunk according to the size of the previous
+/// one.
 final class RateLimiter {
   private static final long NANOS_PER_SECOND = 1_000_000_000L;
 
-  /// How much of the time that was not used is made up for, so that a timer which goes off late doesn't lower the
-  /// rate; no more, so that a receiver which stood still isn't flooded.
+  /// The most unused time that carries over. Some must, or a late timer would lower the rate. The
+  /// limit prevents a burst after the receiver has stalled.
   private static final long LATE_NANOS_MAX = 20_000_000L;
 
   private final long bytesPerSecond;
   private long dueAtNanos;
 
-  /// @param bytesPerSecond 0 = as fast as it goes
-  /// @param nowNanos the first piece may leave now
+  /// @param bytesPerSecond the rate, or 0 for no limit
+  /// @param nowNanos the time at which the first chunk may be sent
   RateLimiter(long bytesPerSecond, long nowNanos) {
     this.bytesPerSecond = bytesPerSecond;
     this.dueAtNanos = nowNanos;
   }
 
-  /// Whether the next piece may leave.
+  /// Whether the next chunk may be sent.
   boolean isDue(long nowNanos) {
     return nowNanos - dueAtNanos >= 0;
   }
 
-  /// When it may.
+  /// The time at which the next chunk may be sent.
   long dueAtNanos() {
     return dueAtNanos;
   }
 
-  /// A piece has left.
   void took(int bytes, long nowNanos) {
     if (bytesPerSecond > 0) {
       long lateNanos = Math.min(nowNanos - dueAtNanos, LATE_NANOS_MAX);

@@ -11,7 +11,8 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/// Knows the event loops on which peers have called, and tells when each has read what had arrived.
+/// Tracks the event loops of accepted peer connections, and signals when all of them have read
+/// their pending input.
 final class ReadBarrier extends ServerTransportFilter {
   private final Set<EventExecutor> loops = ConcurrentHashMap.newKeySet();
 
@@ -30,7 +31,8 @@ final class ReadBarrier extends ServerTransportFilter {
     loops.add(loop);
   }
 
-  /// Runs `done` once, on the last loop that has read, or here if nobody has ever called.
+  /// Runs `done` once, on the last loop to finish reading, or on the calling thread if no peer has
+  /// ever connected.
   void afterReads(Runnable done) {
     List<EventExecutor> all = List.copyOf(loops);
     AtomicInteger left = new AtomicInteger(all.size());
@@ -46,8 +48,9 @@ final class ReadBarrier extends ServerTransportFilter {
     }
   }
 
-  /// A loop reads, then runs what was queued, then what has come due meanwhile. This may find it among its
-  /// tasks, behind the reads, so a timer is set there: that one comes after the reads of the next round.
+  /// Runs `done` after the loop's next read. Each iteration of a loop reads, then runs queued tasks
+  /// and due timers. A task could run in an iteration whose read has already passed, so it sets a
+  /// timer, which fires after the next iteration's read.
   private static void afterReads(EventExecutor loop, Runnable done) {
     try {
       loop.execute(() -> {

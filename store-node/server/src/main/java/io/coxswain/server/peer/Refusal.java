@@ -4,8 +4,8 @@ import io.coxswain.raft.MemberId;
 import io.coxswain.server.fault.FaultCode;
 import io.grpc.Status;
 
-/// Why a member doesn't talk to another one. A mistake may be corrected; who was removed never comes back, and
-/// must be able to tell the two apart (etcd answers the latter with 410 Gone).
+/// The gRPC statuses with which a member rejects a peer. A configuration error can be fixed, but
+/// removal is permanent, so removal has its own code (etcd uses 410 Gone).
 final class Refusal {
   private Refusal() {}
 
@@ -34,7 +34,7 @@ final class Refusal {
     return status.getCode() == Status.Code.FAILED_PRECONDITION || isRemoved(status);
   }
 
-  /// Whether the answer says that the asking member was removed for good.
+  /// Whether the status says that the calling member was permanently removed.
   static boolean isRemoved(Status status) {
     return status.getCode() == Status.Code.PERMISSION_DENIED;
   }

@@ -9,20 +9,21 @@ import io.coxswain.server.timing.SlidingHistogram;
 import io.coxswain.server.world.Clock;
 import java.time.Duration;
 
-/// Round trips to one member. Thread-safe.
+/// Round-trip statistics for one member. Thread-safe.
 ///
-/// Mean and variation follow RFC 6298, section 2: gains of 1/8 and 1/4, the variation updated first. Every
-/// probe is answered on the connection it came on, and TCP repeats what is lost, so that no answer can be
-/// ambiguous (Karn's problem doesn't arise); a loss shows as a late answer.
+/// Mean and variation follow RFC 6298, section 2: gains of 1/8 and 1/4, with the variation updated
+/// first. Each probe is echoed on its own connection and TCP handles retransmission, so no sample
+/// is ambiguous (Karn's problem does not arise). A loss appears as a late echo.
 ///
-/// A member that is starting or catching up responds late for reasons of its own. The mean forgets that within a few echoes, but a window of
-/// minutes would not, so delays and losses are recorded only while both ends are settled.
+/// A member that is starting or catching up responds late regardless of the network. The mean
+/// recovers within a few echoes, but a window of minutes would not. So delays and losses are
+/// recorded only while neither member is in that state.
 final class RoundTrips {
   static final Duration WINDOW = Duration.ofMinutes(5);
 
   private static final int SLOTS = 5;
 
-  /// One or two may be TCP's mistake.
+  /// Fewer retransmissions than this may be spurious, and do not count as loss.
   private static final int RETRANSMISSIONS_MIN = 3;
 
   private static final long LATE_NANOS = 50_000_000;
@@ -41,7 +42,7 @@ final class RoundTrips {
   private long warmAtNanos;
   private boolean settled = true;
 
-  /// The longest echo, and the kernel's longest estimate, of a delay that has not ended yet.
+  /// The longest round trip, and the kernel's highest estimate, during the current delay spike.
   private long pendingNanos;
 
   private long pendingKernelNanos;
@@ -54,7 +55,7 @@ final class RoundTrips {
     lost = new FadingShare(WINDOW.toNanos(), warmAtNanos);
   }
 
-  /// What is answered before then counts in no percentile.
+  /// Excludes echoes that arrive before this time from the percentiles.
   synchronized void coldUntil(long nanos) {
     warmAtNanos = nanos;
   }
@@ -84,7 +85,8 @@ final class RoundTrips {
     }
   }
 
-  /// Records a delay when it has ended. A delay that lasts becomes the distance instead, so a step is not mistaken for jitter.
+  /// Records a delay spike when it ends. A lasting delay becomes the baseline ([Distance]) instead,
+  /// so that a step in latency is not mistaken for jitter.
   private void recordDelay(long nowNanos, long roundTripNanos, long distanceNanos) {
     long floor = Math.max(distanceNanos, previousDistanceNanos);
     previousDistanceNanos = distanceNanos;
@@ -92,7 +94,8 @@ final class RoundTrips {
       delays.record(nowNanos, pendingNanos - floor);
       pendingNanos = 0;
     }
-    // After a step, the kernel would confirm every wait for a CPU until the distance has followed.
+    // Wait until the round trip is near the baseline. After a step in latency, the kernel's
+    // estimate would otherwise make every CPU wait look like a network delay.
     if (roundTripNanos - floor <= LATE_NANOS) {
       kernelDelays.record(nowNanos, pendingKernelNanos - floor);
       pendingKernelNanos = 0;
@@ -118,7 +121,7 @@ final class RoundTrips {
     }
   }
 
-  /// TCP has sent so many segments again.
+  /// Records retransmitted segments.
   synchronized void lost(long nowNanos, long count) {
     if (!settled) {
       return;
@@ -149,12 +152,12 @@ final class RoundTrips {
     return link;
   }
 
-  /// Of the round trips between warm processes.
+  /// The round-trip percentiles, excluding warm-up periods.
   Figures figures() {
     return histogram.figures();
   }
 
-  /// How many of the things of the last one to two windows were of the one kind.
+  /// The fraction of events that were hits, over the current and the previous window.
   private static final class FadingShare {
     private final long windowNanos;
     private long sinceNanos;

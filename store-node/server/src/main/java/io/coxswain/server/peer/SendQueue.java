@@ -8,7 +8,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/// Messages that wait for one link, bounded by count and by bytes. Any thread puts in, one takes out.
+/// The send queue of one link, bounded by count and by bytes. It allows many producers and one
+/// consumer.
 final class SendQueue {
   private static final int MESSAGE_BYTES = 64;
 
@@ -23,7 +24,7 @@ final class SendQueue {
     this.bytesMax = bytesMax;
   }
 
-  /// False if it is full; one message always fits into an empty one.
+  /// Returns false if the queue is full. An empty queue accepts a message of any size.
   boolean offer(Message message) {
     int size = size(message);
     if (count.incrementAndGet() > countMax || (bytes.get() > 0 && bytes.get() + size > bytesMax)) {
@@ -65,7 +66,7 @@ final class SendQueue {
     return queue.isEmpty();
   }
 
-  /// Throws away everything and answers how much that was.
+  /// Discards all messages and returns their number.
   int clear() {
     int dropped = 0;
     while (take() != null) {

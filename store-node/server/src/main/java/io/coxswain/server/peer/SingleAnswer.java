@@ -3,7 +3,7 @@ package io.coxswain.server.peer;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;
 
-/// The one answer of a call, as a future.
+/// Adapts the response of a unary gRPC call to a future.
 record SingleAnswer<T>(CompletableFuture<T> future) implements StreamObserver<T> {
 
   SingleAnswer() {

@@ -2,7 +2,7 @@ package io.coxswain.server.peer;
 
 import java.io.IOException;
 
-/// A snapshot does not hold what was written into it: somebody's disk has changed it.
+/// A snapshot's files were corrupted by the sender's or the receiver's disk.
 public final class SnapshotDamaged extends IOException {
   private static final long serialVersionUID = 1L;
 

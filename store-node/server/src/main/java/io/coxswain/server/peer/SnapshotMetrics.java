@@ -12,7 +12,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.DoubleConsumer;
 import java.util.stream.Collectors;
 
-/// Counts the snapshots on the way, by member. A family shows a member from its first snapshot on. Thread-safe.
+/// Records snapshot transfer metrics for each member. A member's series appears with its first
+/// snapshot. Thread-safe.
 final class SnapshotMetrics implements SnapshotObserver {
   private static final double NANOS_PER_SECOND = 1e9;
 

@@ -1,9 +1,10 @@
 package io.coxswain.server.peer;
 
-/// Hears of every snapshot sent and received. Called on the lanes that move them: must be cheap, must not block.
+/// Observes snapshot transfers. It is called on the snapshot lanes, so it must be fast and must not
+/// block.
 public interface SnapshotObserver {
 
-  /// Wants to hear nothing.
+  /// Ignores all events.
   SnapshotObserver NONE =
       new SnapshotObserver() {
         @Override
@@ -16,7 +17,7 @@ public interface SnapshotObserver {
         public void fileSynced(long nanos) {}
       };
 
-  /// Which way it goes.
+  /// The direction of a transfer.
   enum Way {
     SENT,
     RECEIVED
@@ -24,12 +25,12 @@ public interface SnapshotObserver {
 
   void began(Way way, long peer);
 
-  /// @param whole received: all of it came and is on disk; sent: the receiver took it
-  /// @param nanos since it began
+  /// @param whole whether a received snapshot is complete and durable, or a sent one was accepted
+  /// @param nanos the duration of the transfer
   void ended(Way way, long peer, boolean whole, long nanos);
 
-  /// A file that came is on disk.
+  /// A received file is durable.
   ///
-  /// @param nanos how long its sync took
+  /// @param nanos the duration of its fsync
   void fileSynced(long nanos);
 }

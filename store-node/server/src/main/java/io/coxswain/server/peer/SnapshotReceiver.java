@@ -21,11 +21,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// The lane that takes snapshots in: writes the pieces into a staging directory, checks every checksum, syncs
-/// and hands the directory over. A piece is asked for only when the one before is written. One transfer at a
-/// time: a newer one ends an older one. May block inside the disk.
+/// The lane that receives snapshots. It writes the chunks to a staging directory, verifies all
+/// checksums, syncs the files and passes the directory to the [PeerHandler]. It requests a chunk
+/// only after writing the previous one. A new transfer cancels the current one. It may block on
+/// disk I/O.
 ///
-/// The files of an interrupted transfer stay in [SnapshotStaging] until the next transfer, or for [Deadlines#SNAPSHOT_RETENTION].
+/// The files of an interrupted transfer stay in [SnapshotStaging] until the next transfer, or for
+/// [Deadlines#SNAPSHOT_RETENTION].
 final class SnapshotReceiver implements Lane<SnapshotReceiver.Event> {
   private final Mailbox<Event> own;
   private final Disk disk;
@@ -36,7 +38,7 @@ final class SnapshotReceiver implements Lane<SnapshotReceiver.Event> {
   private @Nullable Session current;
   private long clearAtNanos = Long.MAX_VALUE;
 
-  /// What happens to this lane.
+  /// The events of this lane.
   sealed interface Event {
     record Chunk(Session session, SnapshotChunk chunk) implements Event {}
 
@@ -46,7 +48,7 @@ final class SnapshotReceiver implements Lane<SnapshotReceiver.Event> {
     record Broken(Session session) implements Event {}
   }
 
-  /// @param world what is arriving lies in its staging directory
+  /// @param world provides the staging directory for incoming files
   SnapshotReceiver(Mailbox<Event> own, PeerTransport.World world, PeerHandler handler)
       throws IOException {
     this.own = own;
@@ -86,7 +88,7 @@ final class SnapshotReceiver implements Lane<SnapshotReceiver.Event> {
     return reply;
   }
 
-  /// Begins to listen to a transfer. Any thread.
+  /// Starts receiving a transfer. Any thread.
   StreamObserver<SnapshotChunk> receive(
       Function<Route, Optional<Status>> check, ServerCallStreamObserver<SnapshotReply> reply) {
     Session session = new Session(check, reply);
@@ -196,7 +198,8 @@ final class SnapshotReceiver implements Lane<SnapshotReceiver.Event> {
     return SnapshotReply.newBuilder().setReason(why).build();
   }
 
-  /// One transfer. The stream's callbacks become events of the lane; the fields are the lane's.
+  /// One transfer. The stream's callbacks become lane events, and the fields are confined to the
+  /// lane.
   final class Session implements StreamObserver<SnapshotChunk> {
     private final Function<Route, Optional<Status>> check;
     private final ServerCallStreamObserver<SnapshotReply> reply;

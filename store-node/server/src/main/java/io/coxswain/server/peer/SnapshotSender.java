@@ -31,8 +31,9 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/// The lane that sends snapshots, one after the other, each over a connection of its own. Reads a piece only
-/// when the connection takes one, so a slow receiver costs no memory. May block inside the disk.
+/// The lane that sends snapshots, one at a time, each over its own connection. It reads a chunk
+/// only when the connection is writable, so a slow receiver costs no memory. It may block on disk
+/// I/O.
 final class SnapshotSender implements Lane<SnapshotSender.Event> {
   private final Mailbox<Event> own;
   private final Disk disk;
@@ -44,7 +45,7 @@ final class SnapshotSender implements Lane<SnapshotSender.Event> {
   private final ArrayDeque<Job> waiting = new ArrayDeque<>();
   private @Nullable Transfer running;
 
-  /// What happens to this lane.
+  /// The events of this lane.
   sealed interface Event {
     record Send(Job job) implements Event {}
 
@@ -57,9 +58,9 @@ final class SnapshotSender implements Lane<SnapshotSender.Event> {
 
   /// A snapshot to send.
   ///
-  /// @param channel made for this transfer; closed with it
-  /// @param directory flat, complete and unchanging until `done`
-  /// @param done fails with the reason if the receiver didn't take it
+  /// @param channel used only by this transfer, and closed when it ends
+  /// @param directory must be flat and complete, and must not change until `done` completes
+  /// @param done fails with the reason if the receiver does not accept the snapshot
   record Job(
       ManagedChannel channel,
       Message.InstallSnapshot message,
@@ -175,7 +176,7 @@ final class SnapshotSender implements Lane<SnapshotSender.Event> {
     next();
   }
 
-  /// One snapshot on its way. gRPC's callbacks become events of the lane.
+  /// A transfer in progress. gRPC's callbacks become lane events.
   final class Transfer implements ClientResponseObserver<SnapshotChunk, SnapshotReply> {
     private final Job job;
     private @Nullable DepartingSnapshot files;
@@ -218,7 +219,8 @@ final class SnapshotSender implements Lane<SnapshotSender.Event> {
               });
     }
 
-    /// The receiver reads its next page while this member compares this one.
+    /// Compares a page of the receiver's retained files with the local ones. It requests the next
+    /// page first, so that both sides work in parallel.
     void compare(List<RetainedFile> page) throws IOException {
       movedAtNanos = clock.nanoTime();
       if (page.isEmpty()) {
@@ -243,12 +245,12 @@ final class SnapshotSender implements Lane<SnapshotSender.Event> {
       sendWhileReady();
     }
 
-    /// Whether only the pace holds it back.
+    /// Whether a chunk can be sent as soon as the rate limit allows.
     boolean isPaced() {
       return !allSent && stream != null && stream.isReady();
     }
 
-    /// When it is given up, if nothing moves until then.
+    /// The time at which the transfer times out unless it makes progress.
     long silentAtNanos() {
       return movedAtNanos + patience().toNanos();
     }

@@ -6,7 +6,8 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// Tells a stream whenever its TCP connection delivers bytes, so that a large entry on a slow link differs from a blocked link. Thread-safe.
+/// Notifies a stream whenever its TCP connection receives bytes, so that a large entry on a slow
+/// link is not mistaken for a blocked link. Thread-safe.
 final class SocketReads {
 
   private final Map<CallerSocket.Origin, Tap> taps = new ConcurrentHashMap<>();

@@ -21,8 +21,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.LongFunction;
 
-/// Calls with one answer, on connections of their own. Thread-safe. Futures complete on an event loop; they
-/// fail with gRPC's `StatusRuntimeException` or `StatusException`.
+/// Makes unary gRPC calls to peers, on dedicated connections. Thread-safe. Futures complete on an
+/// event loop, and fail with gRPC's `StatusRuntimeException` or `StatusException`.
 final class UnaryCalls implements AutoCloseable {
   private final PeerIdentity self;
   private final Dialer dialer;
@@ -30,7 +30,8 @@ final class UnaryCalls implements AutoCloseable {
   private final LongFunction<Optional<InetAddress>> pinned;
   private final Map<Long, Line> lines = new ConcurrentHashMap<>();
 
-  /// A dropped packet blocks its whole connection. So the requests that fill packets do not share one with lease renewals.
+  /// The channels to one member. A dropped packet blocks its whole connection, so telemetry and
+  /// padded probes, which send full-size packets, do not share one with lease renewals.
   private record Line(
       List<URI> addresses,
       ManagedChannel requests,
@@ -61,7 +62,7 @@ final class UnaryCalls implements AutoCloseable {
     this.loops = loops;
   }
 
-  /// Makes room for questions to these members and forgets all others. The first address of each is used.
+  /// Creates channels to the first address of each of these members, and closes all other channels.
   void update(Map<Long, List<URI>> members) {
     lines
         .entrySet()
@@ -100,7 +101,9 @@ final class UnaryCalls implements AutoCloseable {
     return reply
         .whenComplete((_, failure) -> {
           if (failure != null && !channel.equals(line.requests()) && timedOut(failure)) {
-            channel.enterIdle(); // TCP's backoff would outlast the repair of the path.
+            // Reconnect, because TCP's retransmission backoff would continue after the network
+            // recovers.
+            channel.enterIdle();
           }
         })
         .thenApply(UnaryCalls::intact);
@@ -117,7 +120,8 @@ final class UnaryCalls implements AutoCloseable {
     return reply;
   }
 
-  /// The next question takes a new connection: the old one may lead to a host that has gone without a word, or come from a stale lookup.
+  /// Makes the next call use a new connection. The old one may lead to a host that disappeared
+  /// without closing it, or to an address from a stale DNS lookup.
   void redial(long to) {
     Line line = lines.get(to);
     if (line != null) {

@@ -12,16 +12,19 @@ import java.io.UncheckedIOException;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedOutputStream;
 
-/// CRC-32C from one member's memory to the other's, whatever cards, switches and proxies do between them. A message without one passes: earlier
-/// versions send none.
+/// End-to-end CRC-32C checksums for peer messages, which detect corruption by network cards,
+/// switches and proxies. A message without a checksum is accepted, because older versions send
+/// none.
 public final class Checksums {
-  /// Ends the stream or call: what follows on it can't be trusted either.
+  /// The status that ends a stream or call after a wrong checksum, because later data on it cannot
+  /// be trusted either.
   public static final Status DAMAGED =
       Status.DATA_LOSS.withDescription("received a message with a wrong checksum");
 
   private Checksums() {}
 
-  /// For an envelope whose checksum is not its last field. [EnvelopeCodec] checks the others.
+  /// Verifies an envelope whose checksum is not its last field. [EnvelopeCodec] verifies all
+  /// others.
   public static boolean isIntact(Envelope message) {
     return !message.hasCrc32C()
         || message.getCrc32C() == of(message.toBuilder().clearCrc32C().build());
@@ -54,7 +57,8 @@ public final class Checksums {
         || message.getCrc32C() == of(message.toBuilder().clearCrc32C().build());
   }
 
-  /// Fields are written in the order of their numbers, and unknown ones last: so versions agree as long as new fields get higher numbers.
+  /// Computes the checksum of the serialized message. Protobuf writes fields in numeric order and
+  /// unknown fields last, so versions agree as long as new fields get higher numbers.
   private static int of(MessageLite message) {
     CRC32C checksum = new CRC32C();
     try {

@@ -52,7 +52,8 @@ public final class EnvelopeCodec {
     return bytes;
   }
 
-  /// Parses and checks an envelope. The result refers to `bytes`, and [#isDamaged] tells the outcome of the check.
+  /// Parses an envelope and verifies its checksum. Test the result with [#isDamaged]. It shares
+  /// memory with `bytes`.
   public static Envelope decode(byte[] bytes) throws IOException {
     CodedInputStream in = UnsafeByteOperations.unsafeWrap(bytes).newCodedInput();
     in.enableAliasing(true);

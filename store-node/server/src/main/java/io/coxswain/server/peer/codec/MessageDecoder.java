@@ -16,11 +16,11 @@ import io.coxswain.server.wire.UnreadableEntry;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Makes the core's messages of what a peer sent, or refuses it: nothing here is trusted.
+/// Decodes and validates a peer's Raft messages. All input is untrusted.
 public final class MessageDecoder {
   private MessageDecoder() {}
 
-  /// @throws UnreadableEntry if the envelope holds no message that makes sense
+  /// @throws UnreadableEntry if the envelope holds no valid message
   public static Message decode(Envelope envelope) throws UnreadableEntry {
     try {
       return decode(envelope.getMessage(), envelope.getTiming(), envelope.getCommitOnly());
@@ -31,7 +31,7 @@ public final class MessageDecoder {
     }
   }
 
-  /// @throws UnreadableEntry if the head announces no snapshot that makes sense
+  /// @throws UnreadableEntry if the header does not describe a valid snapshot
   public static Message.InstallSnapshot decode(SnapshotHead head) throws UnreadableEntry {
     if (!Checksums.isIntact(head)) {
       throw new UnreadableEntry("the snapshot header has a wrong checksum");

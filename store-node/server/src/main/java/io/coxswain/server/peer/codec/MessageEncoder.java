@@ -16,18 +16,18 @@ import io.coxswain.raft.SnapshotMeta;
 import io.coxswain.server.wire.PayloadCodec;
 import java.nio.ByteBuffer;
 
-/// The core's messages as `raftpb.Message`, in etcd's fields wherever etcd has the thing. What etcd doesn't
-/// have travels beside it in the envelope's timing. [MessageDecoder] is the way back.
+/// Encodes Raft messages as `raftpb.Message`, using etcd's fields where they exist. Values for
+/// which etcd has no field go in the envelope. [MessageDecoder] is the inverse.
 ///
-/// Rounds and read requests are eight bytes, big-endian, where etcd puts its own context. A vote that the
-/// leader asked for carries etcd's context of a transfer.
+/// Heartbeat rounds and read request IDs are eight bytes, big-endian, in the place of etcd's
+/// context. A vote request for a leader transfer carries etcd's transfer context.
 public final class MessageEncoder {
   /// etcd's `campaignTransfer`.
   static final ByteString CAMPAIGN_TRANSFER = ByteString.copyFromUtf8("CampaignTransfer");
 
   private MessageEncoder() {}
 
-  /// Fills in message and timing.
+  /// Builds an envelope with the message and its timing fields.
   public static Envelope.Builder encode(Message message) {
     Envelope.Builder envelope = Envelope.newBuilder();
     timing(message, envelope);
@@ -35,7 +35,7 @@ public final class MessageEncoder {
     return envelope.setMessage(raftMessage(message));
   }
 
-  /// Fills in what the snapshot is and what was in force at it.
+  /// Builds a snapshot header with the snapshot's metadata, membership and timing.
   public static SnapshotHead.Builder encode(Message.InstallSnapshot message) {
     SnapshotMeta meta = message.meta();
     return SnapshotHead.newBuilder()

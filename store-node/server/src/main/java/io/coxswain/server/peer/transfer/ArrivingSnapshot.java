@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The files of a snapshot on their way into a directory. Nothing that the sender says is trusted.
+/// Writes the files of an incoming snapshot to a directory. All input from the sender is untrusted.
 public final class ArrivingSnapshot {
   private static final Logger LOG = LoggerFactory.getLogger(ArrivingSnapshot.class);
 
@@ -46,8 +46,8 @@ public final class ArrivingSnapshot {
 
   /// Creates the directory.
   ///
-  /// @param syncing how its files become durable
-  /// @throws IOException if the head makes no sense or there is no room
+  /// @param syncing syncs each completed file
+  /// @throws IOException if the header is invalid or the snapshot does not fit on the disk
   public ArrivingSnapshot(Disk disk, Syncing syncing, SnapshotStaging staging, SnapshotHead head)
       throws IOException {
     this.disk = disk;
@@ -112,9 +112,9 @@ public final class ArrivingSnapshot {
     }
   }
 
-  /// Writes the next piece.
+  /// Writes the next chunk.
   ///
-  /// @throws IOException if it isn't the next one, is damaged, or can't be written
+  /// @throws IOException if the chunk is out of order or corrupt, or cannot be written
   public void take(SnapshotData piece) throws IOException {
     ByteBuffer bytes = piece.getData().asReadOnlyByteBuffer();
     boolean next = file < files.size() && piece.getFile() == file && piece.getOffset() == offset;
@@ -159,7 +159,7 @@ public final class ArrivingSnapshot {
     beginFile();
   }
 
-  /// Everything has come: checks the files and makes their names durable.
+  /// Verifies that all files are complete and intact, and syncs the directory.
   public ArrivingSnapshot complete(SnapshotTail tail) throws IOException {
     if (file != files.size() || tail.getCrc32CCount() != files.size()) {
       throw new IOException(
@@ -174,8 +174,8 @@ public final class ArrivingSnapshot {
     return this;
   }
 
-  /// A disk that fails one sync is not asked again, whatever it was for: this member would go on without being
-  /// able to keep anything.
+  /// Runs an fsync. Any failed fsync is fatal, because the member would otherwise keep running on a
+  /// disk that cannot store data durably.
   private void durable(Sync sync) {
     try {
       sync.run();
@@ -203,7 +203,7 @@ public final class ArrivingSnapshot {
     open = null;
   }
 
-  /// Deletes what has come so far.
+  /// Deletes the files received so far.
   public void discard() {
     suspend();
     try {

@@ -48,7 +48,7 @@ public final class DepartingSnapshot {
     }
   }
 
-  /// The files as the head of the transfer lists them.
+  /// The file list for the transfer's header.
   public List<SnapshotFile> files() {
     return files.stream()
         .map(each -> each.toBuilder().setRetainedSha256(prefixOf(each).sha256()).build())
@@ -67,7 +67,7 @@ public final class DepartingSnapshot {
     return file < files.size();
   }
 
-  /// A file that is empty or wholly retained has one empty chunk.
+  /// Reads the next chunk. A file that is empty or fully retained yields one empty chunk.
   public SnapshotData next(int bytesMax) throws IOException {
     SnapshotFile current = files.get(file);
     if (open == null) {

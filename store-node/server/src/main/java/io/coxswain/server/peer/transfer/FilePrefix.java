@@ -10,7 +10,8 @@ import java.util.zip.CRC32C;
 
 /// The first bytes of a snapshot file, which a resumed transfer does not send again.
 ///
-/// @param crc of those bytes; the one transfer that uses the prefix continues it
+/// @param crc the running CRC of those bytes. A transfer updates it, so a prefix can be used only
+///     once.
 record FilePrefix(long bytes, ByteString sha256, CRC32C crc) {
 
   static FilePrefix none() {

@@ -21,7 +21,7 @@ public final class SnapshotFiles {
 
   private SnapshotFiles() {}
 
-  /// The files of a directory in the order in which they travel.
+  /// Lists the files of a directory in transfer order.
   static List<SnapshotFile> in(Disk disk, String directory) throws IOException {
     List<SnapshotFile> files = new ArrayList<>();
     for (String name : disk.list(directory)) {
@@ -32,7 +32,7 @@ public final class SnapshotFiles {
     return files;
   }
 
-  /// Whether nothing but a file directly inside the directory can be meant.
+  /// Whether the name is a simple file name that cannot escape the directory.
   static boolean isPlainName(String name) {
     return PLAIN_NAME.matcher(name).matches();
   }

@@ -107,7 +107,8 @@ public final class SnapshotStaging {
     return new Prepared(directory, reused);
   }
 
-  /// Makes the changes of [#prepare] durable, so that no crash brings back an earlier name of a directory that becomes the state.
+  /// Makes the changes of [#prepare] durable. Otherwise a crash could undo the rename of a
+  /// directory that later becomes the state.
   void sync() throws IOException {
     disk.syncDirectory(root);
   }
