@@ -33,7 +33,7 @@ public final class DataDirectoryExport {
     this.log = log;
   }
 
-  /// Exports, and says what the file contains.
+  /// Writes the snapshot file and returns a description of its contents.
   ///
   /// @throws IOException also if this member does not have the data up to `end`
   public static String run(

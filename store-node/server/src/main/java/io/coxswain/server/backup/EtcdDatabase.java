@@ -43,17 +43,19 @@ public final class EtcdDatabase {
     return number(EtcdSchema.APPLIED_INDEX);
   }
 
-  /// The term of that entry. etcd 3.4 does not record it, which gives 0.
+  /// The term of the last applied entry, or 0 for etcd 3.4, which does not record it.
   public long appliedTerm() throws MalformedFile {
     return number(EtcdSchema.TERM);
   }
 
-  /// Those releases record a storage version, and keep the member list in the database complete.
+  /// Whether etcd 3.6 or later wrote the database. Those releases record a storage version, and
+  /// keep the complete member list in the database.
   public boolean isFrom36OrLater() {
     return meta.containsKey(EtcdSchema.STORAGE_VERSION);
   }
 
-  /// Its index is the applied index, because etcd does not record that of the last change.
+  /// Reads the member list. Its index is the applied index, because etcd does not record the index
+  /// of the last membership change.
   public MemberList members() throws IOException {
     List<Member> members =
         decode(
@@ -72,7 +74,8 @@ public final class EtcdDatabase {
     return SnapshotFile.bucketsOf(file);
   }
 
-  /// Reads all data for a checksum that leaves out what differs between members with the same data.
+  /// Returns the database as a snapshot. It reads all data to compute a checksum that excludes
+  /// member-specific fields, so members with the same data get the same checksum.
   public SnapshotFile asSnapshot() throws IOException {
     BoltReader data = data();
     MessageDigest digest = EtcdSchema.sha256();

@@ -19,8 +19,9 @@ import java.util.List;
 /// | `members_removed` | id in hex | |
 /// | `meta` | see below | |
 ///
-/// Only [EtcdDatabase] reads the members and alarms: in a snapshot they name members that are gone. `cluster` is left out both ways,
-/// because etcd 3.6 would refuse the cluster version 3.7.
+/// Only [EtcdDatabase] reads the members and alarms, because in a snapshot they refer to the old
+/// cluster. The bucket `cluster` is neither imported nor exported, because etcd 3.6 would reject
+/// the cluster version 3.7.
 final class EtcdSchema {
   static final String ALARM = "alarm";
   static final String AUTH = "auth";
@@ -44,7 +45,7 @@ final class EtcdSchema {
   static final String STORAGE_VERSION = "storageVersion";
   static final String TERM = "term";
 
-  /// Ours, a `ReplayStart`; etcd carries it along unread.
+  /// Coxswain's own key in `meta`, which holds a `ReplayStart`. etcd ignores and preserves it.
   static final String REPLAY_START = "coxswain";
 
   private EtcdSchema() {}

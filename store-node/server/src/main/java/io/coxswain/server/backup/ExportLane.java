@@ -22,14 +22,16 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Runs exports in turns, each as fast as its client reads. May block on the disk; nothing else waits for this lane.
+/// Runs exports round-robin, each as fast as its client reads. It may block on disk I/O, because no
+/// other lane waits for it.
 public final class ExportLane implements Lane<Runnable>, Exports {
   private static final Logger LOG = LoggerFactory.getLogger(ExportLane.class);
 
-  /// Each holds a few values in memory, and keeps files of the state from being deleted.
+  /// The limit on concurrent exports. Each holds a few values in memory and pins files of the state
+  /// store.
   static final int RUNNING_MAX = 4;
 
-  /// A client that takes nothing for so long loses its export.
+  /// An export is cancelled if its client reads nothing for this long.
   static final Duration STALLED_MAX = Duration.ofMinutes(1);
 
   private final Mailbox<Runnable> own;
@@ -47,7 +49,7 @@ public final class ExportLane implements Lane<Runnable>, Exports {
 
   /// One kind of export.
   interface Work {
-    /// Reads a little, or sends one message; answers whether that was the last.
+    /// Reads one batch or sends one message. Returns true when the export is complete.
     boolean step(StateScan scan) throws IOException;
   }
 
@@ -57,7 +59,8 @@ public final class ExportLane implements Lane<Runnable>, Exports {
     final StateScan scan;
     long movedNanos;
 
-    /// Nothing more is sent. It keeps its place until its client has what waits in memory.
+    /// Whether the export has ended. It counts toward the limit until its client has read the
+    /// buffered messages.
     boolean ended;
 
     Job(Receiver<?> receiver, Work work, StateScan scan, long nowNanos) {
@@ -68,7 +71,7 @@ public final class ExportLane implements Lane<Runnable>, Exports {
     }
   }
 
-  /// @param configured the timing of a state in which none was ever replicated
+  /// @param configured the timeouts to use if the state has no replicated ones
   public ExportLane(
       Mailbox<Runnable> own,
       Source source,
@@ -94,7 +97,7 @@ public final class ExportLane implements Lane<Runnable>, Exports {
 
   @Override
   public void wake() {
-    own.offerUrgent(() -> {}); // refused only while another one waits
+    own.offerUrgent(() -> {}); // Rejected only if a wake-up is already queued.
   }
 
   private void submit(Receiver<?> receiver, Work work) {
@@ -158,7 +161,7 @@ public final class ExportLane implements Lane<Runnable>, Exports {
     return true;
   }
 
-  /// How it has ended; empty: it goes on.
+  /// Runs one step. Returns the final status, or empty if the export continues.
   private static Optional<Status> advance(Job job) {
     try {
       return job.work.step(job.scan) ? Optional.of(Status.OK) : Optional.empty();

@@ -38,9 +38,10 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/// A snapshot file in a state store, with the state machine of a member on it.
+/// A snapshot file loaded into a state store, with a member's state machine for applying further
+/// entries.
 public final class LoadedSnapshot implements Replica {
-  /// Of epoch 0, by which no entry is decided.
+  /// A placeholder. It has epoch 0, so it does not affect how any entry is applied.
   private static final Timing UNUSED = new Timing(0, 100_000_000, 1_000_000_000, 0);
 
   private final StateStore store;
@@ -48,8 +49,8 @@ public final class LoadedSnapshot implements Replica {
   private final ReplicatedState state;
   private final Closeable resources;
 
-  /// @param store an empty one
-  /// @param resources closed with it
+  /// @param store an empty store
+  /// @param resources closed when this object is closed
   public LoadedSnapshot(Disk.File source, StateStore store, MemoryPlan memory, Closeable resources)
       throws IOException {
     SnapshotFile file = SnapshotFile.open(source, false);
@@ -63,7 +64,7 @@ public final class LoadedSnapshot implements Replica {
     this(store, memory, resources);
   }
 
-  /// @param store one that holds a state already
+  /// @param store a store that already holds a state
   LoadedSnapshot(StateStore store, MemoryPlan memory, Closeable resources) throws IOException {
     this.store = store;
     this.resources = resources;
@@ -127,7 +128,7 @@ public final class LoadedSnapshot implements Replica {
       }
     }
     applyEntries(group);
-    finishCompaction(); // or a long replay would keep all its history on disk
+    finishCompaction(); // Otherwise a long replay would keep all its history on disk.
   }
 
   void applyEntries(List<Entry> entries) {
@@ -142,7 +143,7 @@ public final class LoadedSnapshot implements Replica {
 
   @Override
   public void save(OutputStream file) throws IOException {
-    // So that the same moment always makes the same file, and the same cluster id.
+    // Finish compacting, so that the same point in time always yields the same file and cluster ID.
     finishCompaction();
     Deque<SnapshotResponse> blobs = new ArrayDeque<>();
     SnapshotExport export = new SnapshotExport(blobs::add);

@@ -2,11 +2,12 @@ package io.coxswain.server.backup;
 
 import java.util.function.LongSupplier;
 
-/// While entries are applied, exports work and rest in short turns. A thread that never sleeps makes each write that meets it wait for a whole time slice of the kernel.
+/// Throttles exports while entries are being applied, by alternating short periods of work and
+/// sleep. A thread that never sleeps could make a write wait for a whole scheduler time slice.
 final class Pacer {
   static final long TURN_NANOS = 200_000;
 
-  /// So long after the last entry the next is expected.
+  /// The member counts as busy for this long after it applies an entry.
   static final long BUSY_NANOS = 100_000_000;
 
   private final LongSupplier appliedIndex;
@@ -21,7 +22,7 @@ final class Pacer {
     this.busyUntilNanos = nowNanos;
   }
 
-  /// Notes one step.
+  /// Records one step of work, and starts a pause if one is due.
   void worked(long fromNanos, long untilNanos) {
     long now = appliedIndex.getAsLong();
     if (now != index) {
@@ -42,7 +43,7 @@ final class Pacer {
     return restsUntilNanos != Long.MAX_VALUE;
   }
 
-  /// [Long#MAX_VALUE]: it does not rest.
+  /// The end of the current pause, or [Long#MAX_VALUE] if there is none.
   long restsUntilNanos() {
     return restsUntilNanos;
   }

@@ -12,20 +12,22 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/// The state of a snapshot file, loaded as a restore would, outside of any cluster. The backup tools verify and replay on it.
+/// A snapshot's state, loaded as in a restore but outside any cluster. The backup tools use it to
+/// verify backups and replay the log.
 public interface Replica extends Closeable {
   /// Loads snapshot files.
   interface Loader {
-    /// @param directory an empty one for the state; the file is not needed afterwards
+    /// @param directory an empty directory for the state; the file is not needed after loading
     Replica load(Path file, Path directory) throws IOException;
   }
 
-  /// The last entry that was applied; 0: the file is not one of ours.
+  /// The index of the last applied entry, or 0 if Coxswain did not write the file.
   long index();
 
   long revision();
 
-  /// As a member would answer; a revision that is compacted stands for the first that is not.
+  /// Computes `HashKV` as a member would. For a compacted revision, it uses the oldest available
+  /// one.
   HashKVResponse hash(long revision);
 
   /// Visits the current keys of a range in order, until the visitor returns false.

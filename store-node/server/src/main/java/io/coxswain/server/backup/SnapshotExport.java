@@ -16,11 +16,12 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Makes the messages of one `Maintenance.Snapshot`. The state is packed twice, first only for the head of the file, so no copy of it lies on disk.
+/// Produces the responses of one `Maintenance.Snapshot` call. To avoid a temporary file, it scans
+/// the state twice: first to compute the file's header, and then to send the data.
 final class SnapshotExport implements ExportLane.Work {
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotExport.class);
 
-  /// Four times etcd's: each message costs both ends a switch of threads.
+  /// Four times etcd's size, because each message costs a context switch at both ends.
   private static final int BLOB_BYTES = 128 << 10;
 
   private final Consumer<SnapshotResponse> out;

@@ -10,9 +10,9 @@ import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.Set;
 
-/// A snapshot of etcd 3.4 to 3.7, or of ours, whose head and checksum were found good.
+/// A snapshot file of Coxswain or etcd 3.4 to 3.7, with a verified header and checksum.
 ///
-/// @param sha256 of its database, in hex
+/// @param sha256 the hash of its database, in hex
 public record SnapshotFile(BoltReader buckets, String sha256) {
   private static final int CHECKSUM_BYTES = 32;
 
@@ -21,10 +21,11 @@ public record SnapshotFile(BoltReader buckets, String sha256) {
 
   private static final int READ_BYTES = 256 << 10;
 
-  /// Reads all of it once.
+  /// Opens a snapshot and reads the whole file to verify it.
   ///
-  /// @param skipHashCheck takes a file with a wrong checksum, or with none, such as `member/snap/db` of a stopped etcd
-  /// @throws MalformedFile if it is none, or damaged
+  /// @param skipHashCheck accepts a wrong or missing checksum, as in `member/snap/db` of a stopped
+  ///     etcd
+  /// @throws MalformedFile if the file is corrupt or not a snapshot
   public static SnapshotFile open(Disk.File file, boolean skipHashCheck) throws IOException {
     BoltReader buckets = bucketsOf(file);
     long end = file.size() - file.size() % SECTOR_BYTES;

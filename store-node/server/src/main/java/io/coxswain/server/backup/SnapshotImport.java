@@ -56,8 +56,8 @@ public final class SnapshotImport {
 
   /// The content of a store after an import.
   ///
-  /// @param appliedIndex where the member stood that the file is from; 0: unknown
-  /// @param start empty unless that was one of ours
+  /// @param appliedIndex the applied index of the member that wrote the file, or 0 if unknown
+  /// @param start empty unless Coxswain wrote the file
   /// @param tenants validated, but not written to the store
   public record Summary(
       long revision,
@@ -79,17 +79,18 @@ public final class SnapshotImport {
     this.batch = store.newBatch();
   }
 
-  /// Writes, and does not flush. After a failure the store is of no use.
+  /// Imports a snapshot without flushing the store. After a failure, the store is unusable.
   ///
-  /// @param bump added to the revision, which is then marked compacted; 0: neither
-  /// @throws MalformedFile if the file holds what no etcd writes
-  /// @throws StoreFault `RESTORE_REFUSED` if a member with this memory could not hold it, `FORMAT_TOO_NEW` if a newer version wrote it
+  /// @param bump if not 0, it is added to the revision, which is then marked as compacted
+  /// @throws MalformedFile if the file holds invalid data
+  /// @throws StoreFault `RESTORE_REFUSED` if the data exceeds the memory plan, or `FORMAT_TOO_NEW`
+  ///     if a newer version wrote it
   public static Summary run(SnapshotFile file, StateStore store, MemoryPlan memory, long bump)
       throws IOException {
     return new SnapshotImport(file.buckets(), store, memory, UnaryOperator.identity()).run(bump);
   }
 
-  /// The same for the database of an etcd member, with a change to each lease.
+  /// Imports an etcd member's database, and passes each lease through `adjustLease`.
   public static Summary run(
       BoltReader buckets, StateStore store, MemoryPlan memory, UnaryOperator<Lease> adjustLease)
       throws IOException {
@@ -159,8 +160,9 @@ public final class SnapshotImport {
         .log("dropped the tenants of the snapshot; their limits are not in force");
   }
 
-  /// False also if etcd has run on one of our files: it carries our additions along, and they become stale.
-  /// `etcdutl snapshot restore` overwrites the applied index, so its output may be of either kind.
+  /// Whether Coxswain's additions to the file are current. If etcd has run on the file, it has
+  /// preserved them, but they are stale. `etcdutl snapshot restore` overwrites the applied index,
+  /// so its output may give either result.
   private boolean isOurs() {
     return start.getIndex() == appliedIndex;
   }
@@ -183,7 +185,7 @@ public final class SnapshotImport {
   }
 
   private interface EntryReader {
-    /// @throws IllegalArgumentException with the reason, if the entry can't be
+    /// @throws IllegalArgumentException with the reason, if the entry is invalid
     void take(BucketEntry entry) throws InvalidProtocolBufferException;
   }
 
@@ -223,13 +225,13 @@ public final class SnapshotImport {
         var _ = ReplayStarts.levelOf(start);
         validate(start.getTenantsList());
       }
-      default -> {} // about the old member
+      default -> {} // The other keys describe the old member.
     }
   }
 
   private void takeAuth(BucketEntry entry) {
     String key = entry.key().toStringUtf8();
-    // In doubt the data stay closed.
+    // Fail closed: any value other than false enables authentication.
     if (key.equals(EtcdSchema.AUTH_ENABLED) && !entry.value().equals(EtcdSchema.flag(false))) {
       authEnabled = true;
       StoredAuth.restoreEnabled(batch);
@@ -257,7 +259,8 @@ public final class SnapshotImport {
     auth.restore(batch, user);
   }
 
-  /// The name becomes a key again in the next snapshot, which an empty one would make unreadable.
+  /// Requires a name to equal its key. The next snapshot uses the name as the key, and an empty key
+  /// would make that snapshot unreadable.
   private static void requireName(BucketEntry entry, ByteString name) {
     if (!name.equals(entry.key())) {
       throw new IllegalArgumentException("a name differs from the key that it is stored under");
@@ -288,7 +291,8 @@ public final class SnapshotImport {
     }
   }
 
-  /// A member that is full lies a little above its share, and its snapshot has to fit one of the same size.
+  /// Allows 25 % above the memory budget. A full member slightly exceeds its budget, and its
+  /// snapshot must fit a member of the same size.
   private void requireMemory(long keyBytes) {
     if (keyBytes + leases.bytes() > memory.keyIndexBytes() / 4 * 5) {
       throw refused(

@@ -9,7 +9,9 @@ import java.io.IOException;
 import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 
-/// `Maintenance.Hash`: CRC-32C over all buckets but `meta`, which says where one member stands. As in etcd, members agree once they have applied the same and finished compacting.
+/// Computes `Maintenance.Hash`: a CRC-32C over all buckets except `meta`, which is specific to a
+/// member. As in etcd, members agree once they have applied the same entries and finished
+/// compacting.
 final class StateHash implements ExportLane.Work {
   private final Consumer<HashResponse> out;
   private final CRC32C crc = new CRC32C();
@@ -37,7 +39,7 @@ final class StateHash implements ExportLane.Work {
     crc.update(entry.value().asReadOnlyByteBuffer());
   }
 
-  /// `meta` comes last.
+  /// Saves the hash after each bucket except `meta`. That bucket comes last, so it is excluded.
   private void endBucket(String name) {
     if (!name.equals(EtcdSchema.META)) {
       crc.update(name.getBytes(US_ASCII));

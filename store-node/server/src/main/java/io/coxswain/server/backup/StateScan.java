@@ -27,9 +27,10 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Shows one moment of the state as etcd's buckets, a little at a time and as often as asked. Any thread may close it.
+/// Emits a consistent view of the state as etcd's buckets, in small steps. The scan can be
+/// repeated. Any thread may close it.
 final class StateScan implements Scan {
-  /// One step reads about so much; whoever closes waits no longer than that takes.
+  /// The approximate size of one step, which bounds how long [#close()] waits.
   private static final int STEP_BYTES = 128 << 10;
 
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -43,10 +44,10 @@ final class StateScan implements Scan {
   private boolean inLeases;
   private long revision;
 
-  /// Takes buckets in the order of their names, and their entries in the order of keys.
+  /// Receives buckets in name order, and their entries in key order.
   ///
-  /// @param endBucket told the name after the entries
-  /// @param measures whether the lengths of values are all that it needs
+  /// @param endBucket receives a bucket's name after its entries
+  /// @param measures whether the sink needs only the lengths of values
   record Sink(Consumer<BucketEntry> entries, Consumer<String> endBucket, boolean measures) {}
 
   StateScan(StateStore.View view, Timing configured) {
@@ -54,10 +55,10 @@ final class StateScan implements Scan {
     this.configured = configured;
   }
 
-  /// Shows the next entries.
+  /// Emits the next entries.
   ///
-  /// @return true if they were the last; the next step begins anew
-  /// @throws io.grpc.StatusRuntimeException `UNAVAILABLE` if it was closed
+  /// @return true if the scan is complete; another step restarts it
+  /// @throws io.grpc.StatusRuntimeException `UNAVAILABLE` if the scan was closed
   synchronized boolean step(Sink sink) throws IOException {
     if (closed) {
       throw Status.UNAVAILABLE
@@ -88,12 +89,12 @@ final class StateScan implements Scan {
     return true;
   }
 
-  /// Known after the first step.
+  /// The revision of the view. Valid after the first step.
   synchronized long revision() {
     return revision;
   }
 
-  /// Answers whether there may be more.
+  /// Emits one step's records, and returns whether there may be more.
   private boolean showRecords(StateStore.Cursor records, Sink sink) throws IOException {
     for (long bytes = 0; bytes < STEP_BYTES; ) {
       if (!records.next()) {
@@ -111,7 +112,7 @@ final class StateScan implements Scan {
     return true;
   }
 
-  /// Zeros of the same length where that is enough: it saves a copy of every value.
+  /// Returns the record's value. If the sink needs only lengths, returns zeros to avoid a copy.
   private ByteString message(StateStore.Cursor record, Sink sink) {
     if (!sink.measures) {
       return HistoryExport.message(record.value());
@@ -185,7 +186,8 @@ final class StateScan implements Scan {
 
   @Override
   public void close() {
-    closed = true; // before the lock, which a busy lane would take again and again
+    // Set before locking, because a busy export lane could keep reacquiring the lock.
+    closed = true;
     synchronized (this) {
       if (!released) {
         closeCursor();

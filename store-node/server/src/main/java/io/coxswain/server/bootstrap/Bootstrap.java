@@ -22,21 +22,27 @@ import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Decides how a member starts: from its data, as a founder of a new cluster, or by joining one.
+/// Decides how a member starts: from its data, as an initial member of a new cluster, or by joining
+/// an existing cluster.
 ///
-/// An empty data directory may belong to a member that lost its disk: such a one could vote twice, or be
-/// counted for entries it forgot. So a member with an empty directory takes four steps, and each is done before the next begins:
+/// An empty data directory may belong to a member that lost its disk. That member could vote twice,
+/// or count toward the quorum for entries that it has lost. So a member with an empty directory
+/// completes these steps in order:
 ///
-/// 1. a quorum, counted among the other voters, says that it does not remember this member id ([Plan#question()]);
-/// 2. an id is drawn for the data directory, and on disk here ([DirectoryId]);
-/// 3. a quorum has that id on disk, and knows of no other directory of this member ([Plan#registration()], [DirectoryIds]);
-/// 4. the log is made, the directory's id is deleted, and only now the member votes and acknowledges.
+/// 1. A quorum of other voters confirms that it has no record of this member ID
+/// ([Plan#question()]).
+/// 2. The member generates a data directory ID and persists it ([DirectoryId]).
+/// 3. A quorum persists that ID, and confirms that it knows no other directory of this member
+/// ([Plan#registration()], [DirectoryIds]).
+/// 4. The member creates its WAL and deletes its copy of the ID. Only then does it vote and
+/// acknowledge entries.
 ///
-/// Why a quorum q of the n - 1 others, both of them for n = 3: the q that registered the first directory and the q
-/// that are asked about a second one have at least 2q - (n - 1) members in common, which is two for any odd n.
-/// So one of those may have lost its disk as well, and the other still says no. With one answer less, two
-/// members that lost their disks could let each other in. Whom it once voted for does not matter, so it need
-/// not be up.
+/// The quorum is q of the n - 1 other voters, where q is a majority of n. For n = 3, that is both.
+/// The voters that registered the first directory and those asked about a second one overlap in at
+/// least 2q - (n - 1) members, which is two for any odd n. So one of them may have lost its disk
+/// too, and the other still rejects the member. With one response fewer, two members that lost
+/// their disks could admit each other. The member's earlier vote is irrelevant, so the candidate
+/// that it voted for need not be running.
 public final class Bootstrap {
   private static final Logger LOG = LoggerFactory.getLogger(Bootstrap.class);
 
@@ -55,13 +61,15 @@ public final class Bootstrap {
     this.urls = config.site().getName().isEmpty() ? urls : new UrlComparison(Optional::of);
   }
 
-  /// Who this member is, and what is still to be done before it may take part.
+  /// This member's identity, and the steps that remain before it may take part in Raft.
   ///
-  /// @param others addresses of the members to ask first; empty if there is nothing to ask
-  /// @param answersNeeded how many of them must have answered, to each of the two questions; 0 after a restore
-  /// @param genesisMember one of those that the cluster was founded with
-  /// @param known whom a joiner can talk to before its own log tells it; else empty
-  /// @param founder detects that the founder of a single-member cluster has lost its disk
+  /// @param others the peer URLs of the members to ask first; empty if no check is needed
+  /// @param answersNeeded how many of them must respond to each of the two requests; 0 after a
+  ///     restore
+  /// @param genesisMember whether this member is bootstrapping as an initial member
+  /// @param known the members that a joining member connects to until its own log lists them;
+  ///     otherwise empty
+  /// @param founder detects that the initial member of a single-member cluster has lost its disk
   public record Plan(
       LogIdentity identity,
       List<List<URI>> others,
@@ -72,14 +80,14 @@ public final class Bootstrap {
       DirectoryId mark,
       LogSource source) {
 
-    /// Whether a cluster of this member alone is about to be founded, with nobody to ask.
+    /// Whether this member is bootstrapping a single-member cluster, and so has no peer to ask.
     public boolean foundsAlone() {
       return genesisMember && others.isEmpty();
     }
 
-    /// The plan for the newest member list in these answers, if a member to ask was removed or has
-    /// moved since: too few of them may be left. This member then asks the current voters, as if
-    /// it had just been started to join them.
+    /// Returns a new plan if the replies show that a member in `others` was removed or changed its
+    /// URLs, because too few of them may remain. The new plan asks the voters in the newest member
+    /// list, as a joining member would.
     public Optional<Plan> revisedBy(List<RecallReply> answers) {
       // A peer that has applied only some of the initial entries has an incomplete list.
       long knownIndex = Math.max(known.index(), others.size() + 1);
@@ -103,12 +111,13 @@ public final class Bootstrap {
           identity, voters.others(), voters.needed(), genesisMember, list, founder, mark, source);
     }
 
-    /// Asks whether this member is remembered.
+    /// Builds the request that asks whether a peer has a record of this member.
     public RecallRequest question() throws IOException {
       return asking(mark.found()).build();
     }
 
-    /// Asks to register the data directory of this member; its id is on disk when this returns.
+    /// Builds the request that registers this member's data directory. The directory ID is durable
+    /// when this returns.
     public RecallRequest registration() throws IOException {
       return asking(mark.drawn()).setBirth(true).build();
     }
@@ -120,7 +129,8 @@ public final class Bootstrap {
           .setBirthMark(found);
     }
 
-    /// Makes or opens the log, once both questions are answered. From here on the member may take part.
+    /// Creates or opens the WAL. Call it after both requests have succeeded. The member may then
+    /// take part in Raft.
     public WriteAheadLog.Opened open() throws IOException {
       WriteAheadLog.Opened opened = source.open();
       mark.forget();
@@ -128,7 +138,7 @@ public final class Bootstrap {
     }
   }
 
-  /// The voters of a running cluster but this member, and how many of them must answer.
+  /// The other voters of a running cluster, and how many of them must respond.
   private record CurrentVoters(List<List<URI>> others, int needed) {
     static CurrentVoters of(MemberList list, Member self) {
       List<List<URI>> others =
@@ -141,12 +151,12 @@ public final class Bootstrap {
     }
   }
 
-  /// Makes or opens the log.
+  /// Creates or opens the WAL.
   interface LogSource {
     WriteAheadLog.Opened open() throws IOException;
   }
 
-  /// @param census asks members of a running cluster, if this one joins it
+  /// @param census queries the running cluster, if this member is joining one
   public Plan plan(Census census) throws IOException, InterruptedException {
     if (origin.exists()) {
       reverted.requireAbsent();
@@ -186,7 +196,7 @@ public final class Bootstrap {
     return log.snapshot().index() > 0 && log.hardState().term() == 1;
   }
 
-  /// Whoever starts a member under another one's name is stopped here.
+  /// Rejects a member that was started with another member's name.
   private void requireAdvertised(List<URI> listed) {
     List<URI> advertised = config.urls().advertisePeer();
     if (!urls.same(listed, advertised)) {
@@ -214,7 +224,8 @@ public final class Bootstrap {
         () -> origin.bear(genesis, memberId));
   }
 
-  /// Its URLs are those that it was added with, so what it advertises does not matter.
+  /// Plans joining an existing cluster. The member is identified by the peer URLs with which it was
+  /// added, so its advertised URLs are not checked.
   private Plan joins(List<URI> own, Census census) throws IOException, InterruptedException {
     Census.Cluster cluster = census.find(listedOthers());
     Member self = self(own, cluster.members().members());
@@ -231,7 +242,8 @@ public final class Bootstrap {
         () -> origin.join(identity, cluster.format()));
   }
 
-  /// The member with these URLs. Hosts are looked up only if none has them as they are written, and have to lead to one member alone.
+  /// Finds the member with these peer URLs. Host names are resolved only if no URL matches
+  /// literally. Exactly one member must match.
   private Member self(List<URI> own, List<Member> members) {
     List<Member> found =
         members.stream().filter(member -> UrlComparison.sameText(own, urls(member))).toList();
@@ -246,7 +258,7 @@ public final class Bootstrap {
     return found.getFirst();
   }
 
-  /// Addresses in `--initial-cluster` but this member's own.
+  /// The peer URLs of the other members in `--initial-cluster`.
   private List<List<URI>> listedOthers() {
     return config.bootstrap().cluster().peerUrlsByName().entrySet().stream()
         .filter(member -> !member.getKey().equals(config.name()))
@@ -258,9 +270,9 @@ public final class Bootstrap {
     return member.peerUrls().stream().map(URI::create).toList();
   }
 
-  /// Asks members over the network.
+  /// Queries the members of a running cluster.
   public interface Census {
-    /// The cluster that these addresses belong to; waits until one answers.
+    /// Returns the cluster at these addresses. Blocks until a member responds.
     Cluster find(List<List<URI>> addresses) throws IOException, InterruptedException;
 
     /// A running cluster.

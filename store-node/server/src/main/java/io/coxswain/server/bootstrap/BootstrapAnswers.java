@@ -16,8 +16,9 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Answers members that bootstrap: which cluster this one is of, and whether it remembers them. From the moment the port is open, before this
-/// member takes part: others may wait for that with empty data directories. Thread-safe.
+/// Responds to bootstrapping members with this member's cluster and its record of them. It serves
+/// as soon as the peer port is open, before this member takes part in Raft, because other members
+/// with empty data directories may be waiting for it. Thread-safe.
 public final class BootstrapAnswers {
   private final PeerIdentity self;
   private final Origin origin;
@@ -25,9 +26,9 @@ public final class BootstrapAnswers {
   private final Consumer<StoreFault> onLost;
   private volatile @Nullable Present present;
 
-  /// How this member came to be.
+  /// How this member was bootstrapped.
   ///
-  /// @param genesisMember votes from the start
+  /// @param genesisMember whether it is an initial member, and so a voter from the start
   public record Origin(boolean genesisMember, SingleMemberGuard founder) {
     public static final Origin NOBODY = new Origin(false, SingleMemberGuard.NONE);
 
@@ -36,11 +37,12 @@ public final class BootstrapAnswers {
     }
   }
 
-  /// What a member that takes part knows.
+  /// The state that is available once this member takes part in Raft.
   private record Present(
       LongSupplier term, Supplier<AppliedMetadata> standing, IntSupplier dataFormat) {}
 
-  /// @param onLost told, perhaps several times, that it follows from a call that this member has lost its data
+  /// @param onLost called, possibly several times, when a peer's call proves that this member has
+  ///     lost its data
   public BootstrapAnswers(
       PeerIdentity self, Origin origin, DirectoryIds births, Consumer<StoreFault> onLost) {
     this.self = self;
@@ -49,12 +51,13 @@ public final class BootstrapAnswers {
     this.onLost = onLost;
   }
 
-  /// From here on this member takes part.
+  /// Starts responding from the live state, once this member takes part in Raft.
   public void open(LongSupplier term, Supplier<AppliedMetadata> standing, IntSupplier dataFormat) {
     present = new Present(term, standing, dataFormat);
   }
 
-  /// Answers whether `request.getMemberId()` is remembered; if it asks to register its data directory, that is done first.
+  /// Returns this member's record of `request.getMemberId()`. If the request registers a data
+  /// directory, that is done first.
   public CompletableFuture<RecallReply> recall(RecallRequest request) {
     return request.getBirth()
         ? births.note(request.getMemberId(), request.getBirthMark()).thenApply(_ -> reply(request))
@@ -94,12 +97,12 @@ public final class BootstrapAnswers {
         .build();
   }
 
-  /// Whether this id was a member and was removed.
   public boolean isRemoved(long memberId) {
     return members().isRemoved(memberId);
   }
 
-  /// Whether only this member can have admitted the one with this id, and knows nothing of it.
+  /// Whether the member is unknown here although only this member can have added it. If so, reports
+  /// the data loss to `onLost`.
   public boolean hasForgotten(long memberId) {
     if (!origin.founder().alone() || memberId == self.memberId()) {
       return false;

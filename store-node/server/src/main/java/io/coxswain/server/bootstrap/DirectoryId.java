@@ -7,13 +7,14 @@ import io.coxswain.server.world.Randomness;
 import java.io.IOException;
 import java.util.regex.Pattern;
 
-/// Id of a data directory, which tells two directories of one member apart. It is on disk before anybody hears of it, so a start that was
-/// cut off goes on with the same one; a member that lost its disk draws another. It is deleted once there is
-/// a log: an id that outlives its log would let such a member in again.
+/// A random ID that distinguishes two data directories of the same member. It is persisted before
+/// it is sent to any peer, so an interrupted bootstrap resumes with the same ID, while a member
+/// that lost its disk generates a new one. It is deleted once the WAL exists. Otherwise a member
+/// that lost only its WAL would be admitted again.
 public final class DirectoryId {
   private static final Pattern MARK = Pattern.compile("[0-9a-f]{16}");
 
-  /// No directory has it.
+  /// The value for a directory without an ID.
   public static final long NONE = 0;
 
   private final Disk disk;
@@ -26,7 +27,7 @@ public final class DirectoryId {
     this.file = new AtomicFile(disk, DataLayout.MEMBER, "birth-mark");
   }
 
-  /// The id of a start that was cut off here, else [#NONE].
+  /// Returns the ID that an interrupted bootstrap left, or [#NONE].
   public long found() throws IOException {
     if (!file.exists()) {
       return NONE;
@@ -38,7 +39,7 @@ public final class DirectoryId {
     return Long.parseUnsignedLong(mark, 16);
   }
 
-  /// The one found; else a new one, which is on disk when this returns.
+  /// Returns the existing ID, or generates one and persists it.
   public long drawn() throws IOException {
     long mark = found();
     if (mark == NONE) {
@@ -50,7 +51,7 @@ public final class DirectoryId {
     return mark;
   }
 
-  /// From here on the log says who this member is.
+  /// Deletes the ID, once the WAL holds the member's identity.
   public void forget() throws IOException {
     file.delete();
   }

@@ -16,11 +16,12 @@ import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Registers the data directories of the other members, on disk before it answers: it lets only one directory in for each member id,
-/// however often this member restarts. Nobody votes or acknowledges before a quorum has registered its directory
-/// ([Bootstrap]), so this covers every promise without a look at any vote. Thread-safe.
+/// The durable registry of the other members' data directory IDs. It accepts only one directory for
+/// each member ID, even across restarts. No member votes or acknowledges entries before a quorum
+/// has registered its directory ([Bootstrap]), so a lost disk is detected without tracking
+/// individual votes. Thread-safe.
 public final class DirectoryIds {
-  /// A cluster sees so many members only if somebody makes them up.
+  /// Only fabricated member IDs can reach this limit.
   private static final int COUNT_MAX = 4096;
 
   private static final Logger LOG = LoggerFactory.getLogger(DirectoryIds.class);
@@ -37,9 +38,9 @@ public final class DirectoryIds {
     this.file = new AtomicFile(disk, DataLayout.MEMBER, "births");
   }
 
-  /// Reads those registered before.
+  /// Loads the registry from disk.
   ///
-  /// @param writers run what blocks on the disk
+  /// @param writers runs the blocking disk writes
   public static DirectoryIds read(Disk disk, Executor writers) throws IOException {
     DirectoryIds births = new DirectoryIds(disk, writers);
     if (births.file.exists()) {
@@ -59,19 +60,20 @@ public final class DirectoryIds {
     return Long.parseUnsignedLong(hex, 16);
   }
 
-  /// Makes the directory of these files, so that not even a crash takes it away.
+  /// Durably creates the `member` directory, which holds the ID files.
   public static void prepare(Disk disk) throws IOException {
     disk.createDirectories(DataLayout.MEMBER);
     disk.syncDirectory("");
   }
 
-  /// Whether another directory than this is registered for a member.
+  /// Whether a different directory ID is registered for the member.
   public boolean holdsAnother(long memberId, long mark) {
     Long noted = markById.get(memberId);
     return noted != null && noted != mark;
   }
 
-  /// Registers a directory unless the member has one already; completes when the first one is on disk.
+  /// Registers a directory ID unless the member already has one. Completes when the member's
+  /// registration is durable.
   public CompletableFuture<Void> note(long memberId, long mark) {
     if (markById.containsKey(memberId)) {
       return CompletableFuture.completedFuture(null);
@@ -104,7 +106,8 @@ public final class DirectoryIds {
         .log("registered a member's data directory ID");
   }
 
-  /// Makes the first register of a restored member: every founder may vote from the start, so none may come back with an empty directory.
+  /// Writes the initial registry of a restored member. All initial members may vote from the start,
+  /// so none of them may return with an empty directory.
   static void registerFounders(Disk disk, NewCluster cluster) throws IOException {
     TreeMap<Long, Long> all = new TreeMap<>();
     cluster.members().forEach(founder -> all.put(founder.id(), cluster.clusterId()));

@@ -36,10 +36,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Writes the data directory of a member that continues an etcd member, with its IDs, term, vote and Raft log.
+/// Converts an etcd member's data directory, preserving its IDs, term, vote and Raft log.
 ///
-/// etcd's database becomes the state store. The entries after its applied index are translated and go to the WAL, committed or not. Raft
-/// decides about them after the start.
+/// etcd's database becomes the state store. The entries after its applied index are translated and
+/// written to the WAL, whether or not they are committed. Raft commits or replaces them after
+/// startup.
 public final class EtcdConversion {
   private static final long BATCH_BYTES = 4 << 20;
 
@@ -47,7 +48,7 @@ public final class EtcdConversion {
   private final RecoveredLog recovered;
   private final EtcdDatabase database;
 
-  /// What the conversion needs of the member's flags and process.
+  /// The member's settings that the conversion needs.
   public record Settings(MemoryPlan memory, Timing timing, int learnersMax) {}
 
   public EtcdConversion(ReadOnlyLog etcdLog, EtcdDatabase database) {
@@ -56,7 +57,8 @@ public final class EtcdConversion {
     this.database = database;
   }
 
-  /// The database that belongs to a WAL. A snapshot from the leader is recorded in the WAL before it replaces `db`.
+  /// Returns the path of the database that matches the WAL. That may be a received snapshot,
+  /// because etcd records it in the WAL before it replaces `db`.
   public static String databaseOf(Disk data, RecoveredLog log) throws IOException {
     long snapshot = log.snapshot().index();
     String received = "%s/%016x.snap.db".formatted(DataLayout.ETCD_SNAP, snapshot);
@@ -94,13 +96,16 @@ public final class EtcdConversion {
     Restore.finish(target, FeatureLevel.HIGHEST);
   }
 
-  /// Whether `etcdutl snapshot restore` has made the directory, and etcd has not voted or written in it.
+  /// Whether `etcdutl snapshot restore` created the directory, and etcd has not voted or written
+  /// since.
   private boolean isRestored() {
     return Bootstrap.isNewlyRestored(recovered)
         && recovered.lastIndex() == recovered.snapshot().index();
   }
 
-  /// The IDs of `etcdutl` do not depend on the data, so members of different snapshots would form one cluster. A restore prevents that.
+  /// Treats the directory as a snapshot to restore, which derives new IDs from the data. The IDs
+  /// from `etcdutl` do not depend on the data, so members restored from different snapshots could
+  /// form one cluster.
   private Restore.Request asRestore() throws IOException {
     Map<String, List<URI>> members = new LinkedHashMap<>();
     for (Member member : database.members().members()) {
@@ -183,7 +188,7 @@ public final class EtcdConversion {
   private void writeLog(Disk target, ConfState conf, long term, EtcdLogTranslator translator)
       throws IOException {
     long applied = conf.index();
-    // Entries that do not continue the database were replaced by a leader.
+    // If the WAL disagrees with the database at the applied index, its later entries are stale.
     long last = recovered.entries().termAt(applied) == term ? recovered.lastIndex() : applied;
     try (WriteAheadLog log = WriteAheadLog.create(target, DataLayout.WAL, recovered.identity())) {
       log.snapshot(new LogSnapshot(applied, term, conf.voters(), conf.learners()));

@@ -29,9 +29,10 @@ public final class EtcdDirectory {
   private final Disk data;
   private final Optional<Disk> walDir;
 
-  /// The work between the steps.
+  /// Performs the conversion itself.
   public interface Converter {
-    /// Writes a data directory to this path below the present one, and its WAL to `--wal-dir` if that is set.
+    /// Writes the converted data directory to this subdirectory, and its WAL to `--wal-dir` if that
+    /// is set.
     void convert(String directory) throws IOException;
 
     /// Fails if etcd has run during the conversion.
@@ -76,9 +77,9 @@ public final class EtcdDirectory {
     }
   }
 
-  /// Takes all steps. If the converter fails, etcd's files are unchanged and etcd can start.
+  /// Runs all five steps. If the converter fails, etcd's files are unchanged and etcd can start.
   ///
-  /// @return where etcd's files are kept
+  /// @return the directory in which etcd's files are kept
   public String replace(Converter converter) throws IOException {
     requireMovable();
     int number = 1;
@@ -170,7 +171,8 @@ public final class EtcdDirectory {
     }
   }
 
-  /// Goes back to before step 2. No member has run on the converted files yet.
+  /// Rolls back to the state before step 2. This is safe because no member has run on the converted
+  /// files.
   private void undo(String stage) throws IOException {
     if (walDir.isPresent()) {
       Disk log = walDir.get();

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Optional;
 
 /// The rules for mount points and symbolic links inside a data directory (decision 085). A member
-/// runs on them, but a rename would leave their content behind. So an operation that renames
-/// directories refuses before its first change.
+/// can run with them, but a rename would leave their contents behind. So an operation that renames
+/// directories fails before it changes anything.
 public final class Layouts {
   private static final List<String> PARTS =
       List.of(DataLayout.MEMBER, DataLayout.WAL, DataLayout.STATE);
@@ -35,7 +35,7 @@ public final class Layouts {
     refuse(disk.attachmentAt(DataLayout.REPLACED), code, happened);
   }
 
-  /// Checks that a quorum recovery can put another WAL in the place of this one.
+  /// Checks that a quorum recovery can replace the WAL directory.
   static void requireWalReplaceable(Disk disk) throws IOException {
     refuse(
         disk.attachmentAt(DataLayout.WAL),
@@ -66,8 +66,8 @@ public final class Layouts {
     };
   }
 
-  /// Refuses a directory that lacks a disk, which would look like lost data or a new member. Then
-  /// records which parts are attached, for the next start.
+  /// Rejects a data directory with a missing mount, which would look like lost data or a new
+  /// member. Then records which subdirectories are mounts or links, for the next start.
   ///
   /// @throws StoreFault `WAL_DIR_MISMATCH`
   public static void requireMounted(Disk disk) throws IOException {

@@ -12,14 +12,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 
-/// Initial log of a new cluster: one committed change per member, in the order of ids, in term 1, so that
-/// every member writes the same first entries without asking anybody (as etcd does).
+/// The initial Raft log of a new cluster: one committed membership change for each member, in ID
+/// order and in term 1. As in etcd, every member writes the same entries without coordination.
 ///
-/// @param clusterId from the ids of all members
-/// @param members ascending by unsigned id
+/// @param clusterId derived from the IDs of all members
+/// @param members sorted by unsigned ID
 public record NewCluster(long clusterId, List<FirstMember> members) {
 
-  /// One of the founders.
+  /// An initial member.
   record FirstMember(long id, String name, List<URI> peerUrls) {}
 
   public static NewCluster of(InitialCluster cluster, String token) {
@@ -61,7 +61,7 @@ public record NewCluster(long clusterId, List<FirstMember> members) {
     return entries;
   }
 
-  /// All of them are committed from the start.
+  /// The initial hard state, in which all of [#entries()] are committed.
   HardState hardState() {
     return new HardState(1, 0, members.size());
   }

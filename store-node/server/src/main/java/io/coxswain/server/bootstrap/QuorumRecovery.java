@@ -34,23 +34,25 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Makes a cluster of one out of a member whose cluster has lost its quorum for good, before that member
-/// starts: commits the removal of all others, in a term of its own, behind what it holds
-/// (`docs/runbooks/quorum-lost.md`, decision 010).
+/// Turns a member whose cluster has permanently lost its quorum into a single-member cluster.
+/// Before the member starts, it appends committed entries in a new term that remove all other
+/// members (`docs/runbooks/quorum-lost.md`, decision 010).
 ///
-/// - `--force-new-cluster` is etcd's (`server/etcdserver/bootstrap.go`): the cluster ID stays, and entries that
-///   are not known to be committed here are cut. Known is what the log says or the state has applied.
-/// - `--recover-quorum` keeps every entry, for any of them may have been acknowledged by those that are lost,
-///   and mints a new cluster ID: whoever still follows the old one can never be mixed with this one.
-/// - `--quorum-survivors` is the same for all members at once: each knows by its name and by the cluster ID of its
-///   data whether it goes on alone, stays away, or is not meant, so it may stay set for ever.
+/// - `--force-new-cluster` works as in etcd (`server/etcdserver/bootstrap.go`). It keeps the
+///   cluster ID, and drops the entries after both the WAL's commit index and the applied index.
+/// - `--recover-quorum` keeps every entry, because the lost members may have acknowledged any of
+///   them. It generates a new cluster ID, so that members of the old cluster can never join the new
+///   one.
+/// - `--quorum-survivors` does the same, but is set on all members. From its name and its data's
+///   cluster ID, each member decides whether to recover, refuse to start, or ignore the flag. So
+///   the flag may stay set permanently.
 ///
 /// From feature level 3, each of them also starts a new incarnation (decision 088).
 public final class QuorumRecovery {
   private static final Logger LOG = LoggerFactory.getLogger(QuorumRecovery.class);
 
-  /// Says that it was done, so that a flag that was left set does not do it again to a cluster that has grown
-  /// since.
+  /// The file that records a recovery, so that a flag left set does not repeat it after the cluster
+  /// has grown again.
   private static final String MARKER = "recovered";
 
   private static final int READ_BYTES = 1 << 20;
@@ -72,17 +74,17 @@ public final class QuorumRecovery {
     this.marker = new AtomicFile(disk, DataLayout.MEMBER, MARKER);
   }
 
-  /// All there is to do before anything else looks at the data directory.
+  /// Runs any requested recovery. Call it before anything else reads the data directory.
   ///
-  /// @param name this member
+  /// @param name this member's name
   public void before(Bootstrap bootstrap, String name) throws IOException {
     carryOut(bootstrap.recovery());
     obey(bootstrap.survivors(), name);
   }
 
-  /// Finishes what an earlier start was cut off in; then does what is asked for.
+  /// Completes an interrupted recovery, and then runs the requested one.
   ///
-  /// @throws StoreFault `RECOVERY_REFUSED` if it would be a mistake; then nothing was changed
+  /// @throws StoreFault `RECOVERY_REFUSED` if the recovery would be unsafe; nothing is changed then
   public void carryOut(Recovery asked) throws IOException {
     replacement.finish();
     if (asked == Recovery.NONE) {
@@ -120,12 +122,12 @@ public final class QuorumRecovery {
     }
   }
 
-  /// Does what all members are told, where this one's data are of a cluster that was lost: the survivor goes on
-  /// alone, and has data of another cluster from then on. Nobody else starts, or the lost cluster could go on
-  /// beside it.
+  /// Applies `--quorum-survivors` if it names this member's cluster. The survivor recovers and gets
+  /// a new cluster ID. The other members refuse to start, because the old cluster could otherwise
+  /// keep running alongside the new one.
   ///
-  /// @param name this member
-  /// @throws StoreFault `CLUSTER_GIVEN_UP` if another one is the survivor
+  /// @param name this member's name
+  /// @throws StoreFault `CLUSTER_GIVEN_UP` if another member is the survivor
   void obey(QuorumSurvivors survivors, String name) throws IOException {
     if (survivors.nameByCluster().isEmpty() || !hasData()) {
       return;
@@ -161,14 +163,14 @@ public final class QuorumRecovery {
     return new WalBootstrap(disk).exists();
   }
 
-  /// Whose log it is from now on.
+  /// Writes the entries that remove all other members, and returns the WAL's resulting identity.
   private LogIdentity goOnAlone(
       Recovery asked, Survivor survivor, WriteAheadLog log, RecoveredLog found) throws IOException {
     if (asked != Recovery.FORCE_NEW_CLUSTER) {
       Layouts.requireWalReplaceable(disk);
     }
     List<Payload> payloads = new ArrayList<>();
-    // First, so that no log has the removals without it.
+    // The recovery entry comes first, so that no log has the removals without it.
     if (survivor.reaches(LevelEntries.RECOVERY_LEVEL, log)) {
       payloads.add(LevelEntries.recovery(randomId()));
     }
@@ -179,7 +181,8 @@ public final class QuorumRecovery {
     HardState after =
         new HardState(survivor.term(), identity.memberId(), entries.getLast().index());
     if (asked == Recovery.FORCE_NEW_CLUSTER) {
-      log.append(entries); // the first replaces what is not known to be committed
+      // The first entry overwrites the entries that are not known to be committed.
+      log.append(entries);
       log.hardState(after);
       log.sync();
     } else {
@@ -196,17 +199,19 @@ public final class QuorumRecovery {
     return identity;
   }
 
-  /// What this member goes on with.
+  /// The state from which this member recovers.
   ///
   /// @param applied the position of the state store
-  /// @param conf membership after the last entry that is kept
-  /// @param lastIndex that entry
-  /// @param term of its own: nobody has led in it, so nothing else can stand at the same place of a log
+  /// @param conf the membership after the last entry that is kept
+  /// @param lastIndex the index of that entry
+  /// @param term a new term for the recovery entries, so that they cannot be mistaken for an
+  ///     earlier leader's entries
   /// @param alone whether it needs no recovery: it is the only member at the commit index, and no
   ///     membership change follows in its log
   private record Survivor(
       long id, AppliedMetadata applied, ConfState conf, long lastIndex, long term, boolean alone) {
-    /// Whether a level is in force after the last entry that is kept. The raise may be only in the WAL.
+    /// Whether the cluster has at least this feature level after the last entry that is kept. The
+    /// entry that raises the level may not be applied yet.
     boolean reaches(FeatureLevel level, WriteAheadLog log) throws IOException {
       boolean reached = !applied.features().level().isBelow(level);
       for (long from = applied.index() + 1; !reached && from <= lastIndex; ) {
@@ -226,8 +231,9 @@ public final class QuorumRecovery {
           .toList();
     }
 
-    /// Itself first: a membership never is without a voter. If nobody is left to remove, an empty
-    /// entry commits the entries that are kept and replaces the others.
+    /// The changes that leave only this member. A learner promotes itself first, because a cluster
+    /// always needs a voter. If no change is needed, an empty entry commits the entries that are
+    /// kept and overwrites the others.
     List<Payload> removals() {
       List<ConfChange> changes = new ArrayList<>();
       if (conf.isLearner(id)) {

@@ -22,14 +22,15 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Asks other members what they know, before this one takes part. Blocks the starting thread; says every
-/// few seconds whom it waits for.
+/// Queries other members before this one takes part in Raft. It blocks the startup thread, and
+/// periodically logs which members it is waiting for.
 public final class RemotePeers implements Bootstrap.Census {
   private static final Logger LOG = LoggerFactory.getLogger(RemotePeers.class);
 
   private static final long PAUSE_MILLIS = 100;
 
-  /// Members that miss another one dial it at least this often (`PeerSettings#redialMax()` and the dial).
+  /// A running member redials an unreachable peer within this time: `PeerSettings#redialMax()` plus
+  /// the dial itself.
   public static final Duration CALLED_WITHIN = Duration.ofMillis(1200);
 
   private static final int ROUNDS_PER_NOTICE = 50;
@@ -58,10 +59,11 @@ public final class RemotePeers implements Bootstrap.Census {
     }
   }
 
-  /// The cluster as the one that knows most of it describes it; empty if nobody knows any.
+  /// Returns the cluster from the reply with the newest member list, or empty if no reply has a
+  /// list.
   ///
-  /// @throws ConfigRefused if they are of more than one cluster: which of them is meant can't be told, such as
-  ///     after a lost quorum was recovered beside a majority that lives on
+  /// @throws ConfigRefused if the replies come from more than one cluster, so that the intended one
+  ///     is unknown. This can follow a quorum recovery while the old majority is still running.
   public static Optional<Cluster> newest(List<RecallReply> answers) {
     List<RecallReply> members =
         answers.stream().filter(reply -> reply.getMembersCount() > 0).toList();
@@ -96,12 +98,16 @@ public final class RemotePeers implements Bootstrap.Census {
         .orElse(FeatureLevel.LOWEST);
   }
 
-  /// Waits until enough others have answered that they do not remember this member, and then until they have
-  /// registered its data directory. The founder of a single-member cluster has nobody to ask: it listens for a moment whether somebody
-  /// calls it who can't be there ([SingleMemberGuard]), so that no client is served if it has lost its disk.
+  /// Waits until enough voters confirm that they have no record of this member, and then until they
+  /// have registered its data directory.
   ///
-  /// @throws StoreFault if one of them remembers it: its data directory should not be empty; or if it was restored beside its running cluster
-  /// @return the plan with the members that have answered
+  /// A member that bootstraps a single-member cluster has no peer to ask. It waits briefly for a
+  /// call that would prove that it has lost its disk ([SingleMemberGuard]), so that it serves no
+  /// client in that case.
+  ///
+  /// @return the plan, revised if the membership has changed
+  /// @throws StoreFault if a voter reports that this member has run before, or if this member was
+  ///     restored while its cluster is still running
   public Bootstrap.Plan admit(Bootstrap.Plan plan) throws IOException, InterruptedException {
     if (plan.answersNeeded() > 0) {
       Bootstrap.Plan current = ask(plan, plan.question());
@@ -125,8 +131,9 @@ public final class RemotePeers implements Bootstrap.Census {
     return replies;
   }
 
-  /// A restore creates a new cluster. If the old one still runs at so many of its addresses that no quorum is left, somebody has restored
-  /// one member to repair it.
+  /// Rejects a member that was restored alone in an attempt to repair it. A restore creates a new
+  /// cluster, which cannot reach a quorum if the old cluster still runs at too many of its
+  /// addresses.
   private static void requireNoOtherCluster(Bootstrap.Plan plan, List<RecallReply> replies) {
     List<RecallReply> foreign =
         replies.stream()
@@ -171,9 +178,9 @@ public final class RemotePeers implements Bootstrap.Census {
     }
   }
 
-  /// How many of these answers count: those of voters.
+  /// Returns the number of replies from voters. Other replies are ignored.
   ///
-  /// @throws StoreFault if one of those remembers the member
+  /// @throws StoreFault if a voter reports that the member has run before or was removed
   public static int requireUnknown(List<RecallReply> answers, long memberId) {
     List<RecallReply> voters = answers.stream().filter(RecallReply::getVoter).toList();
     voters.forEach(answer -> requireUnknown(answer, memberId));

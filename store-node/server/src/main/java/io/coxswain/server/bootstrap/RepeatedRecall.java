@@ -17,10 +17,11 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
-/// One request of a starting member, which it repeats to the same addresses until enough have responded.
+/// A request that a starting member repeats to the same addresses until enough have responded.
 ///
-/// The member knows neither the distance nor the timing yet. So each attempt may take as long as the longest distance needs, and a response that
-/// is too late for its own round counts in a later one. A silent address delays a round by no more than the retry interval.
+/// The member knows neither the round-trip times nor the cluster's timeouts yet. So each attempt
+/// has a timeout that suits the slowest supported network, and a late response counts in a later
+/// round. An unresponsive address delays a round by at most the retry interval.
 final class RepeatedRecall {
   private final MemberNetwork transport;
   private final RecallRequest request;

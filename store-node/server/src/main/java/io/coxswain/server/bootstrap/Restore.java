@@ -37,18 +37,20 @@ import io.coxswain.server.world.StateStore;
 import java.io.IOException;
 import java.util.List;
 
-/// Makes the data directory of a founder from a snapshot file. Its state stands behind the entries that add the founders, and its log begins there, so that a
-/// member that joins later is sent the state.
+/// Creates an initial member's data directory from a snapshot file. The entries that add the
+/// initial members are already applied to the state, and the WAL starts after them. So a member
+/// that joins later receives a snapshot.
 ///
-/// The ids of cluster and members also follow from the file and from what is made of it. A survivor of the old cluster, a founder with an empty directory and one that was given
-/// another file all belong to other clusters; in etcd they would share a log and differ in their data.
+/// The cluster and member IDs also depend on the file's hash and the restore options. So a member
+/// of the old cluster, a member with an empty directory, and a member restored from another file
+/// all get different cluster IDs. In etcd, they would share a log but have different data.
 public final class Restore {
   private final Disk disk;
   private final StateStore.Opener stores;
   private final MemoryPlan memory;
   private final Timing configured;
 
-  /// The member that the data directory belongs to now, and its data.
+  /// The restored member's identity and a summary of its data.
   ///
   /// @param locked the users who have lost their roles
   public record Restored(
@@ -59,9 +61,9 @@ public final class Restore {
     SnapshotFile open() throws IOException;
   }
 
-  /// The data and the member to make of it. [RestoreConfig] explains the options.
+  /// The snapshot to restore and the member to create. [RestoreConfig] explains the options.
   ///
-  /// @param name of this member in `cluster`
+  /// @param name this member's name in `cluster`
   public record Request(
       String name,
       InitialCluster cluster,
@@ -90,7 +92,8 @@ public final class Restore {
     this.configured = configured;
   }
 
-  /// All is durable when it returns. Cut off before, it leaves a directory that no member starts from, and may be run again.
+  /// Restores the snapshot. Everything is durable when this returns. An interrupted restore leaves
+  /// a directory from which no member starts, and can be run again.
   ///
   /// @throws StoreFault `RESTORE_REFUSED` if the directory holds a member
   /// @throws IOException also if the file is malformed
@@ -157,10 +160,11 @@ public final class Restore {
     return start;
   }
 
-  /// A restore keeps the level of the cluster that the snapshot is from, so that it does not rule out a rollback. With a snapshot of
-  /// etcd there is no release to go back to.
+  /// A restore keeps the feature level of the snapshot's cluster, so that a rollback stays
+  /// possible. An etcd snapshot gets the highest level, because it has no earlier release to roll
+  /// back to.
   private static FeatureLevel initialLevel(ReplayStart start) {
-    // A cluster that was just restored has its tenants before it has raised its level again.
+    // Tenants need level 2. A newly restored cluster can have them before it has raised its level.
     if (start.getTenantsCount() > 0 && ReplayStarts.levelOf(start).isBelow(FeatureLevel.TWO)) {
       return FeatureLevel.TWO;
     }

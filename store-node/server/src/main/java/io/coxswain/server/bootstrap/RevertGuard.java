@@ -13,10 +13,11 @@ import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// Finds out that this member's data directory was reverted, from what its peers remember. Thread-safe.
+/// Detects that this member's data directory was reverted to an older copy. Thread-safe.
 ///
-/// Every member tells the others how far it has applied the log, and hears the highest such index back whenever it connects. An applied
-/// entry is committed and on the member's own disk, so no crash and no later leader can remove it.
+/// Every member reports its applied index to its peers, which return the highest reported value in
+/// each handshake. An applied entry is committed and on the member's own disk, so neither a crash
+/// nor a later leader can remove it.
 public final class RevertGuard {
   private final long bootId;
   private final RevertMarker marker;
@@ -27,9 +28,10 @@ public final class RevertGuard {
 
   private volatile @Nullable Opened opened;
 
-  /// The WAL as this process found it.
+  /// The state of the WAL at startup.
   ///
-  /// @param removed members that it removes. `--force-new-cluster` drops entries that they rightly remember
+  /// @param removed the members that the WAL's entries remove. Their reports are ignored, because
+  ///     `--force-new-cluster` may have dropped entries that they saw.
   public record Start(long lastIndex, Set<Long> removed) {
     public static Start of(RecoveredLog log) {
       return new Start(
@@ -47,14 +49,15 @@ public final class RevertGuard {
 
   private record Opened(Start start, LongSupplier appliedIndex) {}
 
-  /// @param onReverted ends the process
+  /// @param onReverted terminates the process
   public RevertGuard(long bootId, RevertMarker marker, Consumer<StoreFault> onReverted) {
     this.bootId = bootId;
     this.marker = marker;
     this.onReverted = onReverted;
   }
 
-  /// To be called before the member takes part.
+  /// Starts checking, including the reports received so far. Call it before the member takes part
+  /// in Raft.
   public synchronized void open(Start start, LongSupplier appliedIndex) {
     opened = new Opened(start, appliedIndex);
     early.forEach(this::check);
@@ -66,14 +69,15 @@ public final class RevertGuard {
     return now == null ? 0 : now.appliedIndex.getAsLong();
   }
 
-  /// Compares what a peer remembers of this member with what is there.
+  /// Checks that this member still has the entries that a peer has seen it apply.
   public synchronized void check(long peer, AppliedProgress remembered) {
     Opened now = opened;
     if (now == null) {
       early.put(peer, remembered);
       return;
     }
-    // The process itself is older than its own reports if a VM was resumed with its memory.
+    // Even a running process can be behind its own reports, if its VM was restored from a memory
+    // snapshot.
     long own = remembered.getBootId() == bootId ? appliedIndex() : now.start.lastIndex;
     if (remembered.getIndex() > own && !now.start.removed.contains(peer)) {
       onReverted.accept(marker.record(peer, remembered.getIndex()));

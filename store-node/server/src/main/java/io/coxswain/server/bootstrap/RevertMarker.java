@@ -7,8 +7,9 @@ import io.coxswain.server.fault.StoreFault;
 import io.coxswain.server.world.Disk;
 import java.io.IOException;
 
-/// Records that this member has lost entries that it once had on disk. It may have lost votes too, so it must not vote again, even after
-/// the peer that knew better has restarted and forgotten.
+/// Records that this member has lost entries that it once had on disk. It may have lost votes too,
+/// so it must never vote again. The marker is needed because the peer that reported the loss
+/// forgets it on restart.
 public final class RevertMarker {
   private final AtomicFile file;
 
@@ -37,7 +38,8 @@ public final class RevertMarker {
     }
   }
 
-  /// A quorum recovery accepts the loss of entries, and starts a term in which nobody else votes.
+  /// Deletes the marker for a quorum recovery, which accepts lost entries and starts a term in
+  /// which no other member votes.
   void clear() throws IOException {
     file.delete();
   }

@@ -11,28 +11,28 @@ import io.coxswain.server.wal.RecoveredLog;
 import java.util.List;
 import java.util.Optional;
 
-/// Detects that the founder of a single-member cluster has lost its disk. Nobody has registered its data directory, and with
-/// an empty disk it knows nobody to ask, so it founds the cluster again, under its old ids; but those that it
-/// once admitted still call it.
+/// Detects that the member that bootstrapped a cluster alone has lost its disk. No peer registered
+/// its data directory, and with an empty disk it has no peer to ask. So it would bootstrap the
+/// cluster again with its old IDs. But the members that it added later still connect to it.
 ///
-/// As long as it is the only voter nobody is admitted without an entry in its log, and as long as it is the only
-/// member nobody but itself can tell a newcomer that it was admitted, which it does once it has applied the
-/// entry. So a founder whose list was never changed and that is called by another member of its cluster has had
-/// another log before.
+/// While it is the only voter, adding a member needs an entry in its log. While it is the only
+/// member, only it can tell the new member that it was added, and it does so after applying that
+/// entry. So if its member list has never changed and another member of its cluster connects, it
+/// must have lost an earlier log.
 ///
-/// @param alone its log holds no membership but its own, or there is none yet
-/// @param logIsAll its log begins with the first entry, so no state can know of more changes than the log does
+/// @param alone whether the log lists only this member, or does not exist yet
+/// @param logIsAll whether the log starts at the first entry, and so holds every membership change
 public record SingleMemberGuard(boolean alone, boolean logIsAll) {
-  /// Everybody else: their data directories were registered by others.
+  /// For all other members, whose data directories are registered with their peers.
   public static final SingleMemberGuard NONE = new SingleMemberGuard(false, false);
 
-  /// It is about to found its cluster.
+  /// For a member that is about to bootstrap a single-member cluster.
   public static final SingleMemberGuard UNBORN = new SingleMemberGuard(true, true);
 
-  /// Index of the entry that adds the founder.
+  /// The index of the entry that adds the initial member.
   private static final long BIRTH = 1;
 
-  /// What a log that was found says of it.
+  /// Creates the guard for an existing WAL.
   public static SingleMemberGuard of(RecoveredLog log) {
     long self = log.identity().memberId();
     List<Entry> changes = log.membershipChanges();
@@ -49,9 +49,9 @@ public record SingleMemberGuard(boolean alone, boolean logIsAll) {
     return new SingleMemberGuard(onlyItself && changes.isEmpty(), false);
   }
 
-  /// Why this member must stop, if it must, now that a member of its cluster has called it.
+  /// Returns a fault if a call from this peer proves that this member has lost its data.
   ///
-  /// @param applied the member list as far as it is known here; empty before this member takes part
+  /// @param applied the applied member list; empty before this member takes part in Raft
   public Optional<StoreFault> calledBy(long caller, Optional<MemberList> applied) {
     boolean neverChanged = applied.map(list -> list.index() <= BIRTH).orElse(logIsAll);
     return alone && neverChanged ? Optional.of(lost(caller)) : Optional.empty();

@@ -9,7 +9,8 @@ import java.io.IOException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Puts a restored member in the place of the present one. Restoring takes long and may fail, so it is done beside the old data, which count until a start names it.
+/// Replaces a member's data with restored data. A restore is slow and may fail, so it writes to a
+/// staging directory. The old data stays in use until the member starts with `--take-staged`.
 public final class StagedRestore {
   private static final Logger LOG = LoggerFactory.getLogger(StagedRestore.class);
 
@@ -35,7 +36,7 @@ public final class StagedRestore {
     disk.syncDirectory("");
   }
 
-  /// Removes the restores that the finished one of this name supersedes.
+  /// Deletes all staged restores except the named one, which supersedes them.
   public static void discardOthers(Disk disk, String name) throws IOException {
     for (String other : disk.list(DataLayout.STAGED)) {
       if (!other.equals(name)) {
@@ -44,7 +45,8 @@ public final class StagedRestore {
     }
   }
 
-  /// Removes a restore. It loses its name first, so that no member starts from a part of it.
+  /// Deletes a staged restore. It is renamed first, so that no member starts from a partly deleted
+  /// one.
   public static void discard(Disk disk, String name) throws IOException {
     disk.delete(DISCARDED);
     if (disk.exists(DataLayout.STAGED + "/" + name)) {
@@ -54,7 +56,8 @@ public final class StagedRestore {
     }
   }
 
-  /// Does nothing where nothing of that name is staged, and never does it twice. May be cut off anywhere.
+  /// Swaps in the named restore. Does nothing if it does not exist or was already swapped in. Safe
+  /// to interrupt at any point.
   public static void take(Disk disk, String name) throws IOException {
     String staged = DataLayout.STAGED + "/" + name;
     String replaced = DataLayout.REPLACED + "/" + name;

@@ -13,11 +13,12 @@ import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
 
-/// Reasons in a member's own state or disk not to start, each as a [StoreFault] with the way out.
+/// Checks of a member's own state and disk at startup. Each failure is a [StoreFault] with a
+/// remedy.
 public final class StartupChecks {
   private StartupChecks() {}
 
-  /// A member that was removed from its cluster.
+  /// Fails if the member was removed from its cluster.
   public static void removed(AppliedMetadata standing, long memberId) {
     if (standing.members().isRemoved(memberId)) {
       throw new StoreFault(
@@ -29,7 +30,7 @@ public final class StartupChecks {
     }
   }
 
-  /// A disk that is full or fails, or has changed a file that only the start reads.
+  /// Returns the fault for an I/O error at startup: a full or failing disk, or a corrupt file.
   public static StoreFault unusable(Path dataDir, IOException failure) {
     if (failure instanceof StateStore.Damaged damage) {
       return StateFaults.damaged(damage);
@@ -55,9 +56,9 @@ public final class StartupChecks {
         failure);
   }
 
-  /// A state that is older than what the log still holds.
+  /// Fails if the state is so old that the WAL lacks the entries that follow it.
   ///
-  /// @param safe before the first entry of the log
+  /// @param safe the snapshot after which the WAL starts
   public static void lostState(AppliedMetadata standing, LogSnapshot safe) {
     if (standing.index() < safe.index()) {
       throw new StoreFault(

@@ -8,10 +8,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-/// Tells whether two lists of peer URLs mean the same, though one may name a host and the other its address (etcd's
+/// Compares lists of peer URLs, treating a host name and its IP address as equal (etcd's
 /// `netutil.URLStringsEqual`).
 ///
-/// @param addressOf looks a host up; may block
+/// @param addressOf resolves a host name; may block
 public record UrlComparison(Function<String, Optional<String>> addressOf) {
 
   static boolean sameText(Collection<URI> some, Collection<URI> others) {
@@ -26,7 +26,7 @@ public record UrlComparison(Function<String, Optional<String>> addressOf) {
     return found.isPresent() && found.equals(resolved(others));
   }
 
-  /// Empty if a host is not to be found.
+  /// Returns empty if any host cannot be resolved.
   private Optional<Set<Endpoint>> resolved(Collection<URI> urls) {
     Set<Endpoint> found = new HashSet<>();
     for (URI url : urls) {

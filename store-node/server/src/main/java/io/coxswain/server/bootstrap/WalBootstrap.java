@@ -12,7 +12,7 @@ import io.coxswain.server.wal.WriteAheadLog;
 import io.coxswain.server.world.Disk;
 import java.io.IOException;
 
-/// Opens the log of a member, or writes the first one when a cluster is new.
+/// Opens a member's WAL, or creates it on the first start.
 public final class WalBootstrap {
   private final Disk disk;
 
@@ -20,9 +20,10 @@ public final class WalBootstrap {
     this.disk = disk;
   }
 
-  /// Whether this data directory ever held a log of ours.
+  /// Whether this data directory has a Coxswain WAL.
   ///
-  /// @throws StoreFault `DATA_DIR_FOREIGN` if it has files of etcd that were not converted; `RESTORE_UNFINISHED` if it holds a part of a snapshot
+  /// @throws StoreFault `DATA_DIR_FOREIGN` if it has unconverted etcd files, or
+  ///     `RESTORE_UNFINISHED` if it holds an incomplete restore
   boolean exists() throws IOException {
     if (disk.exists(
         disk.exists(DataLayout.CONVERTED) ? DataLayout.ETCD_DATABASE : DataLayout.ETCD_SNAP)) {
@@ -45,10 +46,10 @@ public final class WalBootstrap {
     return WriteAheadLog.exists(disk, DataLayout.WAL);
   }
 
-  /// Opens the log of an earlier start. If that start was cut off right after the log was made, the first
-  /// entries are written now.
+  /// Opens an existing WAL. If a bootstrap was interrupted just after creating it, writes the
+  /// initial entries.
   ///
-  /// @throws StoreFault if the log is damaged
+  /// @throws StoreFault if the WAL is corrupt
   WriteAheadLog.Opened reopen(NodeConfig config) throws IOException {
     WriteAheadLog.Opened opened =
         WriteAheadLog.reopen(disk, DataLayout.WAL, config.limits().snapshotCatchupEntries());
@@ -61,7 +62,7 @@ public final class WalBootstrap {
     return unborn ? written(opened.log(), genesis) : opened;
   }
 
-  /// Makes the log of a founder.
+  /// Creates the WAL of an initial member.
   public WriteAheadLog.Opened bear(NewCluster genesis, long memberId) throws IOException {
     refuseStateWithoutLog();
     disk.createDirectories(DataLayout.MEMBER);
@@ -71,9 +72,11 @@ public final class WalBootstrap {
         genesis);
   }
 
-  /// Makes the empty log of a member that joins a running cluster and will be told everything.
+  /// Creates the empty WAL of a member that joins a running cluster and gets all data from the
+  /// leader.
   ///
-  /// @param format that of the other members; an older one would keep a new cluster from raising its level
+  /// @param format the other members' data format; an older one would keep a new cluster from
+  ///     raising its level
   public WriteAheadLog.Opened join(LogIdentity identity, FeatureLevel format) throws IOException {
     refuseStateWithoutLog();
     disk.createDirectories(DataLayout.MEMBER);

@@ -13,10 +13,12 @@ import io.coxswain.server.world.Randomness;
 import java.io.IOException;
 import java.util.List;
 
-/// Keeps a data directory and its `--wal-dir` together. With two directories a start may find one of them unmounted, emptied or exchanged, and must
-/// then neither begin a new log beside the old state, nor apply a log to the state of another member.
+/// Checks that a data directory and its `--wal-dir` belong together. Either may have been
+/// unmounted, emptied or swapped. The member must then neither start a new WAL for the old state,
+/// nor apply a WAL to another member's state.
 ///
-/// Both hold a file `pairing` with the same text: a drawn id, and the path that the log was at. That of the data directory is written first.
+/// Both directories hold a file `pairing` with the same text: a random ID and the WAL's path. The
+/// data directory's copy is written first.
 public final class WalDirectory {
   private static final String PAIRING = "pairing";
 
@@ -24,17 +26,18 @@ public final class WalDirectory {
 
   /// Checks a member that has no `--wal-dir`.
   ///
-  /// @throws StoreFault `WAL_DIR_MISMATCH` if its log lies elsewhere
+  /// @throws StoreFault `WAL_DIR_MISMATCH` if its WAL is in a separate directory
   public static void requireNone(Disk data) throws IOException {
     if (!data.exists(DataLayout.WAL)) {
       refuseLogElsewhere(data);
     }
   }
 
-  /// The two directories as one disk. A log that was moved to `log` by hand is taken up.
+  /// Pairs the two directories and returns them as one disk. It accepts a WAL that was moved to
+  /// `log` manually.
   ///
-  /// @param path of `log`, for messages
-  /// @throws StoreFault `WAL_DIR_MISMATCH` if they don't belong together; nothing is changed then
+  /// @param path the path of `log`, for messages
+  /// @throws StoreFault `WAL_DIR_MISMATCH` if they do not belong together; nothing is changed then
   public static Disk pair(Disk data, Disk log, String path, Randomness randomness)
       throws IOException {
     if (data.exists(DataLayout.WAL)) {
@@ -65,7 +68,7 @@ public final class WalDirectory {
     return both;
   }
 
-  /// Forgets the data directory that a `--wal-dir` belonged to.
+  /// Deletes the pairing file of a `--wal-dir`.
   static void unpair(Disk log) throws IOException {
     file(log).delete();
   }
@@ -93,7 +96,7 @@ public final class WalDirectory {
     }
   }
 
-  /// Empty if there is none.
+  /// Returns the text of the pairing file, or an empty string if it does not exist.
   private static String pairing(Disk disk) throws IOException {
     return file(disk).exists() ? new String(file(disk).read(), UTF_8) : "";
   }

@@ -16,14 +16,14 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
-/// Keeps a member from starting on a WAL that is not its own (decision 085). The IDs in a WAL do
-/// not tell: etcd's WAL has those of the member that was converted from it, and two clusters that
-/// were bootstrapped with the same flags share theirs.
+/// Keeps a member from starting on a WAL that is not its own (decision 085). The IDs in a WAL are
+/// not enough: a converted member has the same IDs as etcd's old WAL, and so do two clusters that
+/// were bootstrapped with the same flags.
 ///
 /// `member/owner` and `member/wal/owner` hold the same text: the member ID, the cluster ID and a
 /// random number. Releases up to 0.3 ignore both files.
 public final class WalOwner {
-  /// Ends the text in `member/owner` until the WAL has its copy.
+  /// The suffix of the text in `member/owner` until the WAL has its copy.
   private static final String PENDING = " pending";
 
   /// etcd preallocates its segments to this length.
@@ -70,12 +70,14 @@ public final class WalOwner {
     }
   }
 
-  /// [WalBootstrap] refuses such a directory, and says what it lacks.
+  /// Whether the directory still has etcd's layout. [WalBootstrap] rejects that with a more
+  /// specific error.
   private boolean isUnconverted() throws IOException {
     return disk.exists(DataLayout.ETCD_SNAP) && !disk.exists(DataLayout.CONVERTED);
   }
 
-  /// A quorum recovery, also by an older release, writes a WAL with a new cluster ID and no file.
+  /// Whether a WAL without an owner file is acceptable. Either marking was interrupted, or a quorum
+  /// recovery, perhaps by an older release, wrote the WAL with a new cluster ID.
   private boolean admitsUnmarked(String data) throws IOException {
     LogIdentity identity = WriteAheadLog.identity(disk, DataLayout.WAL);
     return data.startsWith(prefixOf(identity))
@@ -83,8 +85,8 @@ public final class WalOwner {
         : data.startsWith("%016x ".formatted(identity.memberId()));
   }
 
-  /// A WAL of etcd that an older release has continued counts as the member's own, because no other
-  /// has its later writes.
+  /// Whether only etcd has written to the WAL. An etcd WAL that an older Coxswain release has
+  /// appended to counts as the member's own, because no other WAL has those writes.
   private boolean isEtcds() throws IOException {
     String last = ReadOnlyLog.segmentsIn(disk, DataLayout.WAL).getLast();
     try (Disk.File segment = disk.open(DataLayout.WAL + "/" + last)) {

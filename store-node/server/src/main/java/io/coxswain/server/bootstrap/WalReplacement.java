@@ -10,17 +10,18 @@ import io.coxswain.server.world.Disk;
 import java.io.IOException;
 import java.util.List;
 
-/// Puts a log of another identity in the place of a member's log. Every segment of a log names its cluster, so
-/// a member changes its cluster by a new log as a whole:
+/// Replaces a member's WAL with a copy that has another identity. Every segment contains the
+/// cluster ID, so changing that ID requires a new WAL:
 ///
-/// 1. it is written under a name that no start looks at;
-/// 2. it is renamed to [DataLayout#WAL_RECOVERED]: from here on every start goes on with it;
-/// 3. the old log is renamed to [DataLayout#WAL_BEFORE_RECOVERY], where it is kept;
-/// 4. the new one is renamed to the log's name.
+/// 1. The new WAL is written under a name that startup ignores.
+/// 2. It is renamed to [DataLayout#WAL_RECOVERED]. From then on, any start completes the
+/// replacement.
+/// 3. The old WAL is renamed to [DataLayout#WAL_BEFORE_RECOVERY], where it is kept.
+/// 4. The new WAL is renamed to [DataLayout#WAL].
 ///
-/// Each name is durable before the next step.
+/// Each rename is durable before the next step.
 final class WalReplacement {
-  /// Entries of so many bytes are read and written out together.
+  /// The size of the batches in which entries are copied.
   private static final int BATCH_BYTES = 1 << 20;
 
   private final Disk disk;
@@ -29,11 +30,11 @@ final class WalReplacement {
     this.disk = disk;
   }
 
-  /// Steps 1 to 4.
+  /// Runs steps 1 to 4.
   ///
-  /// @param old the log before, open
-  /// @param base what it held when it was opened; its snapshot is where the new one begins
-  /// @param more entries that the new log holds after all those of the old one
+  /// @param old the open WAL to replace
+  /// @param base its contents when it was opened; the new WAL starts at the same snapshot
+  /// @param more entries to append after the copied ones
   void replace(
       WriteAheadLog old,
       RecoveredLog base,
@@ -61,7 +62,7 @@ final class WalReplacement {
     finish();
   }
 
-  /// Steps 3 and 4 of a replacement that was cut off after step 2; nothing happens if there is none.
+  /// Runs steps 3 and 4 if a replacement has completed step 2, and otherwise does nothing.
   void finish() throws IOException {
     if (!disk.exists(DataLayout.WAL_RECOVERED)) {
       return;

@@ -16,8 +16,9 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Registers this member, and waits until the cluster has its size. The first members to register are the initial ones, so
-/// every member gets the same list however often it asks.
+/// Registers this member, and waits until the expected number of members have registered. The
+/// earliest registrations define the initial members, so every member gets the same list on every
+/// attempt.
 public final class Discovery {
   private static final Logger LOG = LoggerFactory.getLogger(Discovery.class);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(500);

@@ -85,7 +85,8 @@ final class Registry implements AutoCloseable {
     return found.isEmpty() ? "" : found.getFirst().getValue().toStringUtf8();
   }
 
-  /// In the order of their first registration. Like etcd, this passes over values that name no member.
+  /// Lists the members in the order of their first registration. Like etcd, it skips values without
+  /// a member name.
   List<Entry> members() throws IOException {
     String directory = prefix + "members/";
     return range(

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The lane that compacts old revisions while this member leads. Members that follow note revisions all the same, so that history is
-/// as short under the next leader.
+/// The lane that compacts old revisions while this member is the leader. Followers sample revisions
+/// too, so that a leader change does not delay compaction.
 public final class AutoCompactor implements Lane<AutoCompactor.Event> {
   private static final Logger LOG = LoggerFactory.getLogger(AutoCompactor.class);
 
@@ -30,9 +30,9 @@ public final class AutoCompactor implements Lane<AutoCompactor.Event> {
   private long lookAtNanos;
   private boolean compacting;
 
-  /// What it hears.
+  /// The events of this lane.
   public sealed interface Event {
-    /// Goes by this from now on.
+    /// Changes the compaction mode.
     record Configure(CompactionMode wanted) implements Event {}
 
     /// A compaction has ended.
@@ -41,9 +41,9 @@ public final class AutoCompactor implements Lane<AutoCompactor.Event> {
     record Ended(long revision, Optional<Throwable> failure) implements Event {}
   }
 
-  /// The member it serves.
+  /// The compactor's dependencies.
   ///
-  /// @param revision the newest of the store
+  /// @param revision supplies the store's current revision
   public record Context(BooleanSupplier leads, LongSupplier revision, Proposals proposals) {}
 
   public AutoCompactor(Mailbox<Event> own, Context member, CompactionMode wanted, Clock clock) {
@@ -115,7 +115,7 @@ public final class AutoCompactor implements Lane<AutoCompactor.Event> {
     }
   }
 
-  /// A client was quicker.
+  /// Whether the revision was already compacted, for example by a client.
   private static boolean isCompacted(Throwable failure) {
     return Causes.of(failure) instanceof RequestFailed refused
         && refused.error() == WireError.COMPACTED;

@@ -27,14 +27,20 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The lane that sees to what must become true sooner or later: that this member's announcement is in the
-/// log, that a cluster has a replicated timing, version and feature level, that no full disk of a removed member keeps it
-/// from writing, that the history of new tenants is counted, that streams which demand a leader end when there is none. Looks again twice a second; what it proposes may be lost and is proposed again.
+/// The lane for the cluster's background tasks. It checks twice a second, and repeats proposals
+/// that were lost. Its tasks are:
+///
+/// - Publish this member's attributes.
+/// - Replicate the initial timeouts, cluster version and feature level.
+/// - Clear the NOSPACE alarms of removed members.
+/// - Count the history of new tenants.
+/// - Close the streams that require a leader when there is none.
 public final class ClusterMonitor implements Lane<ClusterMonitor.Event> {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterMonitor.class);
   private static final long ROUND_NANOS = 500_000_000L;
 
-  /// Election timeouts without a leader after which streams that demand one end (etcd's figure).
+  /// Streams that require a leader are closed after this many election timeouts without one, as in
+  /// etcd.
   private static final int LEADERLESS_ELECTIONS = 3;
 
   /// A new cluster raises its feature level well within this time.
@@ -56,7 +62,7 @@ public final class ClusterMonitor implements Lane<ClusterMonitor.Event> {
   private long actingTerm;
   private long roundAtNanos = Long.MAX_VALUE;
 
-  /// What it hears.
+  /// The events of this lane.
   public sealed interface Event {
     /// Every lane has started.
     record Begin() implements Event {}
@@ -64,22 +70,22 @@ public final class ClusterMonitor implements Lane<ClusterMonitor.Event> {
     /// This member acts as the leader of `term`.
     record Led(long term) implements Event {}
 
-    /// It does not any more.
+    /// This member has lost leadership.
     record Deposed() implements Event {}
 
-    /// An announcement was applied, or failed.
+    /// A proposal of this member's attributes was applied, or failed.
     record Announced(boolean applied) implements Event {}
 
-    /// The first read of this start was answered, or failed.
+    /// The linearizable read at startup succeeded, or failed.
     record Read(boolean confirmed) implements Event {}
 
     /// A step of counting the history of new tenants was applied, or failed.
     record HistoryCounted(boolean applied) implements Event {}
   }
 
-  /// The member it serves.
+  /// The monitor's dependencies.
   ///
-  /// @param configured the timing to replicate if none ever was
+  /// @param configured the timeouts to replicate if the cluster has none yet
   /// @param endStreamsThatRequireLeader see `ClientApi`
   public record Context(
       long id,
@@ -103,14 +109,14 @@ public final class ClusterMonitor implements Lane<ClusterMonitor.Event> {
     return member.attributes();
   }
 
-  /// Completes when this start's announcement was applied here.
+  /// Completes when this member has applied the attributes that it published at startup.
   public CompletableFuture<Void> published() {
     return published;
   }
 
-  /// Completes when everything that was committed when this member started is applied here. A member that finds no
-  /// quorum for as long as a request may take goes by what it knows to be committed: its status and its own state
-  /// are what people look at then.
+  /// Completes when this member has applied everything that was committed when it started. If it
+  /// reaches no quorum within the request timeout, its local commit index is enough, so that
+  /// administrators can inspect its status and data during the outage.
   public CompletableFuture<Void> caughtUp() {
     return caughtUp;
   }
@@ -170,8 +176,8 @@ public final class ClusterMonitor implements Lane<ClusterMonitor.Event> {
     endStreamsOfTheLeaderless();
   }
 
-  /// A linearizable read waits for all that was committed before it was asked; unlike an announcement it needs no
-  /// room on any disk.
+  /// Catches up with a linearizable read, which waits for all earlier commits. Unlike a proposal,
+  /// it needs no disk space.
   private void catchUp() {
     catchingUp = true;
     var _ =
@@ -181,15 +187,18 @@ public final class ClusterMonitor implements Lane<ClusterMonitor.Event> {
             .whenComplete((_, failure) -> own.offerUrgent(new Event.Read(failure == null)));
   }
 
-  /// A member that starts may hear of the leader before its own link there is up, and what it forwards then is dropped. Once a read has come
-  /// back, it is neither cut off nor behind: saying it twice then does no harm, and is sooner than a request's time-out.
+  /// Whether to publish again without waiting for the request to time out. A starting member may
+  /// learn of the leader before its own link to it is up, and then its forwarded proposal is
+  /// dropped. After a successful read, the member is neither partitioned nor lagging, so a
+  /// duplicate is harmless.
   private boolean isAnnouncementOverdue() {
     return readConfirmed
         && member.view().get().leader() != member.id()
         && clock.nanoTime() - announcedAtNanos >= patienceNanos;
   }
 
-  /// The first announcement lacks the site if the feature level was too low, as in every new cluster.
+  /// Publishes the site if it is missing. The first proposal omits it if the feature level is too
+  /// low, as in every new cluster.
   private void publishSite() {
     OwnAttributes attributes = member.attributes();
     if (attributes.hasSiteBeyond(level())) {
@@ -269,7 +278,8 @@ public final class ClusterMonitor implements Lane<ClusterMonitor.Event> {
                 (_, failure) -> own.offerUrgent(new Event.HistoryCounted(failure == null)));
   }
 
-  /// Alarms under ids that were never members are left to who has raised them, as in etcd.
+  /// Clears the NOSPACE alarm of a removed member. As in etcd, an alarm for an ID that was never a
+  /// member must be cleared by whoever raised it.
   private void disarm(AlarmMember orphaned) {
     LOG.atInfo()
         .addKeyValue("member", MemberId.format(orphaned.getMemberID()))

@@ -7,24 +7,25 @@ import java.util.Deque;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/// Decides when which revision is compacted, as etcd's compactors do (`server/etcdserver/api/v3compactor`). Looks at the store in
-/// fixed intervals, on every member: a new leader knows from the start which revision is old enough.
+/// Decides when to compact and to which revision, as etcd's compactors do
+/// (`server/etcdserver/api/v3compactor`). Every member samples the revision at fixed intervals, so
+/// a new leader already knows which revision is old enough.
 sealed interface CompactionSchedule {
 
-  /// The time from one look to the next.
+  /// The time between checks.
   long intervalNanos();
 
-  /// One look at the store.
+  /// Samples the revision and checks whether a compaction is due.
   ///
-  /// @param revision the store's newest
+  /// @param revision the store's current revision
   /// @param leads whether this member may compact
-  /// @return the revision to compact now, if one is due
+  /// @return the revision to compact, if any
   OptionalLong look(long nowNanos, long revision, boolean leads);
 
-  /// That revision is compacted, by whomever.
+  /// Records that the revision is compacted, whether by this member or by a client.
   void compacted(long revision, long nowNanos);
 
-  /// The schedule for what was asked for; empty if nothing is to be compacted.
+  /// Creates the schedule for a mode, or returns empty if auto-compaction is off.
   static Optional<CompactionSchedule> of(CompactionMode wanted, long nowNanos, long revision) {
     return switch (wanted) {
       case CompactionMode.Off() -> Optional.empty();
@@ -34,8 +35,9 @@ sealed interface CompactionSchedule {
     };
   }
 
-  /// Compacts what is older than the retention, once in each retention and at least every hour. Revisions are noted ten times in that
-  /// interval, so up to a tenth more is kept; after a failure the next look tries again.
+  /// Compacts revisions older than the retention period, once per period and at least hourly. It
+  /// samples the revision ten times per compaction interval, so it keeps up to a tenth of that
+  /// interval more. A failed compaction is retried at the next check.
   final class ByAge implements CompactionSchedule {
     private static final long INTERVAL_NANOS_MAX = Duration.ofHours(1).toNanos();
     private static final int LOOKS_PER_INTERVAL = 10;
@@ -44,7 +46,8 @@ sealed interface CompactionSchedule {
     private final int noted;
     private final Deque<Long> revisions = new ArrayDeque<>();
 
-    /// The whole retention until the first compaction, which has nothing older to go by.
+    /// The delay until the next compaction. The first delay is the whole retention period, because
+    /// no sample is old enough before then.
     private long pauseNanos;
 
     private long lastNanos;

@@ -24,11 +24,12 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The lane that compares the members' data while this one leads: all of it every `--corrupt-check-time`, and, with the gate
-/// `CompactHashCheck`, up to each compacted revision once. Who differs gets the CORRUPT alarm, under which nothing is read or written
-/// through the log any more. Source: etcd `server/etcdserver/corrupt.go`.
+/// The lane that compares the members' data hashes while this member is the leader. It compares all
+/// data every `--corrupt-check-time`. With the feature gate `CompactHashCheck`, it also compares
+/// once at each compacted revision. A member that differs gets the CORRUPT alarm, which blocks
+/// reads and writes through the Raft log. Source: etcd `server/etcdserver/corrupt.go`.
 ///
-/// A comparison that not every member could answer is made again the next time.
+/// A comparison that lacks a member's hash is repeated at the next check.
 public final class CorruptionChecker implements Lane<CorruptionChecker.Event> {
   private static final Logger LOG = LoggerFactory.getLogger(CorruptionChecker.class);
   private static final long NEVER = Long.MAX_VALUE;
@@ -42,17 +43,17 @@ public final class CorruptionChecker implements Lane<CorruptionChecker.Event> {
   private long compactedAtNanos;
   private long comparedCompaction;
 
-  /// What it hears.
+  /// The events of this lane.
   public sealed interface Event {
-    /// What came of a comparison; empty: this member's own data could not be hashed.
+    /// The result of a comparison, which is empty if this member could not hash its own data.
     ///
-    /// @param compaction the compacted revision it was made at; 0 = of all data
+    /// @param compaction the compacted revision that was compared, or 0 for all data
     record Compared(long compaction, Optional<HashComparison> found) implements Event {}
   }
 
-  /// The member it serves, and the others.
+  /// The checker's dependencies.
   ///
-  /// @param hashes of this member
+  /// @param hashes hashes this member's data
   public record Context(
       long id,
       BooleanSupplier leads,
@@ -61,11 +62,11 @@ public final class CorruptionChecker implements Lane<CorruptionChecker.Event> {
       Proposals proposals,
       Facts facts) {}
 
-  /// What is replicated.
+  /// The replicated state that the checker reads.
   ///
-  /// @param members ids of all
-  /// @param alarms those that stand
-  /// @param compactedRevision the newest; not above 0 = never compacted
+  /// @param members the IDs of all members
+  /// @param alarms the active alarms
+  /// @param compactedRevision the latest compacted revision; 0 or less if there is none
   public record Facts(
       Supplier<List<Long>> members,
       Supplier<List<AlarmMember>> alarms,
@@ -80,9 +81,10 @@ public final class CorruptionChecker implements Lane<CorruptionChecker.Event> {
     this.compactedAtNanos = clock.nanoTime() + checks.compactedEvery().toNanos();
   }
 
-  /// Hashes this member's data and asks all others for theirs at the same revision. Fails if the own can't be hashed.
+  /// Hashes this member's data, and asks all other members for their hashes at the same revision.
+  /// Fails if the local hash fails.
   ///
-  /// @param revision 0 = the newest
+  /// @param revision the revision to compare, or 0 for the current one
   public CompletableFuture<HashComparison> compare(long revision) {
     long began = clock.nanoTime();
     return member
@@ -105,7 +107,7 @@ public final class CorruptionChecker implements Lane<CorruptionChecker.Event> {
                       if (failure == null) {
                         answers.put(id, answer);
                       }
-                      return id; // who is away, behind or has compacted further proves nothing
+                      return id; // Ignore a member that is down, lags, or has compacted further.
                     }))
             .toArray(CompletableFuture<?>[]::new);
     return CompletableFuture.allOf(asked)

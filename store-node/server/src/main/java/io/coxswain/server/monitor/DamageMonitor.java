@@ -21,12 +21,11 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The lane that decides what a member with a damaged state store does (decision 086). The member
-/// gives up leadership, and exits once the intact voters form a quorum without it. Until then it
-/// serves what it can.
+/// The lane that handles a corrupt state store (decision 086). The member gives up leadership, and
+/// exits once the intact voters form a quorum without it. Until then it serves what it can.
 ///
-/// A member fails the probes of others before it sends its own. So of two damaged members, at least
-/// one does not count on the other.
+/// A damaged member starts failing other members' probes before it sends its own. So two damaged
+/// members cannot both count each other as intact.
 public final class DamageMonitor implements Lane<DamageMonitor.Probed> {
   private static final Logger LOG = LoggerFactory.getLogger(DamageMonitor.class);
   private static final long ROUND_NANOS = 1_000_000_000L;
@@ -43,9 +42,9 @@ public final class DamageMonitor implements Lane<DamageMonitor.Probed> {
   /// @param intact the other voters that responded and know of no damage of their own
   public record Probed(Optional<RaftStatus> status, Set<Long> intact) {}
 
-  /// The member that it serves.
+  /// The monitor's dependencies.
   ///
-  /// @param probe fails unless that member is reachable and intact
+  /// @param probe fails unless the given member is reachable and intact
   /// @param transferTo starts a leader transfer
   public record Context(
       Supplier<Optional<StateStore.Damaged>> damage,
@@ -121,8 +120,9 @@ public final class DamageMonitor implements Lane<DamageMonitor.Probed> {
     }
   }
 
-  /// A transfer to a voter that lags would block writes. One that is ranked last, such as a
-  /// tie-breaker, would return the leadership unless a third voter can take it.
+  /// Chooses an intact voter as the next leader. A lagging voter is excluded, because the transfer
+  /// would block writes. A voter that is ranked last, such as a tie-breaker, would transfer
+  /// leadership back unless a third voter can take it.
   private static Optional<Long> successor(
       RaftStatus status, Set<Long> intact, boolean dispensable) {
     return status.progress().entrySet().stream()

@@ -24,14 +24,17 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The lane that sees the disk fill up before the log can't be written any more. While less is free than the
-/// margin, this member takes no writes and the NOSPACE alarm is raised in its name, so that no member does;
-/// reads, deletions and compactions go on. When twice the margin is free again, it lowers the alarm that it
-/// has raised for this reason (decision 011). One that stands because the quota is used up is left to a
-/// person, whose word may also be a larger quota: it goes once the data take less than 80 % of that. So is the one that it
-/// raises when keys fill this member's memory: those who take the writes may have more.
+/// The lane that stops writes before the disk is too full for the WAL. When free space falls below
+/// the margin, this member rejects writes and raises the NOSPACE alarm, so that all members do.
+/// Reads, deletes and compactions continue. It clears that alarm when twice the margin is free
+/// (decision 011).
 ///
-/// Looks twice a second, and earlier when much was written. May block.
+/// An alarm caused by the quota stays until an administrator disarms it or raises the quota. After
+/// a raise, it is cleared once the data takes less than 80 % of the quota. This member also raises
+/// the alarm when keys fill its memory, because the members that accept the writes may have more.
+/// That alarm needs an administrator too.
+///
+/// It checks twice a second, and sooner after heavy writes. It may block.
 public final class DiskSpaceMonitor implements Lane<DiskSpaceMonitor.Event> {
   private static final Logger LOG = LoggerFactory.getLogger(DiskSpaceMonitor.class);
   private static final long ROUND_NANOS = 500_000_000L;
@@ -53,25 +56,25 @@ public final class DiskSpaceMonitor implements Lane<DiskSpaceMonitor.Event> {
   private volatile Margin margin;
   private long roundAtNanos;
 
-  /// What it hears.
+  /// The events of this lane.
   public sealed interface Event {
-    /// Much was written since the last look.
+    /// Requests an early check after heavy writes.
     record Look() implements Event {}
 
-    /// What it proposed was applied, or failed.
+    /// A proposed alarm change was applied, or failed.
     record Answered(AlarmAction action, boolean applied) implements Event {}
 
-    /// Goes by these settings from now on.
+    /// Changes the settings.
     ///
-    /// @param done completes with them when they are in force
+    /// @param done completes with the settings once they are in effect
     record Configure(SpaceSettings next, CompletableFuture<SpaceSettings> done) implements Event {}
   }
 
-  /// The member it serves.
+  /// The monitor's dependencies.
   ///
-  /// @param alarms those that stand
-  /// @param files of the state; what they store is compared with the quota
-  /// @param keysFillMemory whether there is no room for another key
+  /// @param alarms the active alarms
+  /// @param files the state store's files, whose stored bytes are compared with the quota
+  /// @param keysFillMemory whether the memory for keys is exhausted
   public record Context(
       long id,
       Proposals proposals,
@@ -79,24 +82,24 @@ public final class DiskSpaceMonitor implements Lane<DiskSpaceMonitor.Event> {
       SpaceReclaim.Files files,
       BooleanSupplier keysFillMemory) {}
 
-  /// What it goes by.
+  /// The monitor's configuration.
   ///
-  /// @param margins for a disk of so many bytes, which may grow
-  /// @param compaction told of a change
+  /// @param margins computes the margin from the disk's capacity, which may grow
+  /// @param compaction notified when the compaction mode changes
   public record Rules(
       SpaceLimits limits, LongFunction<Margin> margins, Consumer<CompactionMode> compaction) {}
 
-  /// How much has to stay free, beside what memory holds that is not flushed.
+  /// The disk space that must stay free, in addition to the space for unflushed data.
   ///
-  /// @param bytes at least as much as is written between two looks
-  /// @param reserveBytes what is held back for the log besides
+  /// @param bytes the margin, which must cover the writes between two checks
+  /// @param reserveBytes additional space that is reserved for the WAL
   public record Margin(long bytes, long reserveBytes) {
     private static final long BYTES_MAX = 256L << 20;
     private static final long RESERVE_BYTES_MAX = 32L << 20;
     private static final int SHARE = 10;
     private static final int RESERVE_SHARE = 32;
 
-    /// A tenth of the disk is kept free and a thirty-second held back; on large disks 256 and 32 MiB.
+    /// The margin is 1/10 of the disk, up to 256 MiB. The reserve is 1/32, up to 32 MiB.
     public static Margin of(long capacityBytes) {
       return new Margin(
           Math.min(BYTES_MAX, capacityBytes / SHARE),
@@ -114,32 +117,34 @@ public final class DiskSpaceMonitor implements Lane<DiskSpaceMonitor.Event> {
     this.alarm = new NoSpaceAlarm(member.id(), member.alarms(), member.proposals());
     this.growth = new GrowthMeter(clock.nanoTime());
     this.reclaim = new SpaceReclaim(member.files(), clock);
-    this.margin = rules.margins().apply(0); // until the first look, which is due now
+    // A placeholder until the first check, which is due at once.
+    this.margin = rules.margins().apply(0);
     this.marker = new FullDiskMarker(disk);
     this.roundAtNanos = clock.nanoTime();
   }
 
-  /// Whether too little is free to take writes. Any thread.
+  /// Whether free space is too low to accept writes. Any thread.
   public boolean isLow() {
     return low;
   }
 
-  /// What was free at the last look; any thread.
+  /// The free space at the last check. Any thread.
   public long freeBytes() {
     return freeBytes;
   }
 
-  /// What the disk could hold at the last look, free or not; any thread.
+  /// The disk's capacity at the last check. Any thread.
   public long diskBytes() {
     return diskBytes;
   }
 
-  /// What is in force; any thread.
+  /// The current settings. Any thread.
   public SpaceSettings settings() {
     return rules.limits().current();
   }
 
-  /// Goes by other settings, and answers when they are durable; any thread. Fails with an `IOException` if they can't be kept.
+  /// Changes the settings. The future completes when they are durable, or fails with an
+  /// `IOException` if they cannot be saved. Any thread.
   public CompletableFuture<SpaceSettings> configure(SpaceSettings next) {
     CompletableFuture<SpaceSettings> done = new CompletableFuture<>();
     return own.offer(new Event.Configure(next, done))
@@ -152,7 +157,8 @@ public final class DiskSpaceMonitor implements Lane<DiskSpaceMonitor.Event> {
     return growth.bytesPerHour();
   }
 
-  /// Told of what the log has written; any thread.
+  /// Counts bytes written to the WAL, and requests an early check after a quarter of the margin.
+  /// Any thread.
   public void wrote(long bytes) {
     if (writtenBytes.addAndGet(bytes) > margin.bytes / 4
         && lookAsked.compareAndSet(false, true)
@@ -178,7 +184,7 @@ public final class DiskSpaceMonitor implements Lane<DiskSpaceMonitor.Event> {
   private void configure(SpaceSettings next, CompletableFuture<SpaceSettings> done) {
     SpaceSettings before = settings();
     long used = member.files().storedBytes();
-    // An alarm that the old quota has caused may still be on its way.
+    // An alarm caused by the old quota may be proposed but not yet applied.
     boolean comes = !before.leaveRoomFor(used) && next.leaveRoomFor(used);
     boolean answers =
         rules.limits().alarmIsAnswered()
@@ -224,7 +230,7 @@ public final class DiskSpaceMonitor implements Lane<DiskSpaceMonitor.Event> {
         recover(kept);
       }
     } catch (IOException failure) {
-      // The log will meet the same disk, and decides.
+      // Not fatal. If the disk is broken, the next WAL write fails.
       LOG.atWarn()
           .addKeyValue("reason", failure.getMessage())
           .log("failed to determine the free disk space");
@@ -266,7 +272,7 @@ public final class DiskSpaceMonitor implements Lane<DiskSpaceMonitor.Event> {
     }
   }
 
-  /// If it stands for a reason that is gone.
+  /// Clears the alarm if its cause is gone.
   private void lowerAlarm(long used) throws IOException {
     boolean usedUp = isUsedUp(used) || member.keysFillMemory().getAsBoolean();
     if (rules.limits().alarmIsAnswered() && settings().leaveRoomFor(used) && !usedUp) {
@@ -278,7 +284,8 @@ public final class DiskSpaceMonitor implements Lane<DiskSpaceMonitor.Event> {
                 + " active until you disarm it");
         marker.clear();
       } else {
-        ask(AlarmAction.DEACTIVATE); // also if it is not raised: it may still be on its way
+        // Even if the alarm is not active, because its activation may still be in flight.
+        ask(AlarmAction.DEACTIVATE);
       }
     }
   }

@@ -21,10 +21,11 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Raises the cluster's feature level, and keeps this member's format file in step with it.
+/// Raises the cluster's feature level, and updates this member's format file to match.
 ///
-/// Before a raise, every member is asked what it supports. The replicated state cannot tell: older members do not record it, and a member
-/// may have been rolled back since it last published anything.
+/// Before a raise, every member is asked which level it supports. The replicated state is not
+/// enough: older members do not record their level, and a member may have been rolled back since it
+/// last published.
 public final class FeatureLevels {
   private static final Logger LOG = LoggerFactory.getLogger(FeatureLevels.class);
 
@@ -40,9 +41,9 @@ public final class FeatureLevels {
 
   private boolean markFailed;
 
-  /// The member that it works for.
+  /// The dependencies of this class.
   ///
-  /// @param ask asks another member what it supports
+  /// @param ask asks another member which level it supports
   public record Context(
       long id,
       Supplier<AppliedMetadata> state,
@@ -122,7 +123,8 @@ public final class FeatureLevels {
     }
   }
 
-  /// Raises the level to that of the oldest format among the members' directories: none of them has an older release to go back to.
+  /// Raises a new cluster to the level of its members' oldest data format. This prevents no
+  /// rollback, because no member's directory comes from an older release.
   private void raiseNewCluster() {
     raisingOrNotNew = true;
     var _ =

@@ -25,7 +25,7 @@ final class FullDiskMarker {
     return set || disk.exists(PATH);
   }
 
-  /// Holds for this process even if the file cannot be created.
+  /// Sets the marker. It stays set in memory even if the file cannot be created.
   void set() {
     set = true;
     save();

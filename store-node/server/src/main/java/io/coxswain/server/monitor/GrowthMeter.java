@@ -4,8 +4,9 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
 
-/// By how much the data grow in an hour. Compaction makes their size go up and down, so the largest of the newest ten minutes is
-/// compared with the largest of the oldest ten that are known. Fed by one thread, asked by any.
+/// Estimates the data's growth per hour. Compaction makes the size fluctuate, so it compares the
+/// peak of the newest ten minutes with the peak of the oldest ten. One thread records samples, and
+/// any thread may read.
 public final class GrowthMeter {
   private static final long MINUTE_NANOS = 60_000_000_000L;
   private static final int MINUTES_MAX = 70;
@@ -20,7 +21,7 @@ public final class GrowthMeter {
     noteAtNanos = nowNanos;
   }
 
-  /// The size now; looked at once a minute.
+  /// Records the current size. At most one sample per minute is kept.
   public void note(long nowNanos, long bytes) {
     if (nowNanos - noteAtNanos < 0) {
       return;
@@ -46,7 +47,7 @@ public final class GrowthMeter {
         .orElse(0);
   }
 
-  /// Empty for the first twenty minutes; below 0: they shrink.
+  /// The growth rate, which is negative if the data shrinks. Empty for the first twenty minutes.
   public Optional<Long> bytesPerHour() {
     return bytesPerHour;
   }

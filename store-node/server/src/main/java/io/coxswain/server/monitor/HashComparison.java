@@ -9,23 +9,24 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/// Hashes of several members, and who of them is wrong. Only hashes up to the same revision that were taken under the same
-/// compacted revision are compared; what can't be compared proves nothing.
+/// Compares the members' hashes to find corrupt members. Hashes are comparable only if they have
+/// the same revision and the same compacted revision.
 ///
-/// Who differs from a majority of all members is wrong; if no majority agrees, nobody knows who is, and all of the cluster is
-/// suspected. etcd decides so for compacted revisions, and blames the follower in its periodic check (`corrupt.go`).
+/// A member that differs from a majority of all members is corrupt. If no majority agrees, the
+/// whole cluster is suspect. etcd uses this rule for compacted revisions, but blames the follower
+/// in its periodic check (`corrupt.go`).
 ///
-/// @param memberCount members of the cluster, those included that did not answer
-/// @param answers by member id
+/// @param memberCount the size of the cluster, including members that did not respond
+/// @param answers the hashes, by member ID
 record HashComparison(int memberCount, Map<Long, HashAnswer> answers) {
-  /// Stands for the whole cluster in an alarm.
+  /// The member ID in an alarm that concerns the whole cluster.
   static final long ANYBODY = 0;
 
   HashComparison {
     answers = Map.copyOf(answers);
   }
 
-  /// Whether every member answered and all could be compared.
+  /// Whether every member responded and all hashes are comparable.
   boolean isComplete() {
     return answers.size() == memberCount
         && answers.values().stream().map(HashComparison::scope).distinct().count() == 1;
@@ -41,7 +42,7 @@ record HashComparison(int memberCount, Map<Long, HashAnswer> answers) {
     return culprits;
   }
 
-  /// Whether another member has other data than this one.
+  /// Whether another member's comparable hash differs from that of the given member.
   boolean differs(long memberId) {
     HashAnswer own = answers.get(memberId);
     return own != null
@@ -89,6 +90,6 @@ record HashComparison(int memberCount, Map<Long, HashAnswer> answers) {
     return new Scope(answer.hashRevision(), answer.compactRevision());
   }
 
-  /// What a hash was taken of.
+  /// The revisions that a hash covers.
   private record Scope(long revision, long compactRevision) {}
 }

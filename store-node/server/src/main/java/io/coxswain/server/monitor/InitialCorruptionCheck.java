@@ -10,8 +10,9 @@ import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The comparison before a member serves, with the gate `InitialCorruptCheck`. As in etcd, one member that has other data is enough
-/// to refuse, and members that don't answer are no reason to.
+/// Compares data hashes before a member serves clients, if the feature gate `InitialCorruptCheck`
+/// is on. As in etcd, a single mismatch stops the member, and members that do not respond are
+/// ignored.
 public final class InitialCorruptionCheck {
   private static final Logger LOG = LoggerFactory.getLogger(InitialCorruptionCheck.class);
 

@@ -10,10 +10,12 @@ import io.coxswain.server.lease.Lessor;
 import io.coxswain.server.world.Clock;
 import java.util.function.Supplier;
 
-/// Tells the lessor and the cluster monitor when this member begins and ceases to act as the leader. It begins
-/// only when everything of earlier terms is applied here: when an entry of its own term is.
+/// Notifies the lessor and the cluster monitor when this member starts and stops acting as the
+/// leader. It starts only after applying an entry of its own term, and so all entries of earlier
+/// terms.
 ///
-/// Told by the consensus lane who leads, by the applier how far the state is; both only pass events on.
+/// The consensus lane reports leader changes, and the applier reports its progress. Both calls only
+/// queue events.
 public final class LeadershipNotifier {
   private final Mailbox<Lessor.Event> lessor;
   private final Mailbox<ClusterMonitor.Event> monitor;
@@ -24,7 +26,7 @@ public final class LeadershipNotifier {
   private long actingTerm;
   private long leasingTerm;
 
-  /// @param role the time of leases runs only in a primary
+  /// @param role the cluster's role; leases count down only in a primary
   public LeadershipNotifier(
       Mailbox<Lessor.Event> lessor,
       Mailbox<ClusterMonitor.Event> monitor,
@@ -36,7 +38,7 @@ public final class LeadershipNotifier {
     this.monitor = monitor;
   }
 
-  /// Role, term or leader changed.
+  /// Called when the term or the leader changes.
   public synchronized void onConsensus(ConsensusView now) {
     if (now.leader() != MemberId.NONE) {
       terms.onLeader(now.term(), clock.nanoTime());
@@ -49,7 +51,7 @@ public final class LeadershipNotifier {
     }
   }
 
-  /// The state stands here.
+  /// Called after entries are applied.
   public synchronized void onApplied(AppliedMetadata standing) {
     if (leadingTerm != 0 && standing.term() == leadingTerm && actingTerm != leadingTerm) {
       actingTerm = leadingTerm;

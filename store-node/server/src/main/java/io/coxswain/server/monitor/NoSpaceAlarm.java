@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The NOSPACE alarm in this member's name, raised and lowered through the log. One thread's.
+/// Raises and clears this member's NOSPACE alarm through the Raft log. Not thread-safe.
 final class NoSpaceAlarm {
   private static final Logger LOG = LoggerFactory.getLogger(NoSpaceAlarm.class);
 
@@ -21,7 +21,7 @@ final class NoSpaceAlarm {
   private final Proposals proposals;
   private boolean asking;
 
-  /// @param standing the alarms of the whole cluster that stand
+  /// @param standing supplies the cluster's active alarms
   NoSpaceAlarm(long memberId, Supplier<List<AlarmMember>> standing, Proposals proposals) {
     this.alarm = AlarmMember.newBuilder().setMemberID(memberId).setAlarm(AlarmType.NOSPACE).build();
     this.standing = standing;
@@ -32,19 +32,20 @@ final class NoSpaceAlarm {
     return standing.get().contains(alarm);
   }
 
-  /// Whether a proposal is on its way; then nothing is asked for.
+  /// Whether a proposal is in flight. Callers must not make another until it completes.
   boolean isAsking() {
     return asking;
   }
 
-  /// The proposal was applied, or failed.
+  /// Records that the proposal was applied, or failed.
   void answered() {
     asking = false;
   }
 
-  /// Proposes to raise or to lower it.
+  /// Proposes to raise or clear the alarm.
   ///
-  /// @param done told on any thread whether that was applied; has to see to [#answered()]
+  /// @param done receives, on any thread, whether the proposal was applied. It must arrange a call
+  ///     of [#answered()] on the owning thread.
   void ask(AlarmAction action, BiConsumer<AlarmAction, Boolean> done) {
     asking = true;
     AlarmRequest request =

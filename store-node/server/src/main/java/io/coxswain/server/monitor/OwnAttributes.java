@@ -17,7 +17,8 @@ public record OwnAttributes(String name, List<String> clientUrls, Site site) {
     return !site.getName().isEmpty() && level.isBelow(FeatureLevel.TWO);
   }
 
-  /// A tie-breaker publishes no client URL, so that clients which discover endpoints do not use it.
+  /// Builds the attributes to publish at a feature level. A tie-breaker publishes no client URL, so
+  /// that clients which discover endpoints do not use it.
   Attributes at(FeatureLevel level) {
     Attributes.Builder attributes = Attributes.newBuilder().setName(name);
     if (!isTieBreaker()) {

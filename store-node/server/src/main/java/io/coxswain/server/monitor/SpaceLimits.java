@@ -9,10 +9,11 @@ import java.io.IOException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The quota and the compaction that this member goes by: what it was told last, by `ConfigureSpace` or by its flags. What it was told
-/// while it ran lies in `member/space`, beside the flags of that time; if it is started with other flags, those are the newer word.
+/// This member's quota and compaction settings, from `ConfigureSpace` or from its flags, whichever
+/// changed last. Runtime settings are stored in `member/space` with the flags that were set at the
+/// time. If the member restarts with different flags, the flags win.
 ///
-/// Changed by the disk space monitor, asked by any thread.
+/// Only the disk space monitor changes the settings. Any thread may read them.
 public final class SpaceLimits {
   private static final Logger LOG = LoggerFactory.getLogger(SpaceLimits.class);
 
@@ -21,7 +22,7 @@ public final class SpaceLimits {
   private volatile SpaceSettings current;
   private boolean alarmIsAnswered;
 
-  /// @param disk the member's; its directory `member` exists
+  /// @param disk must contain the directory `member`
   public SpaceLimits(Disk disk, SpaceSettings flags) {
     this.file = new AtomicFile(disk, DataLayout.MEMBER, "space");
     this.flags = flags;
@@ -56,7 +57,7 @@ public final class SpaceLimits {
     return current;
   }
 
-  /// Returns when they are in force, and durable.
+  /// Persists the settings and puts them into effect.
   ///
   /// @param answersAlarm see [#alarmIsAnswered()]
   void set(SpaceSettings next, boolean answersAlarm) throws IOException {
@@ -68,12 +69,13 @@ public final class SpaceLimits {
     current = next;
   }
 
-  /// Whether somebody has raised the quota because the store was full: then this member's alarm may go once there is room.
+  /// Whether the quota was raised while the store was full. If so, this member may clear its alarm
+  /// once there is enough space.
   boolean alarmIsAnswered() {
     return alarmIsAnswered;
   }
 
-  /// The alarm is gone.
+  /// Resets [#alarmIsAnswered()] after the alarm is cleared.
   void alarmIsOver() throws IOException {
     if (alarmIsAnswered) {
       store(current, false);

@@ -4,14 +4,16 @@ import io.coxswain.server.monitor.DiskSpaceMonitor.Margin;
 import io.coxswain.server.world.Clock;
 import java.io.IOException;
 
-/// Tends the state's files so that the disk lasts: nothing is compacted that has no room for it, and files are written anew
-/// when much in them was deleted. While space is short that is done earlier, and memory is flushed early. One thread's.
+/// Manages the state store's disk usage. It allows only file compactions that fit on the disk, and
+/// rewrites files that hold much deleted data. When space is short, it rewrites and flushes
+/// earlier. Not thread-safe.
 final class SpaceReclaim {
   private static final long FLUSH_EVERY_NANOS = 2_000_000_000L;
   private static final long COMPACT_EVERY_NANOS = 30_000_000_000L;
 
-  /// On a disk with plenty of room, what was deleted may take as much as what remains, and always this much. RocksDB alone let
-  /// 400 MB of data take 20 GB in an hour of large values among many small ones, and snapshots carry all of it.
+  /// With ample disk space, files are rewritten when deleted data exceeds both this size and the
+  /// live data. Left to itself, RocksDB can grow 400 MB of data to 20 GB in an hour if large values
+  /// are mixed with many small ones, and snapshots would carry all of it.
   private static final long DELETED_BYTES_MAX = 512L << 20;
 
   private final Files files;
@@ -19,24 +21,24 @@ final class SpaceReclaim {
   private long flushAtNanos;
   private long compactAtNanos;
 
-  /// The state's.
+  /// The state store's files.
   interface Files {
-    /// What a flush has to write.
+    /// The bytes that a flush would write.
     long unflushedBytes();
 
-    /// What they hold that was deleted.
+    /// The size of the deleted data that is still in the files.
     long deletedBytes();
 
-    /// What remains when they are written anew.
+    /// Size in bytes after the files are rewritten.
     long storedBytes();
 
     /// See `StateStore#allowCompactions`.
     void allowCompactions(long bytes) throws IOException;
 
-    /// Makes the state durable and lets the log before it go, some time.
+    /// Schedules a flush, which also releases the WAL that it covers.
     void flush();
 
-    /// Gives the room of what was deleted back, some time.
+    /// Schedules a rewrite that reclaims the space of deleted data.
     void compact();
   }
 
@@ -47,21 +49,21 @@ final class SpaceReclaim {
     this.compactAtNanos = flushAtNanos;
   }
 
-  /// What has to stay free.
+  /// The space that must stay free: the margin plus the next flush.
   long keptBytes(Margin margin) {
     return margin.bytes() + files.unflushedBytes();
   }
 
-  /// Does what is due.
+  /// Updates the space limit for file compactions, and schedules a flush or a rewrite if needed.
   ///
-  /// @param freeBytes of the disk
+  /// @param freeBytes the free disk space
   void look(long freeBytes, Margin margin) throws IOException {
     long unflushed = files.unflushedBytes();
     long room = Math.max(0, freeBytes - unflushed - margin.reserveBytes());
     files.allowCompactions(room);
     boolean scarce = freeBytes < 2 * (margin.bytes() + unflushed);
     long now = clock.nanoTime();
-    // A flush that finds no room ends the member.
+    // Flush only if it fits, because a flush that runs out of space is fatal.
     if (scarce
         && unflushed > margin.bytes() / 4
         && unflushed < freeBytes

@@ -5,7 +5,7 @@ import io.coxswain.server.state.AppliedState;
 import io.coxswain.server.state.StateFlusher;
 import java.io.IOException;
 
-/// The files of the present state, and who works on them.
+/// Implements [SpaceReclaim.Files] with the applied state and its flusher lane.
 public record StateFiles(AppliedState state, Mailbox<StateFlusher.Task> flusher)
     implements SpaceReclaim.Files {
   @Override

@@ -1,6 +1,6 @@
 package io.coxswain.server.monitor;
 
-/// How long the last two leaders lasted, as far as this member saw their terms begin.
+/// Measures how long the previous two leaders' terms lasted, as observed by this member.
 final class TermLengths {
 
   private static final long UNKNOWN = Long.MAX_VALUE;
@@ -20,7 +20,8 @@ final class TermLengths {
     }
   }
 
-  /// The longer of the two, so that one short term does not count as instability; `Long.MAX_VALUE` until both are known.
+  /// The longer of the previous two terms, so that one short term does not count as instability. It
+  /// is `Long.MAX_VALUE` until both are known.
   long recentNanos() {
     return Math.max(lastNanos, beforeLastNanos);
   }
