@@ -1,6 +1,7 @@
 package io.coxswain.raft;
 
-/// A follower's side of replication: takes what the leader sends and says how far the logs agree.
+/// The follower's side of log replication. It handles appends and snapshots, and reports how far
+/// its log matches the leader's.
 final class AppendEntriesHandler {
   private final Core core;
 
@@ -8,7 +9,7 @@ final class AppendEntriesHandler {
     this.core = core;
   }
 
-  /// Takes entries if they follow a place where the logs agree (thesis 3.5).
+  /// Appends the entries if the log matches at the preceding index (thesis 3.5).
   void append(Message.Append append) {
     if (core.isInstalling()) {
       return;
@@ -19,10 +20,10 @@ final class AppendEntriesHandler {
     }
     RaftLog log = core.log;
     if (append.prevIndex() < log.commit()) {
-      // An old append. What is committed agrees with every leader's log.
+      // A stale append. Committed entries match every leader's log.
       accepted(append.from(), log.commit());
     } else if (log.isFull() && !append.entries().isEmpty()) {
-      // The disk is slower than the leader. It will ask where the logs agree, and send them again.
+      // The disk cannot keep up. The leader will probe and resend the entries.
       core.ignore();
     } else if (log.matches(append.prevIndex(), append.prevTerm())) {
       log.take(append.entries());
@@ -36,7 +37,7 @@ final class AppendEntriesHandler {
     }
   }
 
-  /// Entries follow each other without a gap, and terms neither fall nor exceed the leader's.
+  /// Whether the indexes are consecutive, and the terms neither decrease nor exceed the leader's.
   private static boolean wellFormed(Message.Append append) {
     long index = append.prevIndex();
     long term = append.prevTerm();
@@ -49,8 +50,8 @@ final class AppendEntriesHandler {
     return wellFormed && term <= append.term();
   }
 
-  /// Says where to look next: entries of later terms than the leader's at that place can't match, so
-  /// whole terms are skipped at once (thesis 3.5, the optimization at its end).
+  /// Rejects an append with a hint for the next probe. Entries with a term above `prevTerm` cannot
+  /// match, so the hint skips whole terms (the optimization at the end of thesis 3.5).
   private void reject(Message.Append append) {
     long hint = core.log.agreementBefore(append.prevIndex(), append.prevTerm());
     core.outbox.now(
@@ -63,7 +64,7 @@ final class AppendEntriesHandler {
             Math.max(core.log.termAt(hint), 0)));
   }
 
-  /// Acknowledges everything up to `index`, as soon as it is on disk together with the term.
+  /// Acknowledges the entries up to `index` once they and the term are on disk.
   void accepted(long leader, long index) {
     Message reply = Message.AppendReply.accepted(core.id(), leader, core.term(), index);
     PersistQueue persist = core.log.persist();
@@ -74,14 +75,15 @@ final class AppendEntriesHandler {
     }
   }
 
-  /// The leader knows `index` committed and on our disk.
+  /// Advances the commit index from a heartbeat. The leader sends only an index that this member
+  /// has acknowledged.
   void commit(long index) {
     if (core.isInstalling()) {
       return;
     }
     if (index > core.log.lastIndex()) {
-      // We acknowledged more than we hold: this disk has lost what it promised to keep. Who opened
-      // the disk decides whether to go on; taking the leader's word would be worse.
+      // The disk has lost acknowledged entries. Committing them anyway would be worse, so record
+      // the loss and let the caller decide whether to stop.
       core.lostIndex = index;
       core.ignore();
       return;
@@ -89,14 +91,15 @@ final class AppendEntriesHandler {
     core.commitTo(index);
   }
 
-  /// Decides about a snapshot whose data lies ready.
+  /// Handles a snapshot whose data has arrived. It is installed only if the log does not already
+  /// cover it.
   void offer(Message.InstallSnapshot offer) {
     SnapshotMeta meta = offer.meta();
     if (core.isInstalling()) {
       return;
     }
     if (meta.term() > offer.term()) {
-      // Nothing a leader holds is of a later term than its own.
+      // A leader cannot have entries from a term later than its own.
       core.ignore();
       return;
     }

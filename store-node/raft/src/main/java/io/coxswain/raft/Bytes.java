@@ -4,9 +4,9 @@ import static java.util.Objects.requireNonNull;
 
 import java.util.Arrays;
 
-/// An immutable run of bytes that the core carries and never looks into.
+/// An immutable byte sequence that is opaque to the core.
 ///
-/// The array is shared, not copied: whoever wraps it promises not to write to it again.
+/// The array is not copied, so the caller must not modify it after wrapping it.
 public final class Bytes {
   public static final Bytes EMPTY = new Bytes(new byte[0]);
 

@@ -3,8 +3,8 @@ package io.coxswain.raft;
 import io.coxswain.raft.quorum.VoteTally;
 import java.util.List;
 
-/// Common part of pre-votes and votes: one round of answers, a wait, and
-/// nobody to serve meanwhile.
+/// The common behaviour of pre-candidates and candidates. They count one round of votes until it
+/// times out, and reject proposals and reads meanwhile.
 abstract sealed class Candidacy implements Role permits PreCandidate, Candidate {
   final Core core;
   private final ElectionRound round;
@@ -14,10 +14,10 @@ abstract sealed class Candidacy implements Role permits PreCandidate, Candidate 
     this.round = new ElectionRound(core);
   }
 
-  /// A quorum has said yes.
+  /// Called when a quorum has granted its votes.
   abstract void won();
 
-  /// Counts one answer and acts when the round is decided.
+  /// Counts one response, and changes role if it decides the round.
   final void count(long voter, boolean granted) {
     decide(round.record(voter, granted));
   }
@@ -64,7 +64,7 @@ abstract sealed class Candidacy implements Role permits PreCandidate, Candidate 
       case Message.VoteReply reply when kind() == RoleKind.CANDIDATE ->
           count(reply.from(), reply.granted());
       case Message.Append _, Message.Heartbeat _, Message.InstallSnapshot _ -> {
-        // The dead leader's last words, if it is gone: it leads no more.
+        // Ignore a delayed message from a leader whose process has exited.
         if (!core.isGone(message.from())) {
           core.follow(core.term(), message.from());
           core.receive(message);
@@ -80,7 +80,7 @@ abstract sealed class Candidacy implements Role permits PreCandidate, Candidate 
           Message.ReadRequest _,
           Message.ReadReply _,
           Message.ProposeForward _ -> {
-        // Meant for an office this member doesn't hold, or not any more.
+        // These messages are for another role.
       }
     }
   }

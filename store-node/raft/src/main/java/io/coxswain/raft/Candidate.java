@@ -2,7 +2,8 @@ package io.coxswain.raft;
 
 /// Asks for votes in its own term (thesis 3.4). Its own vote counts once it is on disk.
 final class Candidate extends Candidacy {
-  /// The leader asked for this election: voters need not protect it.
+  /// Whether this election is a leader transfer, in which voters ignore recent contact with the
+  /// leader.
   private final boolean sanctioned;
 
   Candidate(Core core, boolean sanctioned) {
@@ -19,7 +20,8 @@ final class Candidate extends Candidacy {
   public void start() {
     for (Long voter : core.conf().voters()) {
       if (voter != core.id()) {
-        // After the disk: a crash must not let this member vote for another one in the same term.
+        // Persist its own vote first, so that this member cannot vote again in this term after a
+        // crash.
         core.outbox.afterPersist(request(voter));
       }
     }

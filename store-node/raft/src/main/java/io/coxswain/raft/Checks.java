@@ -1,6 +1,6 @@
 package io.coxswain.raft;
 
-/// Preconditions on what our own process hands to the core: a failure is a mistake of the caller.
+/// Argument checks. A failure is a bug in the caller.
 final class Checks {
   private Checks() {}
 

@@ -1,10 +1,12 @@
 package io.coxswain.raft;
 
-/// Decides how long a new commit index waits for an append that carries it to the followers anyway.
+/// Delays the announcement of a new commit index, so that the next append can carry it to the
+/// followers.
 ///
-/// It waits only while most commits are soon followed by a proposal. With sparse writes, waiting would delay watchers and save no message.
+/// It delays only while most commits are soon followed by a proposal. With sparse writes, a delay
+/// would slow down watchers and save no message.
 final class CommitDelay {
-  /// Followers are promised 2 ms, and a timer fires a little late.
+  /// Keeps the delay within 2 ms, even though timers fire slightly late.
   private static final long WAIT_NANOS = 1_800_000;
 
   private static final int SCORE_TO_WAIT = 4;

@@ -2,24 +2,24 @@ package io.coxswain.raft;
 
 import static java.util.Objects.requireNonNull;
 
-/// One step of membership: a single member is added, promoted, removed or described anew.
+/// A membership change that adds, promotes, removes or updates a single member.
 ///
-/// Single steps keep every old quorum overlapping every new one (thesis 4.1), so no joint phase is
-/// needed; the next step is refused until this one has committed.
+/// With single-member changes, every old quorum overlaps every new one (thesis 4.1), so joint
+/// consensus is not needed. The next change is rejected until this one has committed.
 ///
-/// @param kind what happens to the member
-/// @param memberId the member concerned
-/// @param context bytes for the caller (names, addresses), carried untouched
+/// @param kind the type of change
+/// @param memberId the affected member
+/// @param context opaque bytes for the caller, such as names and addresses
 public record ConfChange(Kind kind, long memberId, Bytes context) {
-  /// etcd's kinds under etcd's meaning.
+  /// The types of change, with the same meaning as in etcd.
   public enum Kind {
     /// Adds a voter, or promotes a learner to one.
     ADD_VOTER,
-    /// Adds a member that receives the log and never counts.
+    /// Adds a member that receives the log but does not count toward a quorum.
     ADD_LEARNER,
     /// Removes a voter or a learner.
     REMOVE,
-    /// Changes only what the caller knows about the member; quorums stay as they are.
+    /// Changes only the member's context, and does not affect quorums.
     UPDATE
   }
 

@@ -4,14 +4,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
 
-/// The membership in force: who counts in quorums and who only listens.
+/// The cluster's voters and learners.
 ///
-/// The state machine keeps it too: apply each committed [Payload.Membership] with [#after] and store the
-/// result with the applied index.
+/// The state machine keeps a copy. It must apply each committed [Payload.Membership] with [#after],
+/// and store the result with the applied index.
 ///
-/// @param index log index of the last change that took effect, 0 for the first membership
-/// @param voters ids that count in quorums, ascending as unsigned numbers
-/// @param learners ids that receive the log and never count, ascending
+/// @param index the log index of the last change that took effect, or 0 if none has
+/// @param voters the voters' IDs, in ascending unsigned order
+/// @param learners the learners' IDs, in the same order
 public record ConfState(long index, List<Long> voters, List<Long> learners) {
   public ConfState {
     Checks.requireCounter("index", index);
@@ -22,7 +22,7 @@ public record ConfState(long index, List<Long> voters, List<Long> learners) {
     }
   }
 
-  /// The membership a cluster is born with.
+  /// An initial membership with only these voters.
   public static ConfState ofVoters(Long... voters) {
     return new ConfState(0, List.of(voters), List.of());
   }
@@ -39,13 +39,12 @@ public record ConfState(long index, List<Long> voters, List<Long> learners) {
     return isVoter(id) || isLearner(id);
   }
 
-  /// The membership after `change`, which stands at `index` of the log, has committed. A change that
-  /// makes no sense here (adding who is there, removing who isn't or the last voter) does nothing, on
-  /// every member alike.
+  /// Returns the membership after `change` commits at `index`. Every member ignores an invalid
+  /// change, such as adding an existing member, or removing an unknown member or the last voter.
   public ConfState after(ConfChange change, long index) {
-    // The founders' log begins with the entries that add them. A member that starts empty and is
-    // handed changes without that beginning doesn't know the membership: guessing could make it a
-    // lone voter.
+    // A log begins with the entries that add the initial members. A member that starts empty and
+    // misses those entries does not know the membership. Applying a later change could make it the
+    // only voter.
     boolean founded = !voters.isEmpty() || index == 1;
     if (!founded || !allows(change)) {
       return this;
@@ -68,7 +67,7 @@ public record ConfState(long index, List<Long> voters, List<Long> learners) {
     return new ConfState(index, nextVoters, nextLearners);
   }
 
-  /// Whether `change` makes sense on this membership.
+  /// Whether `change` is valid for this membership.
   public boolean allows(ConfChange change) {
     long member = change.memberId();
     return switch (change.kind()) {

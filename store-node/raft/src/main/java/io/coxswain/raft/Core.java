@@ -5,22 +5,26 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// State of a member that does not depend on its role: term, vote, log, membership, timing; and the moves between roles.
+/// The Raft state that all roles share: term, vote, log, membership and timing. It also performs
+/// the transitions between roles.
 ///
-/// Invariant: `term` never falls, and `vote` changes at most once per term. Both go out with the next
-/// [Ready], and whatever depends on them waits for the disk.
+/// Invariant: `term` never decreases, and `vote` changes at most once per term. Both are persisted
+/// with the next [Ready], and messages that depend on them wait for that write.
 final class Core {
-  /// Random fractions are drawn in 1/65536ths, so that a timer scales when the timing changes.
+  /// Jitter is stored as a random fraction in 1/65536ths, so that it scales when the timeouts
+  /// change.
   private static final int FRACTION = 1 << 16;
 
-  /// A candidate's retry doubles this often at most: enough for a round trip sixteen times the election
-  /// timeout, and still soon enough when the missing members come back.
+  /// The most times that a candidate's timeout doubles. This allows a round trip of sixteen
+  /// election timeouts, and still retries soon enough when missing members return.
   private static final int RETRY_DOUBLINGS_MAX = 4;
 
-  /// So many lost rounds in a row are repeated soon, while a process is known to be gone.
+  /// The number of consecutive lost elections that are retried quickly while a voter is known to be
+  /// down.
   private static final int QUICK_ROUNDS_MAX = 3;
 
-  /// A leader that has stepped down leaves this many election timeouts to the others: their timers, and one lost round.
+  /// After stepping down, a leader does not campaign for this many election timeouts. That covers
+  /// the other members' timers and one lost election.
   private static final int ABSTAINED_ELECTIONS = 3;
 
   /// etcd's upper bound for election timeouts.
@@ -41,8 +45,8 @@ final class Core {
   private int failedRounds;
   private long abstainUntilNanos;
 
-  /// Members whose process is proven to have ended, until they are heard again or leave. The leader is one
-  /// of them even if the membership here doesn't know it.
+  /// The members whose process is known to have exited. A member stays here until it is heard from
+  /// or removed. The set may hold the leader even if the local membership does not list it.
   private final Set<Long> gone = new HashSet<>();
 
   private List<Long> rankedLast = List.of();
@@ -62,8 +66,8 @@ final class Core {
     now = nowNanos;
     abstainUntilNanos = nowNanos;
     role = new Follower(this, MemberId.NONE);
-    // Every change that is known committed is in force before this member says its first word; else
-    // two memberships without a common voter could elect side by side.
+    // Apply all committed membership changes before sending any message. Otherwise two memberships
+    // with disjoint quorums could each elect a leader.
     commitTo(recovered.hardState().commit());
   }
 
@@ -112,7 +116,7 @@ final class Core {
     }
   }
 
-  /// Whether the process of `peer` is known to have ended. Nobody waits for the answers of such a peer.
+  /// Whether the peer's process is known to have exited. Elections do not wait for its vote.
   boolean isGone(long peer) {
     return gone.contains(peer);
   }
@@ -121,12 +125,14 @@ final class Core {
     return rankedLast.contains(peer);
   }
 
-  /// A member that has left is never heard again, and nobody waits for it either.
+  /// Drops removed members from `gone`. They never send another message, and no election waits for
+  /// them.
   private void forgetStrangers() {
     gone.removeIf(peer -> !conf.contains(peer) && peer != role.leader());
   }
 
-  /// A peer has said something that a dead process can't have left in a queue.
+  /// Marks a peer as alive. Call it only for messages that cannot have been queued since before the
+  /// peer exited.
   void lives(long peer) {
     gone.remove(peer);
   }
@@ -167,7 +173,7 @@ final class Core {
     return ignoredMessages;
   }
 
-  /// A peer said something that makes no sense here; it is counted and changes nothing.
+  /// Counts a peer message that is ignored because it is invalid or cannot be processed.
   void ignore() {
     ignoredMessages++;
   }
@@ -176,14 +182,15 @@ final class Core {
     return (int) random.below(FRACTION);
   }
 
-  /// That `fraction` of `span`, of 1/65536ths.
+  /// Returns `span * fraction / 65536` without overflow.
   static long share(long span, int fraction) {
     return span / FRACTION * fraction + span % FRACTION * fraction / FRACTION;
   }
 
-  // Moves between roles.
+  // Role transitions.
 
-  /// Follows `leader` (or nobody yet) in `newTerm`, which is this term or a later one.
+  /// Becomes a follower in `newTerm`, which is the current term or a later one. `leader` may be
+  /// [MemberId#NONE].
   void follow(long newTerm, long leader) {
     if (newTerm > term) {
       term = newTerm;
@@ -192,7 +199,7 @@ final class Core {
     enter(new Follower(this, leader));
   }
 
-  /// Asks around whether an election could be won (thesis 9.6), if this member may campaign at all.
+  /// Starts a pre-vote (thesis 9.6), if this member may campaign.
   void preCampaign() {
     if (!mayCampaign() || role instanceof Leader) {
       return;
@@ -204,7 +211,9 @@ final class Core {
     }
   }
 
-  /// Starts an election in the next term (thesis 3.4). `sanctioned`: the leader asked for it.
+  /// Starts an election in the next term (thesis 3.4).
+  ///
+  /// @param sanctioned whether the leader requested it for a leader transfer
   void campaign(boolean sanctioned) {
     term++;
     vote = id();
@@ -229,7 +238,7 @@ final class Core {
     enter(new Leader(this, retryNanos()));
   }
 
-  /// A member that isn't a voter can't win, and one whose state is being replaced must not.
+  /// Whether this member is a voter and is not installing a snapshot.
   boolean mayCampaign() {
     return conf.isVoter(id()) && installing == null;
   }
@@ -244,10 +253,11 @@ final class Core {
     role.start();
   }
 
-  // A candidate's patience.
+  // Election retries.
 
-  /// How long a candidate waits for answers: the election timeout, doubled with each further failure,
-  /// so that a round trip that has outgrown the timeout still elects a leader some day.
+  /// How long a candidate waits for votes. It starts at the election timeout and doubles on
+  /// repeated failures, so that an election eventually succeeds even if the round-trip time exceeds
+  /// the timeout.
   long retryNanos() {
     int doublings = Math.clamp(failedRounds - 1L, 0, RETRY_DOUBLINGS_MAX);
     long election = timing.electionNanos();
@@ -258,8 +268,9 @@ final class Core {
     failedRounds++;
   }
 
-  /// Whether the round that was lost is repeated within moments: the votes were split or the fresher log is
-  /// elsewhere, and who didn't answer is dead. A few times only, since this may be wrong.
+  /// Whether to retry a lost election quickly. If a voter is known to be down, the loss came from a
+  /// split vote or a stale log, and waiting for that voter cannot help. The retries are limited,
+  /// because this assumption may be wrong.
   boolean retriesSoon() {
     return failedRounds > 0
         && failedRounds <= QUICK_ROUNDS_MAX
@@ -270,17 +281,17 @@ final class Core {
     failedRounds = 0;
   }
 
-  // What is committed takes effect.
+  // Committing.
 
-  /// Moves the commit index to `limit` and puts every change on the way in force.
+  /// Advances the commit index to `limit`, and applies the membership and timing changes up to it.
   void commitTo(long limit) {
     while (log.commit() < limit) {
       commitTowards(limit);
     }
   }
 
-  /// Moves the commit index towards `limit`, but not past a membership change: who counted the quorum
-  /// must count again under the new membership.
+  /// Advances the commit index towards `limit`, but stops at a membership change, because the
+  /// leader must then recompute the quorum.
   void commitTowards(long limit) {
     long index = log.commit();
     long bytes = 0;
@@ -317,8 +328,8 @@ final class Core {
 
   // Snapshots.
 
-  /// The state machine is to be replaced by the snapshot `meta`; until then this member neither takes
-  /// entries nor campaigns.
+  /// Asks the caller to install a snapshot. Until that is done, this member neither accepts entries
+  /// nor campaigns.
   void install(SnapshotMeta meta) {
     installing = meta;
     outbox.install(meta);

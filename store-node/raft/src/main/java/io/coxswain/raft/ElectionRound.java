@@ -2,7 +2,7 @@ package io.coxswain.raft;
 
 import io.coxswain.raft.quorum.VoteTally;
 
-/// One round of asking for votes: who has answered, and until when to wait.
+/// The votes and the deadline of one election or pre-vote.
 final class ElectionRound {
   private final Core core;
   private final VoteTally tally = new VoteTally();
@@ -20,12 +20,13 @@ final class ElectionRound {
     return outcome();
   }
 
-  /// Where the round stands; who is gone won't answer.
+  /// The current outcome, assuming that voters known to be down will not respond.
   VoteTally.Outcome outcome() {
     return tally.among(core.conf().voters(), core::isGone);
   }
 
-  /// Retries are spread over at least half the waiting time, or rivals would collide for ever.
+  /// The time at which the round expires. The jitter spans at least half the timeout, or competing
+  /// candidates could split the vote indefinitely.
   long deadlineNanos() {
     long retry = core.retryNanos();
     long spread = Math.max(core.timing.jitterNanos(), retry / 2);
@@ -36,8 +37,9 @@ final class ElectionRound {
     return Deadline.due(core.now(), deadlineNanos());
   }
 
-  /// Circumstances have changed for the better: forget past failures, and if the wait would be over
-  /// without them, end it soon; not at once, since the others hear of it at the same moment.
+  /// Resets the backoff because an election has become more likely to succeed. If the shorter
+  /// timeout has already passed, the round expires after a random delay, because other members may
+  /// react to the same event.
   void hurry() {
     core.roundsForgiven();
     if (isOver()) {

@@ -4,13 +4,13 @@ import static java.util.Objects.requireNonNull;
 
 import java.util.List;
 
-/// One entry of the replicated log; `(term, index)` names it uniquely for ever.
+/// An entry of the Raft log, uniquely identified by `(term, index)`.
 ///
-/// @param term term of the leader that appended it, at least 1; never falls along a log
-/// @param index its place in the log, from 1 on, without a gap
-/// @param payload what it carries
+/// @param term the term of the leader that appended it; at least 1, and non-decreasing along a log
+/// @param index its position in the log; consecutive, starting at 1
+/// @param payload its content
 public record Entry(long term, long index, Payload payload) {
-  /// What an entry costs beside its payload in memory and on the wire, rounded up.
+  /// The overhead of an entry in memory and on the wire, rounded up.
   private static final int OVERHEAD_BYTES = 24;
 
   public Entry {
@@ -19,12 +19,11 @@ public record Entry(long term, long index, Payload payload) {
     requireNonNull(payload, "payload is null");
   }
 
-  /// Bytes this entry counts for in every bound of the core.
+  /// The size of this entry for all of the core's byte limits.
   public int sizeBytes() {
     return sizeBytesOf(payload);
   }
 
-  /// Bytes that all of `entries` count for.
   static long sizeBytesOf(List<Entry> entries) {
     long sum = 0;
     for (Entry entry : entries) {
@@ -33,7 +32,7 @@ public record Entry(long term, long index, Payload payload) {
     return sum;
   }
 
-  /// Bytes an entry that carries `payload` counts for.
+  /// The size of an entry with this payload.
   static int sizeBytesOf(Payload payload) {
     return OVERHEAD_BYTES + payload.sizeBytes();
   }

@@ -4,14 +4,14 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Consecutive entries in a ring, with the term of the one before the first.
+/// A ring buffer of consecutive log entries, plus the term of the entry before the first.
 ///
-/// Term and size of every entry are known for as long as it is here; the entry itself may be evicted once it
-/// is on disk, and is read back from there when somebody needs it. Membership and timing changes are never
-/// evicted: they are small, and the core looks at them without waiting.
+/// The buffer always keeps each entry's term and size. The entry itself may be evicted once it is
+/// on disk, and is read back when needed. Membership and timing changes are never evicted, because
+/// they are small and the core reads them synchronously.
 ///
-/// Example: after compaction through 4 and entries 5, 6, 7 it answers terms for 4 to 7 and entries for
-/// 5 to 7. Appending at the end and dropping at the front cost a constant each.
+/// Example: after compaction through 4, a buffer with entries 5 to 7 knows the terms of 4 to 7.
+/// Appending an entry and dropping the first one take amortized constant time.
 public final class EntryBuffer {
   private static final int CAPACITY_MIN = 64;
 
@@ -20,7 +20,8 @@ public final class EntryBuffer {
 
   private long baseTerm;
 
-  /// The three rings have one length, a power of two. Null where an entry was evicted.
+  /// The entries, with null for an evicted one. All three arrays have the same length, a power of
+  /// two.
   private @Nullable Entry[] ring = new @Nullable Entry[CAPACITY_MIN];
 
   private long[] terms = new long[CAPACITY_MIN];
@@ -29,7 +30,7 @@ public final class EntryBuffer {
   private int head;
   private int size;
 
-  /// Index of the last entry up to which all were evicted that may be.
+  /// All evictable entries up to this index have been evicted.
   private long evictedIndex;
 
   /// Bytes of all entries after `evictedIndex`.
@@ -61,7 +62,6 @@ public final class EntryBuffer {
     heldBytes = other.heldBytes;
   }
 
-  /// A buffer with the same entries that goes its own way from here on.
   EntryBuffer copy() {
     return new EntryBuffer(this);
   }
@@ -89,7 +89,7 @@ public final class EntryBuffer {
     return index < baseIndex || index > lastIndex() ? -1 : terms[slot(index)];
   }
 
-  /// What the entry at `index` counts for, [Entry#sizeBytes()], whether it is in memory or not.
+  /// The [Entry#sizeBytes()] of the entry at `index`, even if it was evicted.
   int sizeAt(long index) {
     return sizes[slot(known(index))];
   }
@@ -125,7 +125,7 @@ public final class EntryBuffer {
     return changes;
   }
 
-  /// Adds `entry` at the end, which is where it must belong.
+  /// Appends `entry`, whose index must follow the last one.
   public void add(Entry entry) {
     Checks.require(entry.index() == lastIndex() + 1, "entries follow each other", entry);
     if (size == ring.length) {
@@ -161,7 +161,7 @@ public final class EntryBuffer {
     evictedIndex = Math.max(evictedIndex, baseIndex);
   }
 
-  /// The term before the first entry, for who learns it only after the entries.
+  /// Sets the term of the entry before the first, for callers that learn it after adding entries.
   public void setBaseTerm(long term) {
     baseTerm = term;
   }
@@ -205,8 +205,8 @@ public final class EntryBuffer {
     }
   }
 
-  /// Entries from `from` to at most `to`, as many as fit into `bytesMax`, but always the first; up to the
-  /// first that was evicted.
+  /// Returns the entries from `from` up to `to` that fit in `bytesMax`, which the first may exceed.
+  /// It stops before an evicted entry.
   List<Entry> slice(long from, long to, long bytesMax) {
     int count = 0;
     long bytes = 0;
@@ -224,8 +224,8 @@ public final class EntryBuffer {
     return List.of(taken);
   }
 
-  /// The highest index in `[baseIndex, from]` whose term is at most `term`; terms never fall along a
-  /// log, so halving finds it. Answers `baseIndex` if there is none.
+  /// The highest index in `[baseIndex, from]` whose term is at most `term`, or `baseIndex` if there
+  /// is none. Terms never decrease along a log, so it uses binary search.
   long lastWithTermAtMost(long from, long term) {
     long low = baseIndex;
     long high = from;

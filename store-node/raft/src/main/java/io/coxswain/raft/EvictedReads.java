@@ -7,17 +7,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// Reads of entries that are on disk only. Every read is answered once; whoever wanted it looks again then. Several
-/// followers that lag at one place share a read.
+/// Tracks disk reads of evicted entries. Each read completes once, and its requester then retries.
+/// Followers that lag at the same index share a read.
 ///
-/// Bounded by the members and the state machine: each wants one place at a time.
+/// The number of reads is bounded, because each follower and the state machine need only one index
+/// at a time.
 final class EvictedReads {
   private final Set<Long> underWay = new HashSet<>();
   private final Map<Long, EntryBuffer> answers = new HashMap<>();
   private List<Ready.LogRead> asked = new ArrayList<>();
 
-  /// Entries from `from` to at most `to` if they have just arrived, as many as fit into `bytesMax`, but always the
-  /// first; else none, and a read is under way.
+  /// Returns the entries from `from` up to `to` if they were read in this turn: as many as fit in
+  /// `bytesMax`, but at least one. Otherwise requests a read and returns none.
   List<Entry> takeOrAsk(long from, long to, long bytesMax) {
     EntryBuffer read = answers.get(from);
     if (read != null) {
@@ -40,12 +41,11 @@ final class EvictedReads {
     }
   }
 
-  /// Whether there is something to ask the log on disk for.
   boolean wantsMore() {
     return !asked.isEmpty();
   }
 
-  /// Ends a turn: answers nobody took are forgotten. Returns what is to be read.
+  /// Discards this turn's results, and returns the new read requests.
   List<Ready.LogRead> endTurn() {
     answers.clear();
     List<Ready.LogRead> reads = asked;

@@ -3,14 +3,14 @@ package io.coxswain.raft;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Listens to a leader, or waits for one to appear.
+/// The follower role: replicates the leader's log, or waits for a leader to be elected.
 final class Follower implements Role {
-  /// A pre-vote that came while the leader seemed alive outlives signs of life that are this much younger:
-  /// members notice a death some milliseconds apart, and a heartbeat may have been on its way.
+  /// A deferred pre-vote is kept for this long even if the leader is heard from. Members detect a
+  /// crash a few milliseconds apart, and a heartbeat may still have been in flight.
   private static final long HOLD_NANOS = 200_000_000;
 
-  /// When the leader is proven gone, members campaign this far apart: time for the one before to notice
-  /// it too, ask, and get its own vote onto its disk.
+  /// When the leader is known to be down, members campaign this far apart. This gives the previous
+  /// member time to detect the crash, run its pre-vote and persist its own vote.
   private static final long GONE_SLOT_NANOS = 50_000_000;
 
   private static final int RANK_UNKNOWN = -1;
@@ -21,22 +21,24 @@ final class Follower implements Role {
   private final AppendEntriesHandler receiver;
   private final ForwardedReads reads;
 
-  /// The leader of this term, once it has spoken.
+  /// The leader of this term, or [MemberId#NONE] until it has sent a message.
   private long leader;
 
   /// When the leader was heard last, or when waiting for one began.
   private long heardNanos;
 
-  /// Our place between the earliest and the latest timer of all members, in 1/65536ths.
+  /// This member's random share of the election jitter, in 1/65536ths.
   private final int fraction;
 
   private int rank = RANK_UNKNOWN;
 
-  /// A candidate we voted for waits this long for answers, so we do too. An append of the leader it becomes
-  /// changes nothing in that: only the heartbeat says how long the leader itself waits.
+  /// The timeout of the candidate that this member voted for. This member waits at least as long.
+  /// Only the new leader's heartbeat resets it, because an append does not carry the leader's
+  /// timeout.
   private long grantedNanos;
 
-  /// Somebody with less log asked for our vote after the leader was gone or silent for an election timeout.
+  /// Whether to campaign at once, because a candidate with a staler log asked for a vote after the
+  /// leader was down or silent for an election timeout.
   private boolean called;
 
   private final List<HeldPreVote> preVotes = new ArrayList<>();
@@ -60,7 +62,7 @@ final class Follower implements Role {
     return leader;
   }
 
-  // Waiting.
+  // Timers.
 
   @Override
   public long deadlineNanos() {
@@ -94,7 +96,8 @@ final class Follower implements Role {
     return leader == MemberId.NONE && grantedNanos == 0 && core.retriesSoon();
   }
 
-  /// The freshest log goes first and at once; who doesn't know its rank draws its moment.
+  /// The delay before campaigning when a member is known to be down. The most up-to-date member, at
+  /// rank 0, starts at once. A member without a rank picks a random delay.
   private long goneSlotNanos() {
     return rank == RANK_UNKNOWN
         ? spread(GONE_SLOT_NANOS * core.conf().voters().size())
@@ -106,8 +109,8 @@ final class Follower implements Role {
     return Math.max(own, grantedNanos);
   }
 
-  /// Spreads the timers of all members over `span`: each has a slot by the freshness of its log and a
-  /// random place in it; without a rank the whole span is its slot.
+  /// This member's jitter within `span`. Each member has a slot given by its rank, and a random
+  /// offset within the slot. A member without a rank uses the whole span.
   private long spread(long span) {
     if (rank == RANK_UNKNOWN) {
       return Core.share(span, fraction);
@@ -163,7 +166,7 @@ final class Follower implements Role {
     }
   }
 
-  /// The leader they were held back for is not alive any more.
+  /// Processes the deferred pre-votes, once the leader is considered down.
   private void answerHeldPreVotes() {
     List<HeldPreVote> waiting = List.copyOf(preVotes);
     preVotes.clear();
@@ -173,7 +176,7 @@ final class Follower implements Role {
   @Override
   public void hear(Input.Hint hint) {
     if (hint instanceof Input.PeerGone(long peer)) {
-      // A question that is put again later must not pass for a sign of life.
+      // Drop the dead peer's pre-vote, because processing it later would mark the peer as alive.
       preVotes.removeIf(pre -> pre.request().from() == peer);
       if (peer == leader) {
         heardNanos = core.now();
@@ -190,7 +193,7 @@ final class Follower implements Role {
     called |= leader != MemberId.NONE && !hearsLeader();
   }
 
-  // Following.
+  // Messages from the leader.
 
   @Override
   public void receive(Message message) {
@@ -224,12 +227,13 @@ final class Follower implements Role {
           Message.HeartbeatReply _,
           Message.ReadRequest _,
           Message.ProposeForward _ -> {
-        // Meant for an office this member doesn't hold, or not any more.
+        // These messages are for another role.
       }
     }
   }
 
-  /// Takes note of a sign of life. False if it comes from a second leader of one term, which can't be.
+  /// Records contact with the leader. Returns false for a message from a second leader in the same
+  /// term, which is invalid.
   private boolean hears(Message message) {
     if (leader != MemberId.NONE && leader != message.from()) {
       core.ignore();
@@ -269,7 +273,7 @@ final class Follower implements Role {
     }
   }
 
-  // Passing on.
+  // Forwarding to the leader.
 
   @Override
   public ProposalResult propose(List<Payload> payloads) {

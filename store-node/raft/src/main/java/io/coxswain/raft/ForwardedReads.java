@@ -3,10 +3,12 @@ package io.coxswain.raft;
 import java.util.LinkedHashSet;
 import java.util.SequencedSet;
 
-/// Reads that a follower has forwarded to the leader. Each is answered or dropped once.
+/// The ReadIndex requests that a follower has forwarded to the leader. Each is completed or dropped
+/// exactly once.
 ///
-/// No read is abandoned because its response is late, so reads work at any distance. A response also answers every older read: its request left
-/// after those reads had arrived. For the same reason it is enough to repeat the newest request in case messages were lost.
+/// Requests do not time out here, so reads work at any latency. A response also completes all older
+/// reads, because its request was sent after they arrived. For the same reason, only the newest
+/// request is resent in case of message loss.
 final class ForwardedReads {
   private final Core core;
 

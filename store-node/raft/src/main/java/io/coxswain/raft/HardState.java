@@ -1,11 +1,11 @@
 package io.coxswain.raft;
 
-/// State that must survive a crash beside the log (thesis 3.8; the commit index because a committed
-/// membership change has to be switched to before this member takes part again).
+/// The state that is persisted along with the log (thesis 3.8). It includes the commit index,
+/// because a restarted member must apply committed membership changes before it takes part again.
 ///
-/// @param term latest term seen
-/// @param vote whom this member voted for in `term`, [MemberId#NONE] if nobody
-/// @param commit highest index known committed
+/// @param term the latest term seen
+/// @param vote the member that this one voted for in `term`, or [MemberId#NONE]
+/// @param commit the highest index known to be committed
 public record HardState(long term, long vote, long commit) {
   public static final HardState INITIAL = new HardState(0, MemberId.NONE, 0);
 

@@ -1,11 +1,12 @@
 package io.coxswain.raft;
 
-/// Numbers a leader's heartbeats and remembers when the latest of them went out.
+/// Numbers a leader's heartbeat rounds, and records the send times of recent ones.
 ///
-/// A number is used once in a term, so an answer proves that its sender followed this leader at some
-/// moment after the round began (a reused number would let an old answer confirm a new read).
+/// Numbers are unique within a term, so a response proves that its sender followed this leader
+/// after the round began. A reused number would let an old response confirm a new read.
 final class HeartbeatRounds {
-  /// Answers to older rounds than these still count as a sign of life, but give no time. A voter that is seconds away is hundreds behind.
+  /// The number of send times kept. A response to an older round only shows that its sender is
+  /// alive. A voter with seconds of latency is hundreds of rounds behind.
   private static final int REMEMBERED = 1024;
 
   private final long[] sentNanos = new long[REMEMBERED];
@@ -21,7 +22,7 @@ final class HeartbeatRounds {
     return latest;
   }
 
-  /// Whether `round` was begun, and lately enough to know when.
+  /// Whether `round` has begun and its send time is still recorded.
   boolean remembers(long round) {
     return round > 0 && round <= latest && latest - round < REMEMBERED;
   }

@@ -3,7 +3,7 @@ package io.coxswain.raft;
 import io.coxswain.raft.progress.ProgressState;
 import org.jspecify.annotations.Nullable;
 
-/// Handles news of a leader's links, and orders to it.
+/// Handles link events, snapshot results and transfer requests for the leader.
 final class HintHandler {
   private final Core core;
   private final Peers peers;
@@ -17,7 +17,7 @@ final class HintHandler {
     this.transfer = transfer;
   }
 
-  /// Takes `hint` in. Returns whether something may have to be sent.
+  /// Handles a hint, and returns whether the leader may have messages to send.
   boolean hear(Input.Hint hint) {
     return switch (hint) {
       case Input.TransferLeadership(long to) -> transfer(to);
@@ -56,7 +56,8 @@ final class HintHandler {
     return true;
   }
 
-  /// Something on the way to it is lost; the stream of appends would only pile up rejections.
+  /// Switches a peer to probing after message loss, because further pipelined appends would all be
+  /// rejected.
   private static void probe(@Nullable Peer peer) {
     if (peer != null && peer.progress.state() == ProgressState.REPLICATE) {
       peer.progress.probe();

@@ -4,13 +4,13 @@ import static java.util.Objects.requireNonNull;
 
 import java.util.List;
 
-/// Everything that can happen to a member.
+/// The inputs of a [RaftNode].
 public sealed interface Input {
   /// Inputs that only some roles care about; the others ignore them.
   sealed interface Hint extends Input
       permits SnapshotSent, TransferLeadership, Unreachable, Reachable, PeerGone {}
 
-  /// A peer said something. Whatever it says, nothing is thrown.
+  /// A message from a peer. No message causes an exception, however invalid it is.
   record Receive(Message message) implements Input {
     public Receive {
       requireNonNull(message, "message is null");
@@ -42,22 +42,22 @@ public sealed interface Input {
   /// Hard state and entries of every [Ready] up to and including the one numbered `sequence` are on disk.
   record Persisted(long sequence) implements Input {}
 
-  /// The state machine stands at `index`.
+  /// The state machine has applied the entries up to `index`.
   record Applied(long index) implements Input {}
 
-  /// Entries up to and including `index` are on disk in the state machine and may leave memory. An index
-  /// beyond what was applied is cut down to it.
+  /// The state machine has persisted the entries up to and including `index`, so the log may drop
+  /// them. The index is capped at the applied index.
   record Compacted(long index) implements Input {}
 
-  /// What the log on disk holds from `from` on, as asked for in [Ready#logReads()]. Every read is answered once, in any
-  /// order. Without entries: they were replaced meanwhile, or the log was released beyond `from`.
+  /// The result of a read in [Ready#logReads()]. Each read needs exactly one result, in any order.
+  /// It is empty if the entries have been overwritten, or if the WAL was truncated past `from`.
   record EntriesRead(long from, List<Entry> entries) implements Input {
     public EntriesRead {
       entries = List.copyOf(entries);
     }
   }
 
-  /// The snapshot asked for in [Ready#snapshotToInstall()] is installed, on disk for good.
+  /// The snapshot in [Ready#snapshotToInstall()] is installed and durable.
   record SnapshotInstalled(SnapshotMeta meta) implements Input {
     public SnapshotInstalled {
       requireNonNull(meta, "meta is null");
@@ -71,16 +71,18 @@ public sealed interface Input {
     }
   }
 
-  /// A transfer asked for in [Ready#snapshotsToSend()] has ended: all data and the
-  /// [Message.InstallSnapshot] were handed over (`ok`), or it failed.
+  /// A transfer in [Ready#snapshotsToSend()] has ended. `ok` is true if all data and the
+  /// [Message.InstallSnapshot] were delivered.
   record SnapshotSent(long to, boolean ok) implements Hint {}
 
-  /// Transfer leadership to `to`, if this member leads and `to` votes. Given up after an election timeout.
+  /// Transfers leadership, if this member is the leader and `to` is a voter. The transfer is
+  /// aborted after an election timeout.
   record TransferLeadership(long to) implements Hint {}
 
-  /// Give up leadership at once, because this leader's entries reach no quorum. `successor` is told to start an election although it may lack
-  /// entries, and this member starts none for a while although its log is the longest. Does nothing unless this member leads and
-  /// `successor` is another voter.
+  /// Gives up leadership at once, because this leader cannot replicate to a quorum. `successor` is
+  /// told to campaign even if it lacks entries. This member does not campaign for a while, even
+  /// though its log is the longest. It is ignored unless this member is the leader and `successor`
+  /// is another voter.
   record StepDown(long successor) implements Input {}
 
   /// Campaign at once, as if the election timer had run out. For tests, tools and single members.
@@ -89,15 +91,16 @@ public sealed interface Input {
   /// A message to `peer` was lost, as far as the transport can tell.
   record Unreachable(long peer) implements Hint {}
 
-  /// A connection to `peer` stands again.
+  /// The connection to `peer` is up again.
   record Reachable(long peer) implements Hint {}
 
-  /// The process that was `peer` is proven gone: its port refuses, or another incarnation answers.
-  /// Silence proves nothing and must not be reported as this.
+  /// The peer's process has certainly exited: its port refuses connections, or a different process
+  /// responds. A timeout is no proof, and must not be reported this way.
   record PeerGone(long peer) implements Hint {}
 
-  /// From now on this member, while it leads, waits at least `nanos` for a quorum before it steps down (0: one election timeout). This is
-  /// always safe: a leader without a quorum commits nothing and confirms no read, and the others elect by their own timers.
+  /// Sets the minimum time that this member stays leader without hearing from a quorum. 0 means one
+  /// election timeout. Any value is safe: a leader without a quorum commits nothing and confirms no
+  /// read, and the others start elections on their own timers.
   record AwaitQuorum(long nanos) implements Input {
     public AwaitQuorum {
       Checks.require(
@@ -107,8 +110,8 @@ public sealed interface Input {
     }
   }
 
-  /// From now on this member's own election timer is at least `electionNanos` (0: the replicated value
-  /// only). Waiting longer is always safe, so it needs nobody's agreement.
+  /// Sets a local minimum for this member's election timeout. 0 leaves only the replicated value. A
+  /// longer timeout is always safe, so it needs no consensus.
   record WidenTimer(long electionNanos) implements Input {
     public WidenTimer {
       Checks.require(
@@ -118,7 +121,8 @@ public sealed interface Input {
     }
   }
 
-  /// From now on, whenever this member leads, these voters are the last to succeed it. Only the order of timers depends on it.
+  /// Sets the voters that this member, as the leader, ranks last for succession. It affects only
+  /// the order of the election timers.
   record RankLast(List<Long> voters) implements Input {
     public RankLast {
       voters = List.copyOf(voters);

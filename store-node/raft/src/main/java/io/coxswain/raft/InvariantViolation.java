@@ -1,7 +1,7 @@
 package io.coxswain.raft;
 
-/// Proof that this member's own state is corrupt. The process must stop: going on could lose or
-/// invent acknowledged writes. Never thrown because of what a peer sent.
+/// Thrown when this member's own state is corrupt. The process must stop, because continuing could
+/// lose acknowledged writes or apply uncommitted ones. A peer's message never causes it.
 public final class InvariantViolation extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

@@ -5,10 +5,11 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
-/// Appends what is proposed, replicates it, commits what a quorum has on disk, answers reads, and steps
-/// down when it can't reach a quorum (thesis 6.2).
+/// The leader role. It appends and replicates proposals, commits entries that a quorum has on disk,
+/// confirms reads, and steps down if it cannot reach a quorum (thesis 6.2).
 ///
-/// Appends and read rounds are put off until [#flush()], so that one message carries a whole turn.
+/// Appends and read rounds are deferred until [#flush()], so that one message covers all inputs of
+/// a turn.
 final class Leader implements Role {
   final Core core;
   final Peers peers;
@@ -24,10 +25,10 @@ final class Leader implements Role {
   private long heartbeatNanos;
   private long confirmedRound;
 
-  /// Something may have to be sent.
+  /// Whether [#flush()] may have messages to send.
   private boolean dirty = true;
 
-  /// @param retryNanos how long it waited for votes when it won
+  /// @param retryNanos the timeout of the election that this member won
   Leader(Core core, long retryNanos) {
     this.core = core;
     peers = new Peers(core);
@@ -40,7 +41,7 @@ final class Leader implements Role {
     gate = new ProposalGate(core, core.log.lastIndex() + 1, core.log.uncommittedBytes());
   }
 
-  /// The first entry of the own term lets older ones commit (thesis 3.6.2, 6.4).
+  /// Appends an empty entry in the new term, which lets older entries commit (thesis 3.6.2, 6.4).
   @Override
   public void start() {
     append(new Payload.Empty());
@@ -57,13 +58,13 @@ final class Leader implements Role {
     return core.id();
   }
 
-  /// A leader that lost its quorum steps down by itself; until then it is alive.
+  /// Always true, because a leader that loses its quorum steps down by itself.
   @Override
   public boolean hearsLeader() {
     return true;
   }
 
-  // Time.
+  // Timers.
 
   @Override
   public long deadlineNanos() {
@@ -180,7 +181,7 @@ final class Leader implements Role {
           Message.TimeoutNow _ ->
           core.ignore();
       case Message.PreVote _, Message.PreVoteReply _, Message.Vote _, Message.VoteReply _ -> {
-        // Late answers to the election that was won.
+        // Late messages from the election that this member won.
       }
     }
   }
@@ -236,8 +237,9 @@ final class Leader implements Role {
     dirty = true;
   }
 
-  /// Counting replicas commits only entries of the own term; older ones ride along. Else an entry that
-  /// was counted could still be overwritten (thesis 3.6.2).
+  /// Commits the entries that a quorum has on disk. Only an entry of the current term commits by
+  /// counting replicas, and older entries commit with it. An older entry could be overwritten even
+  /// though a quorum has it (thesis 3.6.2).
   private void commitWhatAQuorumHolds() {
     while (core.role() == this) {
       long reached = Math.min(peers.quorumMatch(), gate.commitMax());
@@ -268,7 +270,8 @@ final class Leader implements Role {
       core.log.persist().syncCommit();
     }
     for (Peer gone : peers.align()) {
-      // A last append tells it that its removal has committed; nobody will talk to it afterwards.
+      // A final append tells the removed member that its removal has committed. It gets no further
+      // messages.
       replication.send(gone, tempo.windowNanos());
     }
     if (!core.conf().isVoter(core.id())) {
@@ -280,7 +283,8 @@ final class Leader implements Role {
     }
   }
 
-  /// A leader that is no voter any more steps down; who holds the whole log need not wait for a timer.
+  /// Tells a fully caught-up voter to campaign when this leader is removed, so that the cluster
+  /// need not wait for an election timeout.
   private void handOver() {
     for (Long heir : peers.succession(tempo.windowNanos())) {
       Peer peer = peers.get(heir);
@@ -304,7 +308,9 @@ final class Leader implements Role {
     addRead(core.id(), requestId);
   }
 
-  /// The request left after its reads had arrived, and carries this term. So it proves as much as its sender's response to a heartbeat would.
+  /// Handles a follower's ReadIndex request. It carries this term and was sent after its reads
+  /// arrived, so it counts as that follower's heartbeat response. If the two members are a quorum,
+  /// no round is needed.
   private void readRequest(Peer peer, long requestId) {
     if (gate.ownTermCommitted() && peers.isQuorumWith(peer)) {
       reads.reply(peer.id, requestId, core.log.commit());
@@ -319,7 +325,7 @@ final class Leader implements Role {
     dirty = true;
   }
 
-  // Links and orders.
+  // Link events and transfer requests.
 
   @Override
   public void hear(Input.Hint hint) {

@@ -1,19 +1,19 @@
 package io.coxswain.raft;
 
-/// The timing a leader leads by.
+/// The heartbeat interval and election timeout that the leader uses while a timing change spreads.
 ///
-/// It must suit every voter whatever epoch that voter still acts by: the slowest heartbeat any of them
-/// tolerates, the longest election timeout any of them may expect. So a lower heartbeat interval holds
-/// at once, a higher one only when every reachable voter has acknowledged its epoch; those that come
-/// back later adopt it with their first heartbeat.
+/// The values must suit every voter, whichever timing epoch it is at. So the leader uses the
+/// shorter heartbeat interval and the longer election timeout. A shorter interval applies at once,
+/// and a longer one only after every reachable voter has acknowledged its epoch. A voter that
+/// returns later adopts it from its first heartbeat.
 final class LeaderTempo {
   private final Core core;
   private final Peers peers;
   private long heartbeatNanos;
   private long electionNanos;
 
-  /// How long this leader waited for votes when it won; kept as its window until a quorum proves quick
-  /// enough for the replicated election timeout. 0 afterwards.
+  /// The timeout of the election that this leader won. It is a lower bound of [#windowNanos()]
+  /// until a quorum responds fast enough for the replicated election timeout, and 0 after that.
   private long retryNanos;
 
   /// Recent worst round trip to a quorum.
@@ -31,8 +31,8 @@ final class LeaderTempo {
     electionNanos = Math.max(newest.current().electionNanos(), newest.previous().electionNanos());
   }
 
-  /// The last two epochs in the log, committed or not: an entry that isn't known committed here may be
-  /// in force elsewhere.
+  /// The last two timing epochs in the log. Uncommitted entries count, because another member may
+  /// already know that they are committed.
   private TimingHistory newestInLog() {
     TimingHistory history = core.timing.history();
     for (long index = core.log.commit() + 1; index <= core.log.lastIndex(); index++) {
@@ -47,12 +47,13 @@ final class LeaderTempo {
     return heartbeatNanos;
   }
 
-  /// How long this leader goes on without a quorum: never shorter than a quorum needs to answer.
+  /// The leader's effective election timeout: how long it stays leader without hearing from a
+  /// quorum. It always exceeds the recent round-trip time to a quorum.
   long windowNanos() {
     return Math.max(Math.max(electionNanos, retryNanos), 2 * quorumRttNanos + heartbeatNanos);
   }
 
-  /// What heartbeats carry.
+  /// The timing that heartbeats carry.
   Timing wire() {
     Timing current = core.timing.current();
     return new Timing(
@@ -62,7 +63,7 @@ final class LeaderTempo {
         current.jitterNanos());
   }
 
-  /// Another timing took effect.
+  /// Applies the immediately safe parts of a committed timing change.
   void changed() {
     Timing current = core.timing.current();
     heartbeatNanos = Math.min(heartbeatNanos, current.heartbeatNanos());
@@ -78,8 +79,9 @@ final class LeaderTempo {
     }
   }
 
-  /// Moves to the current epoch once every reachable voter holds it. A newer epoch that is still
-  /// uncommitted in the log keeps things as they are.
+  /// Switches fully to the current epoch once every reachable voter has acknowledged it. It first
+  /// waits for a commit in this term, because the log may hold a newer epoch from an earlier
+  /// leader.
   void settle(boolean ownTermCommitted) {
     if (settled || !ownTermCommitted) {
       return;

@@ -1,8 +1,8 @@
 package io.coxswain.raft;
 
-/// Transfers leadership to a voter of choice (thesis 3.10): no new proposals, wait until it has the whole
-/// log, tell it to campaign at once. Given up after an election timeout, so that a target that can't
-/// take over doesn't stop the cluster.
+/// Transfers leadership to a chosen voter (thesis 3.10). The leader rejects proposals, waits until
+/// the target has its whole log, and sends it [Message.TimeoutNow]. The transfer is aborted after
+/// an election timeout, so that a failed target does not block the cluster.
 final class LeadershipTransfer {
   private final Core core;
   private long target = MemberId.NONE;
@@ -34,8 +34,8 @@ final class LeadershipTransfer {
     orderIfCaughtUp(peer);
   }
 
-  /// Tells `peer` to campaign, if it is the one and has everything. Repeated with every sign of life:
-  /// an order may be lost, and a second one finds a later term and does nothing.
+  /// Tells `peer` to campaign if it is the target and has the whole log. This repeats on each
+  /// response, because the message may be lost. A duplicate has a stale term and is ignored.
   void orderIfCaughtUp(Peer peer) {
     if (peer.id == target && peer.progress.match() == core.log.lastIndex()) {
       core.outbox.now(new Message.TimeoutNow(core.id(), target, core.term()));

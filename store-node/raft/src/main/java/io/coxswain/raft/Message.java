@@ -2,10 +2,10 @@ package io.coxswain.raft;
 
 import java.util.List;
 
-/// A message between members, in etcd raft's terms. `term` is the sender's term, except in
-/// [PreVote] (the term it would campaign in) and a granting [PreVoteReply] (the term asked for).
+/// A Raft message, modelled on those of etcd's Raft library. `term` is the sender's term, except in
+/// a [PreVote] and a granting [PreVoteReply], where it is the term of the proposed election.
 ///
-/// A record holds what travels; nothing in it is trusted: a message that makes no sense is ignored.
+/// The records are not validated on creation. The core ignores invalid messages.
 public sealed interface Message {
   long from();
 
@@ -13,8 +13,8 @@ public sealed interface Message {
 
   long term();
 
-  /// Whether it travels with data and may wait behind it, on the way and before the core: when it arrives, its
-  /// sender may be known to be dead.
+  /// Whether the message shares a queue with log entries, in the network and at the receiver. It
+  /// may therefore arrive after its sender is known to have exited.
   default boolean isBulk() {
     return switch (this) {
       case Append _, AppendReply _, ProposeForward _, InstallSnapshot _ -> true;
@@ -31,8 +31,8 @@ public sealed interface Message {
     };
   }
 
-  /// "Would you vote for me?" Asked before a term is spent, so that a member that can't win disturbs
-  /// nobody (thesis 9.6).
+  /// Asks whether the receiver would grant a vote. The term is not incremented first, so a member
+  /// that cannot win does not disrupt the cluster (thesis 9.6).
   ///
   /// @param lastIndex last index of the candidate's log
   /// @param lastTerm term of that entry
@@ -40,12 +40,12 @@ public sealed interface Message {
 
   record PreVoteReply(long from, long to, long term, boolean granted) implements Message {}
 
-  /// "Vote for me in this term" (thesis 3.4).
+  /// Requests a vote in this term (thesis 3.4).
   ///
-  /// @param retryNanos how long the candidate waits before it tries again; who votes for it gives it at
-  ///     least that long, so that a round trip longer than the election timeout can still elect
-  /// @param sanctioned the leader itself asked for this election: a voter answers even though it has
-  ///     heard that leader a moment ago
+  /// @param retryNanos the candidate's timeout. A member that grants its vote waits at least as
+  ///     long, so an election can succeed even if the round-trip time exceeds the election timeout.
+  /// @param sanctioned whether this is a leader transfer, in which a voter responds even if it has
+  ///     just heard from the leader
   record Vote(
       long from,
       long to,
@@ -58,7 +58,8 @@ public sealed interface Message {
 
   record VoteReply(long from, long to, long term, boolean granted) implements Message {}
 
-  /// Entries that follow `(prevTerm, prevIndex)` in the leader's log; none to probe or to tell `commit`.
+  /// Carries the entries that follow `(prevTerm, prevIndex)` in the leader's log. An empty append
+  /// probes the follower's log or announces `commit`.
   ///
   /// @param commitOnly it only announces `commit`, so a follower that accepts it need not respond
   record Append(
@@ -88,13 +89,13 @@ public sealed interface Message {
     }
   }
 
-  /// Answer to [Append] and, when it is installed, to [InstallSnapshot].
+  /// The response to an [Append], or to an [InstallSnapshot] after installation.
   ///
-  /// @param index accepted: the log is on disk and equal to the leader's up to here; rejected: the
-  ///     `prevIndex` that didn't fit
-  /// @param rejected the entry before those sent is missing or of another term
-  /// @param hintIndex rejected: the highest index at which the logs may still agree
-  /// @param hintTerm rejected: term of the follower's entry at `hintIndex`
+  /// @param index if accepted, the index up to which the log is durable and matches the leader's;
+  ///     if rejected, the `prevIndex` that did not match
+  /// @param rejected whether the entry at `prevIndex` is missing or has another term
+  /// @param hintIndex if rejected, the highest index at which the logs may match
+  /// @param hintTerm if rejected, the term of the follower's entry at `hintIndex`
   record AppendReply(
       long from, long to, long term, long index, boolean rejected, long hintIndex, long hintTerm)
       implements Message {
@@ -103,42 +104,44 @@ public sealed interface Message {
       return new AppendReply(from, to, term, index, false, 0, 0);
     }
 
-    /// Nothing fits after `index`; the logs may still agree at `hintIndex`, where this one has `hintTerm`.
+    /// The logs do not match at `index`. They may match at `hintIndex`, where the follower has
+    /// `hintTerm`.
     public static AppendReply rejected(
         long from, long to, long term, long index, long hintIndex, long hintTerm) {
       return new AppendReply(from, to, term, index, true, hintIndex, hintTerm);
     }
   }
 
-  /// "I lead." Goes its own way past appends and disks.
+  /// The leader's heartbeat. It never waits for appends or for a disk.
   ///
-  /// @param commit committed index, never beyond what the receiver is known to hold
-  /// @param round counts the leader's heartbeats in this term; the reply repeats it
-  /// @param timing the timing the leader follows; a receiver that waits less starts to wait as long
-  /// @param rank the receiver's place in the next election, 0 for the one whose log is freshest
+  /// @param commit the commit index, capped at the receiver's match index
+  /// @param round the sequence number within this term, which the reply echoes
+  /// @param timing the leader's effective timing; the receiver uses at least this election timeout
+  /// @param rank the receiver's position in the next election, with 0 for the most up-to-date log
   record Heartbeat(long from, long to, long term, long commit, long round, Timing timing, int rank)
       implements Message {}
 
-  /// "I follow you." Never waits for a disk.
+  /// The response to a heartbeat. It never waits for a disk.
   ///
-  /// @param round the heartbeat that is answered
-  /// @param timingEpoch newest timing epoch this follower acts by
+  /// @param round the round of that heartbeat
+  /// @param timingEpoch the newest timing epoch that the follower has adopted
   record HeartbeatReply(long from, long to, long term, long round, long timingEpoch)
       implements Message {}
 
   /// A snapshot whose data has already arrived by other means is offered for installation.
   record InstallSnapshot(long from, long to, long term, SnapshotMeta meta) implements Message {}
 
-  /// "Campaign now": the leader hands over to a follower that has its whole log (thesis 3.10).
+  /// Tells a follower to campaign at once, for a leader transfer (thesis 3.10).
   record TimeoutNow(long from, long to, long term) implements Message {}
 
-  /// A follower asks the leader for an index to read at.
+  /// A follower's ReadIndex request to the leader.
   record ReadRequest(long from, long to, long term, long requestId) implements Message {}
 
   record ReadReply(long from, long to, long term, long requestId, long index) implements Message {}
 
-  /// A follower passes proposals on; only the leader of that very term takes them, and nobody passes
-  /// them on again. Thereby a proposal that isn't in the next leader's log can never appear later.
+  /// Proposals that a follower forwards. Only the leader of exactly this term accepts them, and
+  /// they are never forwarded again. So a proposal that is not in the next leader's log can never
+  /// appear later.
   record ProposeForward(long from, long to, long term, List<Payload> payloads) implements Message {
     public ProposeForward {
       payloads = List.copyOf(payloads);

@@ -71,7 +71,7 @@ final class Outbox {
         && timing == null;
   }
 
-  /// Hands everything over, joined with what the log and the hard state have to say.
+  /// Builds a [Ready] from the collected output and the arguments, and empties the outbox.
   Ready drain(
       long sequence,
       Optional<HardState> hardState,

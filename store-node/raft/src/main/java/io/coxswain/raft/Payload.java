@@ -7,7 +7,7 @@ public sealed interface Payload {
   /// Bytes of user data in it, for the byte bounds of batches and queues.
   int sizeBytes();
 
-  /// Nothing: a new leader's first entry, which lets it commit what earlier terms left.
+  /// A new leader's first entry, a no-op that lets it commit the entries of earlier terms.
   record Empty() implements Payload {
     @Override
     public int sizeBytes() {
@@ -39,8 +39,8 @@ public sealed interface Payload {
     }
   }
 
-  /// A change of the replicated timing; takes effect inside the core when it commits, unless its epoch
-  /// doesn't follow the one in force (then it does nothing, on every member alike).
+  /// A change of the heartbeat interval and election timeout, which takes effect in the core when
+  /// it commits. Every member ignores it unless its epoch directly follows the current one.
   record Retiming(Timing timing, Bytes context) implements Payload {
     public Retiming {
       requireNonNull(timing, "timing is null");

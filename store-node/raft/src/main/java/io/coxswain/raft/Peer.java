@@ -7,7 +7,8 @@ final class Peer {
   final long id;
   final Progress progress;
 
-  /// When anything was heard from it in this term; at first, when we began to listen.
+  /// When the peer was last heard from in this term. Initially, the time at which this record was
+  /// created.
   private long heardNanos;
 
   private boolean everHeard;
@@ -17,13 +18,14 @@ final class Peer {
 
   private long answeredSentNanos;
 
-  /// Newest timing epoch it acts by.
+  /// The newest timing epoch that the peer has adopted.
   private long timingEpoch;
 
-  /// When the exchange of appends last moved; a stall is looked into at the pace of heartbeats.
+  /// The time of the last append response or stall probe. A stalled peer is probed once per
+  /// heartbeat interval.
   private long appendNanos;
 
-  /// A request at this member waits until it knows this index to be committed.
+  /// A request at the peer is waiting to learn that this index is committed.
   private long awaitedIndex;
 
   Peer(long id, Progress progress, long nowNanos) {

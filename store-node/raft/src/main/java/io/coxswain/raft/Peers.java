@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Every other member of the membership in force, as the leader sees it, and what a quorum of voters
-/// (the leader is one of them) has reached.
+/// The leader's records of all other members. It computes the values that a quorum of voters,
+/// including the leader, has reached.
 final class Peers {
   private final Core core;
   private final Map<Long, Peer> byId = new TreeMap<>(Long::compareUnsigned);
@@ -20,7 +20,7 @@ final class Peers {
     this.core = core;
   }
 
-  /// Brings the peers in line with the membership in force; answers those that are members no more.
+  /// Adds and removes peers to match the current membership, and returns the removed ones.
   List<Peer> align() {
     ConfState conf = core.conf();
     List<Peer> gone = new ArrayList<>();
@@ -64,14 +64,15 @@ final class Peers {
     return peer;
   }
 
-  /// Highest index that a quorum has on disk; this member counts with its own disk.
+  /// The highest index that a quorum has on disk. The leader counts with its own persisted index.
   long quorumMatch() {
     long own = core.log.persist().persistedIndex();
     return Quorum.reachedBy(
         core.conf().voters(), id -> id == core.id() ? own : voter(id).progress.match());
   }
 
-  /// Newest heartbeat round that a quorum has answered; this member answers `own` itself.
+  /// The newest heartbeat round that a quorum has acknowledged. The leader counts as having
+  /// acknowledged `own`.
   long quorumRound(long own) {
     return Quorum.reachedBy(
         core.conf().voters(), id -> id == core.id() ? own : voter(id).answeredRound());
@@ -94,7 +95,7 @@ final class Peers {
         == 1;
   }
 
-  /// How long ago a quorum was heard.
+  /// The time since the leader last heard from a quorum.
   long quorumSilenceNanos() {
     return -Quorum.reachedBy(
         core.conf().voters(), id -> id == core.id() ? 0 : -voter(id).silenceNanos(core.now()));
@@ -107,7 +108,7 @@ final class Peers {
         id -> id == core.id() ? 0 : voter(id).answeredSentNanos() - core.now());
   }
 
-  /// Whether every voter heard within `windowNanos` acts by `epoch`.
+  /// Whether every voter heard from within `windowNanos` has adopted `epoch`.
   boolean reachableVotersHold(long epoch, long windowNanos) {
     return byId.values().stream()
         .filter(peer -> core.conf().isVoter(peer.id))
@@ -115,8 +116,8 @@ final class Peers {
         .allMatch(peer -> peer.timingEpoch() >= epoch);
   }
 
-  /// Voters in the order in which they should try to succeed this leader: who has more of the log goes
-  /// first, who is unfit or isn't heard goes last.
+  /// The other voters in the order in which they should campaign: by longest log, followed by those
+  /// that are ranked last, and then by unresponsive ones.
   List<Long> succession(long windowNanos) {
     List<Peer> voters = votersAt(0);
     voters.sort(

@@ -2,10 +2,10 @@ package io.coxswain.raft;
 
 import java.util.ArrayDeque;
 
-/// Which of the batches that were handed out for writing are on disk.
+/// Tracks which of the batches submitted for writing are on disk.
 ///
-/// Batches are named by sequence and not by their last entry: a log may be overwritten and overwritten
-/// back while writes are under way, and then the same `(term, index)` is written twice.
+/// A batch is identified by a sequence number, not by its last entry. An entry can be overwritten
+/// and then restored while writes are in flight, so the same `(term, index)` can be written twice.
 final class PersistQueue {
   private static final long NEXT_BATCH = Long.MAX_VALUE;
 
@@ -14,7 +14,8 @@ final class PersistQueue {
     final long term;
     final long vote;
 
-    /// The log as it is now, up to here, is on disk once this batch is. Falls when the log is cut.
+    /// The index up to which the current log is durable once this batch is. Truncating the log
+    /// lowers it.
     long lastIndex;
 
     Batch(long sequence, long lastIndex, long term, long vote) {
@@ -39,7 +40,7 @@ final class PersistQueue {
     this.durableVote = hardState.vote();
   }
 
-  /// The log, as it is in memory, is on disk up to here.
+  /// The index up to which the current in-memory log is durable.
   long persistedIndex() {
     return persistedIndex;
   }
@@ -58,7 +59,8 @@ final class PersistQueue {
     commitSequence = NEXT_BATCH;
   }
 
-  /// Whether that fsync is outstanding. Until it is done, no entry is applied and no message sent.
+  /// Whether the fsync from [#syncCommit()] is outstanding. Until it completes, no entry is applied
+  /// and no message is sent.
   boolean awaitsCommit() {
     return commitSequence != 0;
   }
@@ -67,7 +69,7 @@ final class PersistQueue {
     return commitSequence == NEXT_BATCH;
   }
 
-  /// A batch was handed out that brings the disk to `lastIndex`, `term` and `vote`.
+  /// Records a submitted batch that persists the log up to `lastIndex`, with `term` and `vote`.
   void handedOut(long sequence, long lastIndex, long term, long vote) {
     underWay.addLast(new Batch(sequence, lastIndex, term, vote));
     if (mustSyncNextBatch()) {
@@ -90,7 +92,8 @@ final class PersistQueue {
     }
   }
 
-  /// The log in memory was cut after `index`: what was written beyond it is not this log any more.
+  /// Records that the log was truncated after `index`. Earlier writes beyond that index do not
+  /// count as persisted.
   void cutAfter(long index) {
     persistedIndex = Math.min(persistedIndex, index);
     for (Batch batch : underWay) {
@@ -98,7 +101,7 @@ final class PersistQueue {
     }
   }
 
-  /// A snapshot replaced the log up to `index`, on disk for good.
+  /// Records that a durable snapshot has replaced the log up to `index`.
   void restoredAt(long index) {
     cutAfter(index);
     persistedIndex = index;

@@ -1,6 +1,6 @@
 package io.coxswain.raft;
 
-/// Asks whether it would be elected before it disturbs anybody with a new term (thesis 9.6).
+/// The pre-candidate role: checks that it could win before it increments the term (thesis 9.6).
 final class PreCandidate extends Candidacy {
   PreCandidate(Core core) {
     super(core);
@@ -23,8 +23,8 @@ final class PreCandidate extends Candidacy {
     count(core.id(), true);
   }
 
-  /// Of two that ask at the same moment one steps back, or the votes would be split: the one with less log,
-  /// or the lower id.
+  /// Avoids a split vote between two pre-candidates. The one with the staler log yields, or the one
+  /// with the lower ID if the logs are equal.
   @Override
   public void grantedPreVote(Message.PreVote rival) {
     boolean evenLogs =
@@ -34,7 +34,8 @@ final class PreCandidate extends Candidacy {
     }
   }
 
-  /// Who got our vote in this very term is about to lead it: a campaign in the next would depose it at once.
+  /// Becomes a follower after voting in the current term. That candidate is about to win, and a
+  /// campaign in the next term would depose it at once.
   @Override
   public void granted(long retryNanos) {
     core.follow(core.term(), MemberId.NONE);

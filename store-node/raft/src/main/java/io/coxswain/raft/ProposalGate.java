@@ -5,10 +5,11 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Decides what a leader may append.
+/// Decides which proposals a leader may append.
 ///
-/// Invariant: at most one membership or timing change is uncommitted in any leader's log. It waits for
-/// the leader's first own entry to commit, since before that older changes may be pending unseen.
+/// Invariant: a leader's log has at most one uncommitted membership or timing change. A change is
+/// rejected until the leader has committed an entry of its own term, because an earlier leader's
+/// change may still be pending until then.
 final class ProposalGate {
   private final Core core;
   private final long ownTermIndex;
@@ -19,8 +20,8 @@ final class ProposalGate {
   /// The entry that removes one of two voters, or 0.
   private long pairRemovalIndex;
 
-  /// @param ownTermIndex index of the leader's first own entry
-  /// @param uncommittedBytes of all entries not yet committed
+  /// @param ownTermIndex the index of the first entry of the leader's term
+  /// @param uncommittedBytes the size of all uncommitted entries
   ProposalGate(Core core, long ownTermIndex, long uncommittedBytes) {
     this.core = core;
     this.ownTermIndex = ownTermIndex;
@@ -68,13 +69,14 @@ final class ProposalGate {
           case Payload.Retiming retiming -> timingRefusal(retiming.timing());
           case Payload.Empty _, Payload.Command _ -> commandRefusal();
         };
-    // The first batch always passes, else a batch larger than the bound could never be stored.
+    // Accept any batch if nothing is uncommitted, or one larger than the limit could never be
+    // appended.
     boolean full =
         uncommittedBytes > 0 && uncommittedBytes + sizeBytes(payloads) > uncommittedBytesMax();
     return refusal.isEmpty() && (full || core.log.isFull()) ? Optional.of(Reason.FULL) : refusal;
   }
 
-  /// The leader has appended `entry` after it passed.
+  /// Records an entry that the leader has appended.
   void appended(Entry entry) {
     uncommittedBytes += entry.sizeBytes();
     if (removesOneOfTwoVoters(entry.payload())) {

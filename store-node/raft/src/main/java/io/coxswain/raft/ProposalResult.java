@@ -5,10 +5,10 @@ import static java.util.Objects.requireNonNull;
 /// Result of a proposal. Accepted isn't committed: the entries may still be overwritten by the
 /// entries of a later term.
 public sealed interface ProposalResult {
-  /// The batch stands in the leader's log, its first payload at `firstIndex`, all of `term`.
+  /// The batch was appended to the leader's log in `term`, starting at `firstIndex`.
   record Accepted(long term, long firstIndex, int count) implements ProposalResult {}
 
-  /// The batch was sent to `leader`, which takes it only while it leads `term`.
+  /// The batch was forwarded to `leader`, which accepts it only while it leads `term`.
   record Forwarded(long leader, long term) implements ProposalResult {}
 
   /// Nothing was appended and nothing will be.
@@ -22,21 +22,21 @@ public sealed interface ProposalResult {
   enum Reason {
     /// No leader is known here.
     NO_LEADER,
-    /// The leadership is being handed over; try again in a moment.
+    /// A leader transfer is in progress. Retry shortly.
     TRANSFERRING,
-    /// Too many bytes wait for the quorum; try again later.
+    /// Too many bytes are uncommitted or not yet on disk. Retry later.
     FULL,
     /// The leader hasn't committed an entry of its own term yet, or the removal of one of two voters; try again in a moment.
     NOT_READY,
     /// A membership change is under way; only one at a time.
     PENDING_CONF_CHANGE,
-    /// A timing change is under way; neither another one nor a membership change may join it.
+    /// A timing change is uncommitted, which blocks other timing and membership changes.
     PENDING_TIMING_CHANGE,
-    /// The timing change doesn't follow the epoch in force.
+    /// The timing change's epoch does not directly follow the current one.
     STALE_TIMING_EPOCH,
-    /// The membership change makes no sense on the membership in force.
+    /// The change is invalid for the current membership.
     INVALID_CONF_CHANGE,
-    /// The membership holds as many learners as it may.
+    /// The cluster already has the maximum number of learners.
     TOO_MANY_LEARNERS,
     /// A batch with a membership or timing change may hold nothing else.
     MIXED_BATCH

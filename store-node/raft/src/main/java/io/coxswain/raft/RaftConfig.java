@@ -1,20 +1,23 @@
 package io.coxswain.raft;
 
-/// Settings that stay fixed while a member runs. Timing isn't here: it is replicated and may change any time.
+/// Settings that are fixed while a member runs. The timeouts are not here, because they are
+/// replicated and can change at any time.
 ///
-/// @param id this member
-/// Every entry counts with its payload and 24 bytes for what it costs beside it.
+/// For the byte limits, an entry's size is its payload plus 24 bytes of overhead.
 ///
-/// @param appendBytesMax bytes of entries in one append message; one larger entry still travels, alone
-/// @param inflightMessagesMax appends with entries on their way to one member, unacknowledged
-/// @param inflightBytesMax bytes of entries on their way to one member, unacknowledged; the append that reaches it
-///     still goes whole
-/// @param uncommittedBytesMax bytes a leader takes in before the quorum catches up; more is refused
-/// @param unappliedBytesMax bytes handed out for applying and not yet applied; one larger entry still goes
-/// @param tailBytesMax bytes of entries that stay in memory; older ones are read back from the disk. Entries that
-///     aren't on disk yet are always in memory: when they alone fill the tail, nothing more is taken in
-/// @param pendingReadsMax linearizable reads waiting at this member; more are dropped
-/// @param learnersMax learners a membership may hold
+/// @param id this member's ID
+/// @param appendBytesMax the most entry bytes in one append; a larger entry is sent alone
+/// @param inflightMessagesMax the most unacknowledged non-empty appends to one member
+/// @param inflightBytesMax the most unacknowledged entry bytes to one member; the last append may
+///     exceed it
+/// @param uncommittedBytesMax the most uncommitted bytes before a leader rejects proposals
+/// @param unappliedBytesMax the most bytes delivered for applying but not yet applied; one entry
+///     may exceed it
+/// @param tailBytesMax the most entry bytes in memory; older entries are read back from disk.
+///     Entries that are not on disk yet cannot be evicted, so if they exceed this limit, no more
+///     are accepted.
+/// @param pendingReadsMax the most pending linearizable reads; further ones are dropped
+/// @param learnersMax the most learners in the cluster
 public record RaftConfig(
     long id,
     int appendBytesMax,
@@ -45,9 +48,9 @@ public record RaftConfig(
     return within(id, 128L << 20, 1);
   }
 
-  /// Bounds that keep entries within `bytes` of memory: half of it for the tail, a quarter for what is being applied, an
-  /// eighth for what is on its way to each follower, most of which stands in the tail as well. Appends of 1 MiB as in
-  /// etcd, if they fit.
+  /// Derives the limits from a memory budget of `bytes`. Half is for the log's tail, and a quarter
+  /// for entries being applied. An eighth is for the entries in flight to each follower, most of
+  /// which are also in the tail. Appends are up to 1 MiB, as in etcd, if that fits.
   public static RaftConfig within(long id, long bytes, int learnersMax) {
     long inflightBytes = Math.max(1, bytes / 8);
     return new RaftConfig(

@@ -4,12 +4,13 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// The replicated log since the last compaction, and how far each of its uses has come.
+/// The Raft log since the last compaction, with its persisted, commit and applied indexes.
 ///
-/// Only the newest entries stay in memory, within a bound of bytes; older ones are on disk and are read back for
-/// followers that lag and for applying ([EvictedReads]).
+/// Only the newest entries stay in memory, up to a byte limit. Older ones are read back from disk
+/// for lagging followers and for applying ([EvictedReads]).
 ///
-/// Invariant: `base <= applied <= handedOut <= min(commit, persisted)` and `commit, persisted <= last`.
+/// Invariant: `base <= applied <= handedOut <= min(commit, persisted)` and `commit, persisted <=
+/// last`.
 final class RaftLog {
   private final EntryBuffer entries;
   private final EvictedReads reads = new EvictedReads();
@@ -17,16 +18,16 @@ final class RaftLog {
   private final PersistQueue persist;
   private long commit;
 
-  /// Last index given out for applying.
+  /// The last index delivered for applying (`applying` in etcd's Raft library).
   private long handedOut;
 
-  /// Last index the state machine reported.
+  /// The last index that the state machine has reported as applied.
   private long applied;
 
-  /// First index not yet given out for writing.
+  /// The first index not yet delivered for writing.
   private long unwritten;
 
-  /// Bytes given out for applying and not yet reported applied.
+  /// The bytes delivered for applying but not yet reported as applied.
   private long unappliedBytes;
 
   /// @param tailBytesMax bytes of entries that stay in memory although they are on disk
@@ -88,13 +89,14 @@ final class RaftLog {
     return entries.termAt(index) == term;
   }
 
-  /// Whether a log that ends in `(term, index)` holds at least what this one may have committed
-  /// (thesis 3.6.1).
+  /// Whether a log that ends in `(term, index)` is at least as up-to-date as this one (thesis
+  /// 3.6.1).
   boolean isUpToDate(long term, long index) {
     return term > lastTerm() || (term == lastTerm() && index >= lastIndex());
   }
 
-  /// Where a log whose entry at `index` has `term` may still agree with this one, looking back.
+  /// The highest index, up to `index`, at which this log may match a log that has `term` at
+  /// `index`.
   long agreementBefore(long index, long term) {
     long from = Math.min(index, lastIndex());
     return from <= baseIndex() ? from : entries.lastWithTermAtMost(from, term);
@@ -107,8 +109,8 @@ final class RaftLog {
     return entry;
   }
 
-  /// Follower: takes entries that follow a place where the logs agree; what conflicts is cut off.
-  /// The caller has checked that none of them is at or below the commit index.
+  /// Appends the leader's entries on a follower, and truncates conflicting ones. The caller has
+  /// checked that the logs match before them, and that all are above the commit index.
   void take(List<Entry> received) {
     for (Entry entry : received) {
       long known = entries.termAt(entry.index());
@@ -122,8 +124,8 @@ final class RaftLog {
     }
   }
 
-  /// Entries from `from` on, as many as fit into `bytesMax`, but always the first. None if that one has to be
-  /// read back first: then it is asked for, and the next attempt after [#readBack] finds it.
+  /// Returns as many entries from `from` as fit in `bytesMax`, but at least one. If the first was
+  /// evicted, it requests a disk read and returns none. A retry after [#readBack] succeeds.
   List<Entry> slice(long from, long bytesMax) {
     return slice(from, lastIndex(), bytesMax);
   }
@@ -139,8 +141,9 @@ final class RaftLog {
     return reads;
   }
 
-  /// The log on disk has answered: `read` begins at `from`. Entries that were replaced meanwhile are left out, to be
-  /// asked for again. None at all for an applied entry means that the log on disk has been released beyond it.
+  /// Receives entries read from disk, starting at `from`. Entries that were overwritten meanwhile
+  /// are dropped, and requested again later. An empty result for an applied entry means that the
+  /// WAL was truncated past it.
   void readBack(long from, List<Entry> read) {
     int current = 0;
     while (current < read.size() && matches(from + current, read.get(current).term())) {
@@ -152,7 +155,7 @@ final class RaftLog {
     }
   }
 
-  /// Lets the oldest entries go that are on disk, as soon as memory holds more than it may.
+  /// Evicts the oldest persisted entries while the memory limit is exceeded.
   void evict() {
     entries.evict(persist.persistedIndex(), tailBytesMax);
   }
@@ -161,7 +164,7 @@ final class RaftLog {
     return entries.heldBytes();
   }
 
-  /// Whether entries that still wait for the disk fill the memory. The next sync makes room.
+  /// Whether unpersisted entries exceed the memory limit. They can be evicted after the next fsync.
   boolean isFull() {
     return entries.heldBytes() > tailBytesMax;
   }
@@ -184,14 +187,14 @@ final class RaftLog {
     return unwritten <= lastIndex();
   }
 
-  /// Everything that must be written, once.
+  /// Returns the entries to write. Each is returned only once.
   List<Entry> takeUnwritten() {
     List<Entry> taken = entries.slice(unwritten, lastIndex(), Long.MAX_VALUE);
     unwritten = lastIndex() + 1;
     return taken;
   }
 
-  /// Whether entries may be applied. State never runs ahead of its own log on disk.
+  /// Whether entries are ready to apply. An entry must be on this member's disk first.
   boolean hasCommitted(long unappliedBytesMax) {
     return handedOut < appliable()
         && !persist.awaitsCommit()
@@ -199,7 +202,8 @@ final class RaftLog {
         && !reads.isUnderWay(handedOut + 1);
   }
 
-  /// Everything that may be applied, once, as far as the bound allows and the entries are in memory.
+  /// Returns the next entries to apply, each only once. It stops at the byte limit or at an evicted
+  /// entry.
   List<Entry> takeCommitted(long unappliedBytesMax) {
     if (!hasCommitted(unappliedBytesMax)) {
       return List.of();
@@ -210,7 +214,7 @@ final class RaftLog {
     return taken;
   }
 
-  /// The state machine stands at `index`.
+  /// Records that the state machine has applied the entries up to `index`.
   void appliedTo(long index) {
     Checks.require(index <= handedOut, "only what was handed out can be applied", index);
     while (applied < index) {
@@ -219,7 +223,7 @@ final class RaftLog {
     }
   }
 
-  /// Forgets entries up to and including `index`, at most what was applied.
+  /// Drops the entries up to and including `index`, but none beyond the applied index.
   void compactThrough(long index) {
     long through = Math.min(index, applied);
     if (through > baseIndex()) {
@@ -227,7 +231,7 @@ final class RaftLog {
     }
   }
 
-  /// A snapshot at `(index, term)` was installed in place of everything here.
+  /// Resets the log after installing a snapshot at `(index, term)`.
   void restart(long index, long term) {
     entries.restart(index, term);
     persist.restoredAt(index);
@@ -238,7 +242,7 @@ final class RaftLog {
     unappliedBytes = 0;
   }
 
-  /// What breaks the order of indexes, if anything does.
+  /// Describes a violation of the class invariant, or returns empty if it holds.
   Optional<String> brokenInvariant() {
     boolean ordered =
         baseIndex() <= applied

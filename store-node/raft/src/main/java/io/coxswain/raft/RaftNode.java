@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// One member's part in the agreement, as a pure state machine: inputs and the time go in, what must be
-/// done comes out. Not thread safe: its lane is its only caller.
+/// One member's Raft node, as a pure state machine. It takes inputs and the current time, and
+/// returns the work to do as a [Ready]. Not thread-safe: the consensus lane is its only caller.
 ///
 /// Time is any monotonic nanosecond count; only differences matter.
 ///
@@ -29,11 +29,11 @@ public final class RaftNode {
     hardState = recovered.hardState();
   }
 
-  /// Takes in one thing that happened at `nowNanos`.
+  /// Processes one input at the time `nowNanos`.
   ///
-  /// @throws InvariantViolation if this member's own state is proven corrupt
-  /// @throws IllegalArgumentException if the caller reports what can't be: entries applied that were not handed out,
-  ///     or the end of a snapshot that was not asked for
+  /// @throws InvariantViolation if this member's own state is corrupt
+  /// @throws IllegalArgumentException if the caller reports applying entries or installing a
+  ///     snapshot that no [Ready] contained
   public void step(Input input, long nowNanos) {
     core.step(input, nowNanos);
     core.log
@@ -43,7 +43,7 @@ public final class RaftNode {
         });
   }
 
-  /// Whether [#takeReady()] has anything to say.
+  /// Whether [#takeReady()] would return any work.
   public boolean hasReady() {
     return !core.outbox.isEmpty()
         || core.role().wantsFlush()
@@ -54,7 +54,7 @@ public final class RaftNode {
         || !roleNow().equals(announced);
   }
 
-  /// What must be done since the last take.
+  /// Returns the work that has accumulated since the previous call.
   public Ready takeReady() {
     core.role().flush();
     HardState newest = hardStateNow();
@@ -90,14 +90,15 @@ public final class RaftNode {
     return ready;
   }
 
-  /// When to send [Input.Tick], [Long#MAX_VALUE] if never. Take in what has already arrived before the
-  /// tick: after a pause, the heartbeat that waits in the queue says that nothing is wrong.
+  /// When to send [Input.Tick], or [Long#MAX_VALUE] for never. Process received messages before the
+  /// tick, because after a process pause a queued heartbeat prevents a needless election.
   public long nextDeadlineNanos() {
     return core.role().deadlineNanos();
   }
 
-  /// Age of the newest heartbeat that a quorum has answered, in nanoseconds; 0 unless this member leads. The
-  /// same figure as in [#status()], without the picture around it: it is asked for at every answer.
+  /// The age of the newest heartbeat that a quorum has acknowledged, or 0 if this member is not the
+  /// leader. [#status()] has the same value, but is too expensive to call on every heartbeat
+  /// response.
   public long quorumContactGapNanos() {
     return core.role() instanceof Leader leader ? leader.peers.quorumContactGapNanos() : 0;
   }
@@ -112,13 +113,12 @@ public final class RaftNode {
     return core.conf().voters().size() == 1 && core.conf().isVoter(core.id());
   }
 
-  /// Bytes of log entries in memory: at most [RaftConfig#tailBytesMax()] and what was taken in at once while there was
-  /// room.
+  /// The size of the log entries in memory. It exceeds [RaftConfig#tailBytesMax()] by at most one
+  /// batch.
   public long logBytesInMemory() {
     return core.log.heldBytes();
   }
 
-  /// A picture of this member now.
   public RaftStatus status() {
     return StatusReport.of(core);
   }

@@ -7,28 +7,29 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// A picture of a member at one moment.
+/// A member's Raft state at one point in time.
 ///
-/// @param id this member
-/// @param term newest term it knows
-/// @param vote whom it voted for in that term, [MemberId#NONE] if nobody
-/// @param role what it is in that term
-/// @param leader the leader this member knows, [MemberId#NONE] if none
-/// @param commit highest index known committed
-/// @param applied highest index reported applied
-/// @param persisted highest index known to be on this disk
-/// @param lastIndex last index of the log
-/// @param lastTerm term of that entry
-/// @param firstIndex first index still in memory
-/// @param conf membership in force
-/// @param timing replicated timing in force here
-/// @param heartbeatNanos interval a leader really uses (it may lag behind a raised one)
-/// @param electionNanos election timeout this member really uses, before jitter
-/// @param transferee target of a leadership transfer, [MemberId#NONE] if nobody
-/// @param quorumContactGapNanos leader: age of the newest heartbeat that a quorum has answered; else 0
-/// @param installingSnapshot a snapshot is being installed; this member doesn't campaign
-/// @param ignoredMessages messages from peers that made no sense, since the start
-/// @param progress leader: every other member, by id; else empty
+/// @param id this member's ID
+/// @param term the current term
+/// @param vote the member that it voted for in that term, or [MemberId#NONE]
+/// @param role its role in that term
+/// @param leader the known leader, or [MemberId#NONE]
+/// @param commit the highest index known to be committed
+/// @param applied the highest index reported as applied
+/// @param persisted the highest index known to be on this member's disk
+/// @param firstIndex the first index that has not been compacted
+/// @param lastIndex the last index of the log
+/// @param lastTerm the term of that entry
+/// @param conf the current membership
+/// @param timing the replicated timing
+/// @param heartbeatNanos the effective heartbeat interval; a leader adopts an increase with a delay
+/// @param electionNanos the effective election timeout, before jitter
+/// @param transferee the target of a leader transfer, or [MemberId#NONE]
+/// @param quorumContactGapNanos on the leader, the age of the newest heartbeat that a quorum has
+///     acknowledged; otherwise 0
+/// @param installingSnapshot whether a snapshot is being installed, which prevents campaigning
+/// @param ignoredMessages the number of peer messages ignored since the start
+/// @param progress on the leader, the progress of every other member by ID; otherwise empty
 public record RaftStatus(
     long id,
     long term,
@@ -54,10 +55,11 @@ public record RaftStatus(
     progress = Collections.unmodifiableMap(new TreeMap<>(progress));
   }
 
-  /// Leader: the other voter with the longest log among those that were heard of late. It loses no time if it leads next. One that is
-  /// ranked last comes after all others.
+  /// The best target for a leader transfer: the recently active voter with the longest log, which
+  /// needs the least catching up. A voter that is ranked last is chosen only if there is no other.
+  /// Empty unless this member is the leader.
   ///
-  /// @param except not this one; [MemberId#NONE] leaves nobody out
+  /// @param except a member to exclude, or [MemberId#NONE]
   public Optional<Long> furthestVoter(long except) {
     return progress.entrySet().stream()
         .filter(peer -> peer.getKey() != except)
@@ -69,18 +71,18 @@ public record RaftStatus(
         .map(Map.Entry::getKey);
   }
 
-  /// What the leader knows about one other member.
+  /// The leader's view of one other member.
   ///
-  /// @param match highest index known to be on its disk
-  /// @param next next index to send, greater than `match`
-  /// @param state how the leader talks to it
-  /// @param learner it listens and doesn't vote
-  /// @param recentlyActive heard from within an election timeout
-  /// @param silentNanos since anything was heard from it in this term, [#NEVER_HEARD] if nothing was
-  /// @param inflightMessages appends on the way
-  /// @param inflightBytes bytes on the way
-  /// @param pendingSnapshot least index of the snapshot on its way, 0 if none
-  /// @param timingEpoch newest timing epoch it acts by, as far as heard
+  /// @param match the highest index known to be on its disk
+  /// @param next the next index to send, greater than `match`
+  /// @param state the replication mode
+  /// @param learner whether it is a learner
+  /// @param recentlyActive whether it was heard from within an election timeout
+  /// @param silentNanos the time since its last message in this term, or [#NEVER_HEARD]
+  /// @param inflightMessages the number of unacknowledged appends
+  /// @param inflightBytes the size of the unacknowledged entries
+  /// @param pendingSnapshot the minimum index of the snapshot being sent, or 0
+  /// @param timingEpoch the newest timing epoch that it has acknowledged
   /// @param rankedLast see [Input.RankLast]
   public record PeerProgress(
       long match,

@@ -1,6 +1,6 @@
 package io.coxswain.raft;
 
-/// Random numbers from outside, so that a seed decides everything that happens in here.
+/// Supplies the core's random numbers, so that a seed makes it deterministic.
 @FunctionalInterface
 public interface RandomSource {
   /// A number in `[0, bound)`; `bound` is at least 1.

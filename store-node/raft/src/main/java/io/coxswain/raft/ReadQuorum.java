@@ -4,10 +4,11 @@ import java.util.List;
 
 /// Picks the followers that get the heartbeats of a read round.
 ///
-/// While rounds follow each other closely, only the voters that confirmed the previous round are asked. If one of them is late, everybody is
-/// asked. Periodic heartbeats always go to everybody, so the fastest voters are picked again in every interval.
+/// While rounds follow each other closely, only the voters that confirmed the previous round get a
+/// heartbeat. If one of them is late, the leader broadcasts. Periodic heartbeats are always
+/// broadcast, so the fastest voters are picked again in every interval.
 final class ReadQuorum {
-  /// The most that a slow follower can add to a read.
+  /// The most latency that a slow follower can add to a read.
   static final long WAIT_NANOS = 1_800_000;
 
   private List<Peer> fastest = List.of();
@@ -35,7 +36,7 @@ final class ReadQuorum {
     return fastest;
   }
 
-  /// When everybody has to be asked.
+  /// The time at which to fall back to a broadcast.
   long deadlineNanos() {
     return deadlineNanos;
   }

@@ -4,19 +4,22 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Linearizable reads at the leader, without leases (thesis 6.4): a read is answered with the commit
-/// index of the moment its heartbeat round began, once a quorum has answered that round or a later one.
+/// The leader's ReadIndex protocol, which uses no leases (thesis 6.4). A read's index is the commit
+/// index at the start of its heartbeat round. The read completes once a quorum has acknowledged
+/// that round or a later one.
 ///
-/// Reads that wait share a round. A read joins only a round that begins after it arrived, so that an
-/// answer to the round proves this leader was still the leader after the read began.
+/// Pending reads share a round. A read joins only a round that begins after it arrived, so the
+/// acknowledgements prove that this member was still the leader after the read began.
 final class ReadRounds {
-  /// Rounds that overlap begin at least this far apart. On a LAN a round ends sooner, so one round at a time gathers many reads.
+  /// The minimum time between the starts of overlapping rounds. On a LAN a round ends sooner, so
+  /// rounds run one at a time and batch many reads.
   private static final long SPACING_NANOS_MIN = 5_000_000;
 
-  /// Over a long distance a read waits for at most this fraction of a round trip before its round begins.
+  /// On a high-latency network, a read waits at most a round trip divided by this number for its
+  /// round to begin.
   private static final int ROUNDS_PER_ROUND_TRIP = 16;
 
-  /// A read of this member (`from` is itself) or one a follower passed on.
+  /// A read, where `from` is this member or the follower that forwarded it.
   private record Read(long from, long requestId) {}
 
   private record Round(long number, long index, long beganNanos, List<Read> reads) {}
@@ -46,7 +49,7 @@ final class ReadRounds {
     return !waiting.isEmpty() && (underWay.isEmpty() || Deadline.due(core.now(), deadlineNanos()));
   }
 
-  /// When the reads that wait get a round although earlier rounds are still unanswered.
+  /// When to start a round for the pending reads, even if earlier rounds are unconfirmed.
   long deadlineNanos() {
     if (waiting.isEmpty() || underWay.isEmpty()) {
       return Deadline.NEVER;
@@ -56,7 +59,7 @@ final class ReadRounds {
     return newest + Math.max(SPACING_NANOS_MIN, unanswered / ROUNDS_PER_ROUND_TRIP);
   }
 
-  /// A heartbeat round begins; all who wait join it.
+  /// Assigns all pending reads to a new heartbeat round.
   void begin(long round) {
     if (!waiting.isEmpty()) {
       underWay.addLast(new Round(round, core.log.commit(), core.now(), waiting));
@@ -64,7 +67,8 @@ final class ReadRounds {
     }
   }
 
-  /// A quorum has answered `round` or a later one. Returns whether that answered any read.
+  /// Completes the reads of all rounds up to `round`, which a quorum has acknowledged. Returns
+  /// whether there were any.
   boolean confirm(long round) {
     int before = reads;
     while (!underWay.isEmpty() && underWay.getFirst().number() <= round) {
@@ -92,7 +96,8 @@ final class ReadRounds {
     }
   }
 
-  /// The leadership is lost: followers find out by themselves, our own reads are dropped.
+  /// Drops this member's own reads when it loses leadership. Followers drop theirs when they notice
+  /// the change.
   void dropAll() {
     underWay.forEach(round -> drop(round.reads()));
     drop(waiting);

@@ -3,37 +3,36 @@ package io.coxswain.raft;
 import java.util.List;
 import java.util.Optional;
 
-/// Work since the last take, to be done in this order:
+/// The output of a [RaftNode]. The caller processes it in this order:
 ///
-/// 1. send `messagesNow`;
-/// 2. write `entriesToPersist` (an entry replaces whatever the log holds at and after its index) and
-///    `hardState` in one batch, sync, then send `messagesAfterPersist` and feed
-///    [Input.Persisted] with `sequence`. Batches are written in order; several may share one sync.
-///    Without `mustSync` (nothing but the commit index moved) the batch is written in its turn but needs
-///    no sync of its own: it counts as on disk as soon as the batches before it are;
-/// 3. install `snapshotToInstall`, start `snapshotsToSend`;
-/// 4. apply `committed` in order, feed [Input.Applied], serve `readStates` once applied that far;
-/// 5. read what `logReads` asks for, after the writes of step 2 that came before, and answer each with
-///    [Input.EntriesRead].
+/// 1. Send `messagesNow`.
+/// 2. Write `entriesToPersist` and `hardState` in one batch, and fsync. An entry overwrites those
+///    at and after its index. Then send `messagesAfterPersist`, and report [Input.Persisted] with
+///    `sequence`. Batches are written in order and may share an fsync. Without `mustSync`, only the
+///    commit index has changed, and the batch counts as persisted once all earlier batches are.
+/// 3. Install `snapshotToInstall`, and start sending `snapshotsToSend`.
+/// 4. Apply `committed` in order and report [Input.Applied]. Serve each of `readStates` once its
+///    index is applied.
+/// 5. Run `logReads` after the preceding writes, and report each with [Input.EntriesRead].
 ///
-/// Steps 2 to 5 may overlap with later Readys; each keeps its own order.
+/// Steps 2 to 5 may overlap with later Readys, but each step must process Readys in order.
 ///
-/// @param sequence number of this Ready, growing by one
-/// @param hardState the new one, if it changed
-/// @param mustSync whether the write has to be synced before step 2 is complete
-/// @param entriesToPersist new entries of the log, without a gap
-/// @param messagesNow may leave before anything is on disk
-/// @param messagesAfterPersist may leave only when this Ready and all before it are on disk
-/// @param committed entries to apply: in order, each once, none before it is on this disk
-/// @param readStates reads that may be served once the state machine stands at their index
-/// @param droppedReads reads that will never be answered; ask again or fail them
-/// @param proposals one result per proposal input, in the order proposed
-/// @param snapshotToInstall the state machine must be replaced by this snapshot
-/// @param snapshotsToSend members that need a snapshot from us
-/// @param logReads entries that are on disk only and are wanted here again
-/// @param roleChange role, term or known leader changed
-/// @param conf a membership took effect
-/// @param timing a replicated timing took effect
+/// @param sequence the consecutive number of this Ready
+/// @param hardState the new hard state, if it changed
+/// @param mustSync whether step 2 needs an fsync
+/// @param entriesToPersist new consecutive log entries
+/// @param messagesNow messages that may be sent before anything is persisted
+/// @param messagesAfterPersist messages to send once this Ready and all earlier ones are persisted
+/// @param committed entries to apply; each is delivered once, in order, after it is persisted here
+/// @param readStates reads that may be served once their index is applied
+/// @param droppedReads reads that will never complete; the caller must retry or fail them
+/// @param proposals one result for each proposal input, in order
+/// @param snapshotToInstall a snapshot that must replace the state machine's state
+/// @param snapshotsToSend the members that need a snapshot
+/// @param logReads evicted entries to read back from disk
+/// @param roleChange present if the role, the term or the known leader changed
+/// @param conf the new membership, if it changed
+/// @param timing the new replicated timing, if it changed
 public record Ready(
     long sequence,
     Optional<HardState> hardState,
@@ -63,17 +62,17 @@ public record Ready(
     logReads = List.copyOf(logReads);
   }
 
-  /// The read `requestId` is linearizable at any state that has applied `index`.
+  /// The read `requestId` may be served once `index` is applied.
   public record ReadState(long requestId, long index) {}
 
   /// The member `to` needs a snapshot at `minimumIndex` or later. Send the data, then an
   /// [Message.InstallSnapshot] of `term`, then report [Input.SnapshotSent].
   public record SnapshotRequest(long to, long term, long minimumIndex) {}
 
-  /// The entries from `from` on are wanted, as many as fit into `bytesMax`, but always the first.
+  /// Requests as many entries from `from` as fit in `bytesMax`, but at least one.
   public record LogRead(long from, long bytesMax) {}
 
-  /// What this member is now, in `term`, and whom it follows ([MemberId#NONE] if nobody).
+  /// This member's new role and term, and the leader or [MemberId#NONE].
   public record RoleChange(RoleKind role, long term, long leader) {}
 
   /// Whether there is anything to write.

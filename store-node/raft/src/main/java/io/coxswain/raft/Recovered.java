@@ -4,16 +4,16 @@ import static java.util.Objects.requireNonNull;
 
 import java.util.List;
 
-/// State that a member recovered from its disk.
+/// The state that a member recovered from its disk.
 ///
-/// The founders of a cluster all start with the same log, as in etcd: one [ConfChange.Kind#ADD_VOTER] per
-/// founder at indexes 1 to n, all of term 1, with a [HardState] of term 1, no vote and commit n. So the
-/// founding membership reaches whoever joins later, by the log or by a snapshot.
+/// As in etcd, all n initial members start with the same log: one [ConfChange.Kind#ADD_VOTER] for
+/// each at indexes 1 to n, in term 1. Their [HardState] has term 1, no vote and commit index n. So
+/// a member that joins later learns the initial membership from the log or a snapshot.
 ///
-/// @param hardState last one in the log
-/// @param appliedIndex index the state machine stands at; `conf` and `timing` are those in force there.
-///     Committed entries after it are handed out again
-/// @param conf membership at `appliedIndex`
+/// @param hardState the last persisted hard state
+/// @param appliedIndex the state machine's applied index; committed entries after it are delivered
+///     again
+/// @param conf the membership at `appliedIndex`
 /// @param timing the last two timing epochs at `appliedIndex`
 /// @param log all entries since the last compaction; the older ones may be on disk only
 public record Recovered(
@@ -25,7 +25,7 @@ public record Recovered(
     requireNonNull(log, "log is null");
   }
 
-  /// An empty disk: a member that joins and will be told everything.
+  /// The state of a joining member with an empty disk.
   public static Recovered empty(Timing timing) {
     ConfState unknown = new ConfState(0, List.of(), List.of());
     return new Recovered(

@@ -1,6 +1,6 @@
 package io.coxswain.raft;
 
-/// Judges what was found on disk before anything is built on it.
+/// Validates the recovered state before the core uses it.
 final class RecoveredCheck {
   private RecoveredCheck() {}
 

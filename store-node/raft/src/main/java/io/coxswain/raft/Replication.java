@@ -4,7 +4,7 @@ import io.coxswain.raft.progress.Progress;
 import io.coxswain.raft.progress.ProgressState;
 import java.util.List;
 
-/// The leader's side of replication: keeps every peer's log growing towards the leader's own.
+/// The leader's side of log replication.
 final class Replication {
   private final Core core;
   private final CommitDelay commitDelay;
@@ -14,7 +14,8 @@ final class Replication {
     this.commitDelay = commitDelay;
   }
 
-  /// Sends `peer` whatever it lacks, as far as its window allows, and the commit index unless that can wait.
+  /// Sends `peer` its missing entries, up to the in-flight limits. Also sends the commit index,
+  /// unless [CommitDelay] defers it.
   void send(Peer peer, long windowNanos) {
     Progress progress = peer.progress;
     if (progress.next() <= core.log.baseIndex()) {
@@ -24,7 +25,7 @@ final class Replication {
     while (progress.maySend() && lacksEntries(progress)) {
       List<Entry> entries = core.log.slice(progress.next(), core.config.appendBytesMax());
       if (entries.isEmpty() && progress.state() == ProgressState.REPLICATE) {
-        break; // they are being read back from the disk
+        break; // The entries are being read back from disk.
       }
       sendAppend(peer, entries, false);
     }
@@ -34,14 +35,15 @@ final class Replication {
     }
   }
 
-  /// A probe is due even when there is nothing new: it finds out where the logs agree.
+  /// Whether to send an append. A probe is needed even without new entries, to find where the logs
+  /// match.
   private boolean lacksEntries(Progress progress) {
     return progress.state() == ProgressState.PROBE || progress.next() <= core.log.lastIndex();
   }
 
-  /// The entries this peer needs next were compacted away: only a snapshot helps, whatever is still on
-  /// the way. Not worth preparing for a member that doesn't answer; and after one that failed, the next
-  /// is prepared at the pace of heartbeats.
+  /// Requests a snapshot for a peer whose next entries were compacted, even if appends are in
+  /// flight. An unresponsive peer gets none. After a failure, it retries at most once per heartbeat
+  /// interval.
   private void requestSnapshot(Peer peer, long windowNanos) {
     boolean due = peer.progress.state() == ProgressState.REPLICATE || peer.progress.maySend();
     if (!due || !peer.isHeard(core.now(), windowNanos)) {
@@ -69,8 +71,8 @@ final class Replication {
     progress.sent(entries.size(), Entry.sizeBytesOf(entries), commit);
   }
 
-  /// The peer is alive but its acknowledgements have stalled: an append may be lost. An empty one costs
-  /// little, and its answer says where the logs agree.
+  /// Sends an empty append to a live peer whose acknowledgements have stalled, in case an append
+  /// was lost. It is cheap, and the response shows where the logs match.
   void lookIntoStall(Peer peer, long heartbeatNanos) {
     Progress progress = peer.progress;
     boolean behind =
@@ -87,7 +89,7 @@ final class Replication {
     }
   }
 
-  /// Takes an acknowledgement or a rejection. Returns whether the peer is known to hold more than before.
+  /// Handles an append response. Returns whether the peer's match index advanced.
   boolean take(Peer peer, Message.AppendReply reply) {
     peer.appendMoved(core.now());
     Progress progress = peer.progress;
@@ -98,8 +100,8 @@ final class Replication {
     if (!reply.rejected()) {
       return progress.accepted(reply.index(), core.log.firstIndex());
     }
-    // The follower skipped its entries of later terms than ours at that place; now skip ours of
-    // later terms than its entry's.
+    // The follower's hint skips its entries with a term above the leader's. Likewise, skip the
+    // leader's entries with a term above the hint's.
     long hint = Math.clamp(reply.hintIndex(), 0, core.log.lastIndex());
     progress.rejected(reply.index(), core.log.agreementBefore(hint, reply.hintTerm()));
     return false;

@@ -10,13 +10,13 @@ sealed interface Role permits Follower, Candidacy, Leader {
   /// The leader this role knows, [MemberId#NONE] if none.
   long leader();
 
-  /// Begins what entering this role means, once the member is in it.
+  /// Called after the member has entered this role.
   default void start() {}
 
-  /// When [#tick()] has something to do.
+  /// The time at which to call [#tick()].
   long deadlineNanos();
 
-  /// Does whatever is due.
+  /// Handles expired timers.
   void tick();
 
   /// Handles a message of this term (or a granted pre-vote for the next).
@@ -26,44 +26,47 @@ sealed interface Role permits Follower, Candidacy, Leader {
 
   void read(long requestId);
 
-  /// Whether this voter must not help to elect anybody because a leader is alive (thesis 6.2, 4.2.3).
+  /// Whether a leader is considered alive. If so, this member grants no votes for a later term,
+  /// except in a leader transfer (leader stickiness; thesis 6.2, 4.2.3).
   boolean hearsLeader();
 
-  /// Keeps a pre-vote that came while a leader seems alive, in case it turns out to be gone.
+  /// Defers a pre-vote that arrived while the leader is considered alive, in case the leader is
+  /// down.
   default void holdPreVote(Message.PreVote request) {}
 
-  /// This member has granted a pre-vote: somebody else is about to campaign.
+  /// Called after this member has granted a pre-vote, so another member is about to campaign.
   default void grantedPreVote(Message.PreVote request) {}
 
-  /// This member voted for somebody who waits `retryNanos` for answers.
+  /// Called after this member has voted for a candidate whose timeout is `retryNanos`.
   default void granted(long retryNanos) {}
 
-  /// More of what was handed out is on disk.
+  /// Called when a batch has been persisted.
   default void persisted() {}
 
-  /// Entries that had been evicted are here again, for this turn.
+  /// Called when evicted entries have been read back. They are available only in this turn.
   default void entriesRead() {}
 
-  /// The commit index moved over entries of `bytes` in all.
+  /// Called when the commit index advances, with the size of the newly committed entries.
   default void committed(long bytes) {}
 
-  /// Another membership took effect.
+  /// Called when a membership change takes effect.
   default void membershipChanged() {}
 
-  /// Another replicated timing took effect.
+  /// Called when a timing change takes effect.
   default void timingChanged() {}
 
-  /// A snapshot came from the leader of an older term. What it holds is committed, so it is as good as any:
-  /// were it refused, a transfer that takes longer than a leader lasts would never end.
+  /// Handles a snapshot from the leader of an earlier term. It holds only committed state, so it is
+  /// valid. If it were rejected, a transfer that outlasts each leader could never succeed.
   default void lateSnapshot(Message.InstallSnapshot offer) {}
 
-  /// A snapshot at `index` replaced log and state.
+  /// Called when a snapshot at `index` has replaced the log and the state.
   default void installed(long index) {}
 
-  /// Something happened to a link, or the caller wants something that only some roles can do.
+  /// Handles a link event, or a request that only some roles support.
   default void hear(Input.Hint hint) {}
 
-  /// A candidate with less log than ours asked for our vote: if nobody leads, better we try.
+  /// Brings this member's own campaign forward if there is no live leader. Called when a candidate
+  /// with a staler log has asked for its vote.
   default void hurry() {}
 
   /// Whether [#flush()] has something to send.
@@ -71,9 +74,9 @@ sealed interface Role permits Follower, Candidacy, Leader {
     return false;
   }
 
-  /// Sends what was put off so that one message carries the whole turn.
+  /// Sends the messages that were batched during this turn.
   default void flush() {}
 
-  /// The role ends; whoever waits for it must be told.
+  /// Called before the member leaves this role, which must drop its pending reads.
   default void leave() {}
 }

@@ -5,7 +5,7 @@ import io.coxswain.raft.progress.Progress;
 import java.util.HashMap;
 import java.util.Map;
 
-/// Takes the picture that [RaftNode#status()] shows.
+/// Builds the result of [RaftNode#status()].
 final class StatusReport {
   private StatusReport() {}
 

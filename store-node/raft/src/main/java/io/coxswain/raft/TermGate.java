@@ -1,6 +1,6 @@
 package io.coxswain.raft;
 
-/// The first look at every message: is it for us, and what does its term mean (thesis 3.3)?
+/// Checks each message's addresses and term before the current role handles it (thesis 3.3).
 final class TermGate {
   private final Core core;
   private final VoteHandler votes;
@@ -27,7 +27,7 @@ final class TermGate {
       case Message.PreVote request -> votes.answer(request);
       case Message.Vote request -> votes.answer(request);
       case Message.PreVoteReply reply when reply.granted() -> {
-        // It names the term we would campaign in, which nobody has entered yet.
+        // A granted pre-vote carries the proposed term, so it must not advance this member's term.
         if (reply.term() == core.term() + 1) {
           core.role().receive(reply);
         }
@@ -63,8 +63,8 @@ final class TermGate {
     core.role().receive(message);
   }
 
-  /// An old leader that can't be heard by a quorum must learn why, else a member whose term ran ahead
-  /// while it was cut off could never rejoin: its pre-votes are refused and the appends ignored.
+  /// Tells a stale leader about the newer term. Otherwise a member whose term advanced during a
+  /// partition could never rejoin: its pre-votes are rejected, and it ignores the leader's appends.
   private void tellNewerTerm(Message message) {
     core.outbox.now(Message.AppendReply.rejected(core.id(), message.from(), core.term(), 0, 0, 0));
   }

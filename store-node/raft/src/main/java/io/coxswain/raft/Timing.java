@@ -1,18 +1,20 @@
 package io.coxswain.raft;
 
-/// The replicated timing: every member holds the same one at the same place of the log.
+/// The replicated heartbeat interval and election timeout. All members have the same values at the
+/// same log index.
 ///
-/// @param epoch grows by one with every change; a change applies only on top of `epoch - 1`
-/// @param heartbeatNanos how often a leader speaks
-/// @param electionNanos how long a voter waits in silence before it doubts the leader, and how long a
-///     leader goes on without hearing from a quorum
-/// @param jitterNanos spread of the election timers of all members together
+/// @param epoch incremented by each change; a change applies only if the current epoch is `epoch -
+///     1`
+/// @param heartbeatNanos the heartbeat interval
+/// @param electionNanos how long a voter waits for the leader before campaigning, and how long a
+///     leader waits for a quorum before stepping down
+/// @param jitterNanos the range over which the members' election timers are spread
 public record Timing(long epoch, long heartbeatNanos, long electionNanos, long jitterNanos) {
-  /// etcd's documented rule: an election timeout is at least five heartbeats, so that a few lost ones
-  /// don't cost a leader its office.
+  /// etcd's documented rule: an election timeout is at least five heartbeat intervals, so that a
+  /// few lost heartbeats do not cause an election.
   public static final int HEARTBEATS_PER_ELECTION_MIN = 5;
 
-  /// Far beyond any use (etcd allows 50 s); keeps the arithmetic of timers from overflowing.
+  /// Prevents overflow in timer arithmetic. It is far above any useful value (etcd allows 50 s).
   public static final long ELECTION_NANOS_MAX = 3_600_000_000_000L;
 
   public Timing {

@@ -1,10 +1,11 @@
 package io.coxswain.raft;
 
-/// The timing this member acts by as a voter: the replicated one, the one its leader's heartbeats carry
-/// when that waits longer, and for its own timer alone a private one that waits longer still.
+/// This member's effective timeouts as a voter. Its election timeout is the longer of the
+/// replicated one and the one in the leader's heartbeats. A local minimum can extend its own
+/// election timer further.
 ///
-/// Invariant: nothing here ever makes a voter wait less than the replicated timing says, so a leader
-/// that knows all voters at an epoch may slow its heartbeats to that epoch's.
+/// Invariant: a voter never waits less than the replicated timeout. So once all voters have
+/// acknowledged an epoch, the leader may slow its heartbeats to that epoch's interval.
 final class TimingState {
   private TimingHistory history;
   private long heardElectionNanos;
@@ -25,7 +26,7 @@ final class TimingState {
     return history.current();
   }
 
-  /// A timing entry has committed. Returns false if its epoch doesn't follow and it does nothing.
+  /// Applies a committed timing change. Ignores it and returns false unless it has the next epoch.
   boolean committed(Timing timing) {
     TimingHistory next = history.advance(timing);
     boolean changed = !next.equals(history);
@@ -33,13 +34,13 @@ final class TimingState {
     return changed;
   }
 
-  /// An installed snapshot carries the history in force at its index.
+  /// Restores the history from an installed snapshot.
   void restore(TimingHistory restored) {
     history = restored;
   }
 
-  /// A heartbeat of the leader of `term` carried `timing`. One that was overtaken changes nothing: the leader
-  /// may know already that this voter holds the newer epoch, and have slowed down.
+  /// Records the timing in a heartbeat. A reordered heartbeat with an older epoch is ignored,
+  /// because the leader may already have slowed down after this voter acknowledged the newer one.
   void heard(long term, Timing timing) {
     if (term == heardTerm && timing.epoch() < heardEpoch) {
       return;
@@ -57,18 +58,18 @@ final class TimingState {
     quorumWaitNanos = nanos;
   }
 
-  /// The least time that this member leads without a quorum. Followers are not told of it.
+  /// The minimum time that this member stays leader without a quorum. It is not sent to followers.
   long quorumWaitNanos() {
     return quorumWaitNanos;
   }
 
-  /// The newest epoch this member waits at least as long as.
+  /// The newest epoch whose election timeout this member observes.
   long epochHeld() {
     return Math.max(current().epoch(), heardEpoch);
   }
 
-  /// How long this voter refuses to elect anybody after it heard the leader. Never the private value:
-  /// a member that waits longer for itself must not hold up the others.
+  /// How long this voter ignores vote requests after hearing from the leader (leader stickiness).
+  /// It excludes the local minimum, which must not delay other members' elections.
   long guardNanos() {
     return Math.max(current().electionNanos(), heardElectionNanos);
   }

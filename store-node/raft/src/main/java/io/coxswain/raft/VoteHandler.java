@@ -1,8 +1,8 @@
 package io.coxswain.raft;
 
-/// Answers requests for votes and pre-votes, in whatever role this member is.
+/// Handles vote and pre-vote requests in every role.
 ///
-/// Any member answers, a learner too: the membership in its hands may be older than its promotion.
+/// A learner responds too, because it may not yet know that it has been promoted.
 final class VoteHandler {
   private final Core core;
 
@@ -10,7 +10,7 @@ final class VoteHandler {
     this.core = core;
   }
 
-  /// A pre-vote promises nothing: neither term nor vote change (thesis 9.6).
+  /// Handles a pre-vote, which changes neither the term nor the vote (thesis 9.6).
   void answer(Message.PreVote request) {
     if (request.term() < core.term()) {
       replyPreVote(request, core.term(), false);
@@ -57,7 +57,8 @@ final class VoteHandler {
     }
   }
 
-  /// At most one vote per term, and none once somebody else leads it.
+  /// A member votes for at most one candidate per term, and for none once another member leads that
+  /// term.
   private boolean voteIsFreeFor(long candidate) {
     long leader = core.role().leader();
     return core.vote() == candidate
@@ -72,7 +73,7 @@ final class VoteHandler {
   private void replyVote(Message.Vote request, boolean granted) {
     Message reply = new Message.VoteReply(core.id(), request.from(), core.term(), granted);
     if (granted) {
-      // A grant that a crash could take back would let this member vote twice in one term.
+      // Persist the vote first, or a crash could let this member vote twice in one term.
       core.outbox.afterPersist(reply);
     } else {
       core.outbox.now(reply);

@@ -2,10 +2,10 @@ package io.coxswain.raft.progress;
 
 import java.util.ArrayDeque;
 
-/// Appends on their way to one follower, oldest first, bounded by count and by bytes.
+/// The unacknowledged appends to one follower, oldest first, bounded by count and by bytes.
 ///
-/// Example with room for two: send (last index 5), send (9), full; an acknowledgement of 7 frees the
-/// first, one of 9 both.
+/// Example: with a limit of two, appends that end at indexes 5 and 9 fill the window. An
+/// acknowledgement of 7 frees the first, and one of 9 frees both.
 final class Inflights {
   private record Sent(long lastIndex, long bytes) {}
 

@@ -18,13 +18,15 @@ public final class Progress {
 
   private ProgressState state = ProgressState.PROBE;
 
-  /// PROBE only: an append is under way and nothing more goes out until an answer or a heartbeat.
+  /// In PROBE: whether a probe is in flight. No other is sent until an append or heartbeat response
+  /// arrives.
   private boolean probeSent;
 
-  /// SNAPSHOT only: least index the snapshot under way stands at; else 0.
+  /// In SNAPSHOT: the minimum index of the snapshot being sent. Otherwise 0.
   private long pendingSnapshot;
 
-  /// Highest commit index sent with an append since the last probe; saves telling it twice.
+  /// The highest commit index sent in an append since probing last began. It avoids redundant
+  /// announcements.
   private long sentCommit;
 
   public Progress(long next, int inflightMessagesMax, long inflightBytesMax) {
@@ -65,7 +67,7 @@ public final class Progress {
     };
   }
 
-  /// Whether the follower should be told that `commit` is reached although no entries are left to send.
+  /// Whether the follower has yet to be sent this commit index.
   public boolean owesCommit(long commit) {
     return state == ProgressState.REPLICATE && sentCommit < commit;
   }
@@ -75,7 +77,7 @@ public final class Progress {
     return sentCommit >= index;
   }
 
-  /// An append went out: `count` entries from `next` on, `bytes` long, carrying `commit`.
+  /// Records an append of `count` entries starting at `next`, with its size and commit index.
   public void sent(int count, long bytes, long commit) {
     sentCommit = Math.max(sentCommit, commit);
     if (state == ProgressState.PROBE) {
@@ -86,10 +88,11 @@ public final class Progress {
     }
   }
 
-  /// The follower holds everything up to `index` on disk. Returns false if that was known.
+  /// Records that the follower has persisted the log up to `index`. Returns whether `match`
+  /// advanced.
   ///
-  /// @param firstIndex first index of our log; a follower that waits for a snapshot resumes as soon as
-  ///     what it holds reaches our log, whichever snapshot brought it there
+  /// @param firstIndex the first index of the leader's log. A follower leaves SNAPSHOT as soon as
+  ///     it can continue from there, whichever snapshot it installed.
   public boolean accepted(long index, long firstIndex) {
     boolean news = index > match;
     match = Math.max(match, index);
@@ -110,8 +113,8 @@ public final class Progress {
     return news;
   }
 
-  /// The follower has nothing that fits before `rejected + 1`; the logs may still agree at `hint`. An old
-  /// answer says nothing new and changes nothing.
+  /// Records that the logs do not match at `rejected`, but may match at `hint`. A stale rejection
+  /// is ignored.
   public void rejected(long rejected, long hint) {
     switch (state) {
       case REPLICATE -> {
@@ -129,7 +132,7 @@ public final class Progress {
     }
   }
 
-  /// Nothing is known about what arrived since `match`: find out, one append at a time.
+  /// Switches to PROBE, because it is unknown which entries after `match` have arrived.
   public void probe() {
     next = Math.max(match, pendingSnapshot) + 1;
     become(ProgressState.PROBE);
@@ -141,7 +144,7 @@ public final class Progress {
     pendingSnapshot = minimumIndex;
   }
 
-  /// The snapshot has arrived (`ok`) or is lost; a careful probe finds out which.
+  /// Switches to PROBE when a snapshot transfer ends, to find out which index the follower has.
   public void snapshotSent(boolean ok) {
     if (state != ProgressState.SNAPSHOT) {
       return;
@@ -164,7 +167,7 @@ public final class Progress {
     pendingSnapshot = 0;
     inflights.clear();
     if (newState == ProgressState.REPLICATE) {
-      // What was accepted carried the commit index last sent.
+      // Keep sentCommit, because the accepted append carried it.
       next = match + 1;
     } else {
       sentCommit = 0;

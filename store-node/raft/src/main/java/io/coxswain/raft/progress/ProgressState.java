@@ -2,10 +2,10 @@ package io.coxswain.raft.progress;
 
 /// Mode in which a leader replicates to a follower.
 public enum ProgressState {
-  /// The place where the logs agree is unknown: one append at a time, to find it.
+  /// The follower's match index is unknown. The leader sends one append at a time to find it.
   PROBE,
-  /// The logs agree: appends are streamed ahead of their acknowledgements.
+  /// The logs match, so the leader pipelines appends.
   REPLICATE,
-  /// The follower needs entries that were compacted away: a snapshot is on its way, appends wait.
+  /// The follower needs compacted entries. Appends are paused while it receives a snapshot.
   SNAPSHOT
 }

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.LongPredicate;
 
-/// The votes of one round; who answers twice counts once, and the first answer stands.
+/// The votes of one election. Only each voter's first response counts.
 public final class VoteTally {
-  /// Where an election stands.
+  /// The state of an election.
   public enum Outcome {
     WON,
     LOST,
@@ -20,9 +20,9 @@ public final class VoteTally {
     votes.putIfAbsent(voter, granted);
   }
 
-  /// The outcome among `voters`; answers of others don't count.
+  /// The outcome among `voters`. Responses from other members are ignored.
   ///
-  /// @param silent who will not answer any more
+  /// @param silent whether a voter is known to be down, and so will not respond
   public Outcome among(List<Long> voters, LongPredicate silent) {
     int granted = 0;
     int open = 0;
