@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 
-/// The alarms that are raised, in the `ALARM` family under member id (8 bytes) and alarm number (4 bytes).
-/// Changed by the applier; [#raised()] may be asked by any thread.
+/// The active alarms, stored in the `ALARM` family and keyed by member ID (8 bytes) and alarm type
+/// (4 bytes). Only the applier changes them; any thread may call [#raised()].
 public final class AlarmStore {
   private static final Comparator<AlarmMember> ORDER =
       Comparator.comparingInt(AlarmMember::getAlarmValue)
@@ -38,7 +38,7 @@ public final class AlarmStore {
     return book;
   }
 
-  /// All alarms, by kind and member.
+  /// Returns all active alarms, sorted by type and member ID.
   List<AlarmMember> raised() {
     return raised;
   }
@@ -52,12 +52,12 @@ public final class AlarmStore {
     return false;
   }
 
-  /// Lists, raises or lowers, as etcd does: listing looks at the kind only, raising twice is answered as
-  /// raising once, lowering what is not raised is answered with nothing.
+  /// Lists, activates or deactivates alarms, as etcd does. Listing filters by type only. Activating
+  /// is idempotent. Deactivating an inactive alarm returns an empty response.
   AlarmResponse carryOut(AlarmRequest request, StateStore.Batch batch) {
     if (request.getAlarm() == AlarmType.UNRECOGNIZED) {
       return AlarmResponse
-          .getDefaultInstance(); // nobody can have raised it; etcd's members end if one tries
+          .getDefaultInstance(); // An unknown type is never active. etcd crashes on activating one.
     }
     List<AlarmMember> answer = new ArrayList<>();
     AlarmMember named = alarm(request.getMemberID(), request.getAlarm());

@@ -5,14 +5,15 @@ import io.coxswain.raft.TimingHistory;
 import io.coxswain.server.membership.MemberList;
 import io.coxswain.server.version.ClusterLevel;
 
-/// Applied index with the membership and timing in force there, written in the batch of the same index.
+/// The applied index, and the membership and timing in effect at that index. They are written in
+/// the same batch.
 ///
-/// @param index last applied log index, 0 for a store in which nothing was applied yet
-/// @param term term of that entry
-/// @param conf membership in force
-/// @param timing last two timing epochs
+/// @param index the last applied log index; 0 if no entry has been applied
+/// @param term the term of that entry
+/// @param conf the voters and learners
+/// @param timing the last two timing epochs
 /// @param members the replicated member list
-/// @param features the feature level in force
+/// @param features the cluster's feature level
 public record AppliedMetadata(
     long index,
     long term,
@@ -21,7 +22,6 @@ public record AppliedMetadata(
     MemberList members,
     ClusterLevel features) {
 
-  /// The same, one entry further.
   AppliedMetadata at(long newIndex, long newTerm) {
     return new AppliedMetadata(newIndex, newTerm, conf, timing, members, features);
   }

@@ -8,11 +8,13 @@ import io.coxswain.server.fault.StoreFault;
 import java.io.UncheckedIOException;
 import java.util.Locale;
 
-/// Names the entry whose application threw. Every member is likely to fail at the same entry, so the message must lead to the way out.
+/// Builds the fatal error for an entry that cannot be applied. Every member is likely to fail at
+/// the same entry, so the message names the entry and points to the recovery procedure.
 public final class ApplyFailure {
   private ApplyFailure() {}
 
-  /// A fault with a code of its own, and a failed read of this member's disk, say nothing about the entry and stay as they are.
+  /// Wraps a failure as `APPLY_FAILED`. A `StoreFault` or a local I/O error is returned unchanged,
+  /// because it does not show that the entry is at fault.
   static RuntimeException of(Entry entry, Throwable failure) {
     if (failure instanceof StoreFault || failure instanceof UncheckedIOException) {
       return (RuntimeException) failure;
@@ -27,7 +29,8 @@ public final class ApplyFailure {
         failure);
   }
 
-  /// For an entry during which the process has ended twice. The operator shows 400 characters.
+  /// Returns the fault for an entry that has crashed the process twice. The operator shows only 400
+  /// characters of the message.
   public static StoreFault outOfMemory(Entry entry) {
     return new StoreFault(
         FaultCode.APPLY_FAILED,

@@ -26,12 +26,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-/// Counts what was applied, by the answers; warns of groups that took long. Applier's lane only.
+/// Counts applied requests by response type, and logs groups of entries that were slow to apply.
+/// Confined to the applier lane.
 public final class ApplyMetrics implements ApplyObserver {
   private static final Logger LOG = LoggerFactory.getLogger(ApplyMetrics.class);
 
-  /// After a start the code itself is slow, whatever the disk: it is loaded and compiled as it is used, and the log is
-  /// applied again in large groups.
+  /// How long after startup a slow apply is logged only at debug level. Applying is slow then on
+  /// any disk, because of class loading, JIT warm-up and the replay of the WAL in large groups.
   private static final Duration COLD = Duration.ofSeconds(30);
 
   private final Count puts;
@@ -94,7 +95,7 @@ public final class ApplyMetrics implements ApplyObserver {
     }
   }
 
-  /// Counts the puts and deletes of a transaction; answers the number of all its operations.
+  /// Counts the puts and deletes of a transaction, and returns its total number of operations.
   private int operations(TxnResponse txn) {
     int operations = 0;
     for (ResponseOp operation : txn.getResponsesList()) {

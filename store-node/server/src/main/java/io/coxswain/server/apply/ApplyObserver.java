@@ -3,7 +3,7 @@ package io.coxswain.server.apply;
 import io.coxswain.raft.Entry;
 import java.util.List;
 
-/// Hears of every group of entries that was applied, on the applier's lane: must be cheap.
+/// Observes every applied group of entries. It runs on the applier lane, so it must be fast.
 public interface ApplyObserver {
   /// @param outcomes one for each entry of the group
   /// @param nanos how long applying the group took, commit included

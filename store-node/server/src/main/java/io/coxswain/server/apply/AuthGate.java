@@ -3,7 +3,8 @@ package io.coxswain.server.apply;
 import io.coxswain.server.auth.AccessRules;
 import io.coxswain.server.contract.RequestFailed;
 
-/// Refuses what the caller may not do. He was judged before the request was proposed, too, but by what the proposing member had applied then.
+/// Rejects commands that the caller has no permission for. The request was also authorized before
+/// it was proposed, but against the proposing member's state, which may have been stale.
 ///
 /// Source: etcd `server/etcdserver/apply/auth.go`.
 record AuthGate(AccessRules rules, Executor next) implements Executor {

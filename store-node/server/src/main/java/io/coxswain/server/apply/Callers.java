@@ -2,21 +2,22 @@ package io.coxswain.server.apply;
 
 import io.coxswain.server.txn.AnswerSpace;
 
-/// The clients that wait for requests to be applied here.
+/// The clients that wait for this member to apply their requests.
 ///
-/// @param waiting who they are
-/// @param answerBytesMax the most that one answer may take
+/// @param waiting identifies the requests that a client waits for
+/// @param answerBytesMax the size limit of one response
 public record Callers(Waiting waiting, long answerBytesMax) {
-  /// Everybody waits, for answers of any size.
+  /// Treats every request as awaited, and does not limit the response size.
   public static final Callers ALL = new Callers((_, _) -> true, Long.MAX_VALUE);
 
-  /// The clients of this member. A request is known by the member that proposed it and by its id there.
+  /// The pending requests of this member's clients, identified by proposing member and request ID.
   @FunctionalInterface
   public interface Waiting {
-    /// Whether one of them waits for a request.
+    /// Whether a client of this member waits for the request.
     boolean isWaiting(long proposer, long requestId);
 
-    /// A request that may take long is being carried out: who waits for it is answered when it is done, however late that is.
+    /// Reports that a potentially slow request is being applied. Its client then waits for the
+    /// result instead of timing out.
     default void takesLong(long proposer, long requestId) {}
   }
 

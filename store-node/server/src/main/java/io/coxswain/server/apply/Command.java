@@ -20,11 +20,11 @@ import io.coxswain.server.contract.RequestKind;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// A command to the state, decoded from an entry. A new kind must be decided wherever this is switched over, and needs
-/// a feature level ([RequestKind#level()]).
+/// A state machine command, decoded from a Raft log entry. A new kind of command must be handled in
+/// every switch over this type, and needs a feature level ([RequestKind#level()]).
 sealed interface Command {
 
-  /// Which field of etcd's request it came in.
+  /// Returns the field of `InternalRaftRequest` that carries this command.
   default RequestKind kind() {
     return switch (this) {
       case Put _ -> RequestKind.PUT;
@@ -46,7 +46,6 @@ sealed interface Command {
     };
   }
 
-  /// What was asked for.
   MessageLite request();
 
   record Put(PutRequest request) implements Command {}
@@ -75,20 +74,20 @@ sealed interface Command {
 
   /// A change of users or roles, or a login.
   ///
-  /// @param request the field of that kind
+  /// @param request the value of the `InternalRaftRequest` field for `kind`
   record ChangeAuth(RequestKind kind, MessageLite request) implements Command {}
 
-  /// A member says its name and where clients reach it.
+  /// Publishes a member's name and client URLs.
   record PublishMember(ClusterMemberAttrSetRequest request) implements Command {}
 
-  /// Changes of the etcd that this cluster takes over from.
+  /// Changes from the etcd cluster that is being imported.
   ///
-  /// @param changes the requests in it, decoded
+  /// @param changes the decoded changes of `request`
   record Import(ImportRequest request, List<Request> changes) implements Command {}
 
-  /// A change of this cluster's role, or entries of its primary.
+  /// A change of this cluster's role, or a replay of its primary's log entries.
   ///
-  /// @param entries those of a replay, decoded
+  /// @param entries the decoded entries, if `request` is a replay
   record Standby(StandbyChange request, List<PrimaryEntry> entries) implements Command {
     Stream<Command> replayed() {
       return entries.stream()

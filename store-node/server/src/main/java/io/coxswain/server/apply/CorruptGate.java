@@ -4,8 +4,8 @@ import io.coxswain.api.error.WireError;
 import io.coxswain.api.etcd.AlarmType;
 import java.util.function.Predicate;
 
-/// While a CORRUPT alarm is raised nothing is read or written through the log: members are known to
-/// differ, and every write would hide it deeper. Alarms and membership still work.
+/// Rejects key and lease commands while a CORRUPT alarm is active. The members are known to have
+/// diverged, and further writes would obscure the cause. Alarm and membership requests still work.
 ///
 /// Source: etcd `server/etcdserver/apply/corrupt.go`.
 record CorruptGate(Predicate<AlarmType> raised, Executor next) implements Executor {

@@ -8,13 +8,14 @@ import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
-/// Writes that must reach the store together with the applied index, because no start could undo
-/// them. Only the last write of a key is kept, so rewriting a large record takes no more memory.
+/// Buffers writes that must be stored atomically with the applied index, because crash recovery
+/// cannot undo them. Only the last write of a key is kept, so rewriting a large record takes no
+/// more memory.
 final class DeferredWrites implements Batch {
   /// @param end null for a single key
   private record Target(Family family, ByteString key, @Nullable ByteString end) {}
 
-  /// In the order of their last write. The value of a deletion is null.
+  /// The buffered writes, ordered by the last write to each target. A null value is a deletion.
   private final SequencedMap<Target, byte @Nullable []> writes = new LinkedHashMap<>();
 
   @Override

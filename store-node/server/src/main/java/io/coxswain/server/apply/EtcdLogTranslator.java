@@ -41,7 +41,8 @@ public final class EtcdLogTranslator {
   private static final Pattern V2_ATTRIBUTES =
       Pattern.compile("/0/members/([0-9a-f]{1,16})/attributes");
 
-  /// Reads, logins and etcd's own versions. Checkpoints are left out because etcd 3.5 does not store them.
+  /// The request fields that change no state here: reads, logins and etcd's version changes. Lease
+  /// checkpoints are also dropped, because etcd 3.5 does not persist them.
   private static final Set<String> WITHOUT_EFFECT =
       Set.of(
           "ID",
@@ -69,13 +70,13 @@ public final class EtcdLogTranslator {
   private final EtcdMembership membership;
   private final long ttlSecondsMin;
 
-  /// Follows the users and roles through the log, in memory.
+  /// An in-memory copy of the users and roles, updated as the entries are translated.
   private final AuthStore auth;
 
   private final AccessRules rules;
 
   /// @param store the state before the first entry; it is not changed
-  /// @param membership at that point
+  /// @param membership the membership before the first entry
   /// @param electionNanos etcd's `--election-timeout`
   public EtcdLogTranslator(StateStore store, EtcdMembership membership, long electionNanos)
       throws IOException {
@@ -88,7 +89,7 @@ public final class EtcdLogTranslator {
     this.rules = new AccessRules(auth, _ -> Collections.emptyNavigableSet());
   }
 
-  /// A lease of etcd's database as it would be after its translated entries.
+  /// Converts a lease from etcd's database to the form that applying its translated entries gives.
   public static Lease translate(Lease lease) {
     return lease.toBuilder()
         .setTTL(Math.max(lease.getTTL(), LeaseCommands.ttlSecondsMinBeforeTiming()))
@@ -96,7 +97,7 @@ public final class EtcdLogTranslator {
         .build();
   }
 
-  /// Whether an entry names its proposer, as only those of Coxswain's members do.
+  /// Whether an entry has a proposer ID, which only Coxswain members set.
   public static boolean isProposedByCoxswain(Entry entry) {
     return entry.payload() instanceof Payload.Command(Bytes bytes)
         && !isV2(bytes)

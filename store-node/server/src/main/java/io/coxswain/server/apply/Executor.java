@@ -1,6 +1,7 @@
 package io.coxswain.server.apply;
 
-/// Carries out one command, or refuses it. Each concern is one of these, wrapped around the next.
+/// Executes or rejects one command. Executors form a chain, in which each handles one concern and
+/// delegates to the next.
 @FunctionalInterface
 interface Executor {
   Result execute(Command command, Group group);

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 final class ForeignRequests {
   private ForeignRequests() {}
 
-  /// @param entry names the entry in the message
+  /// @param entry the name of the entry, for the error message
   /// @throws IllegalArgumentException if no client could have sent the request
   static void validate(Command command, String entry) {
     try {
@@ -25,7 +25,7 @@ final class ForeignRequests {
         case Command.Put(var request) -> RequestChecks.put(request);
         case Command.DeleteRange(var request) -> RequestChecks.deleteRange(request);
         case Command.Txn(var request) -> RequestChecks.importedTxn(request);
-        default -> {} // a client's request of another kind is checked when it is applied
+        default -> {} // Other kinds of request are validated when they are applied.
       }
     } catch (RequestFailed invalid) {
       throw new IllegalArgumentException(
@@ -33,8 +33,9 @@ final class ForeignRequests {
     }
   }
 
-  /// Such a request must be alone in its entry: members of release 0.3 put all earlier writes of
-  /// the entry into its first piece, and would apply them twice after a crash.
+  /// Whether a command can delete any number of keys. Such a command needs an entry of its own:
+  /// members of release 0.3 put all earlier writes of the entry into its first chunk, and would
+  /// apply them twice after a crash.
   static boolean mayDeleteMany(Command command) {
     return switch (command) {
       case Command.RevokeLease _ -> true;
@@ -52,7 +53,7 @@ final class ForeignRequests {
                 : !one.getRequestDeleteRange().getRangeEnd().isEmpty());
   }
 
-  /// The other cluster's alarms after one of its requests.
+  /// Returns the source cluster's alarms after one of its alarm requests.
   static Set<AlarmMember> alarmsAfter(List<AlarmMember> before, AlarmRequest request) {
     AlarmMember named =
         AlarmMember.newBuilder()
@@ -68,14 +69,15 @@ final class ForeignRequests {
     return alarms;
   }
 
-  /// Rejects the requests that the other cluster's alarms have rejected there.
+  /// Wraps `next` to reject the requests that the source cluster rejected because of its alarms.
   static Executor underAlarms(Supplier<List<AlarmMember>> alarms, Executor next) {
     Predicate<AlarmType> raised =
         type -> alarms.get().stream().anyMatch(alarm -> alarm.getAlarm() == type);
     return new CorruptGate(raised, new NoSpaceGate(raised, next));
   }
 
-  /// Whether only the other cluster may make such a change, while this one follows it.
+  /// Whether a command changes data that only the source cluster may change during an import or
+  /// while this cluster is a standby.
   static boolean changesData(Command command) {
     return switch (command.kind()) {
       case IMPORT,

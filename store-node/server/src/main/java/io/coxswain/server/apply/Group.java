@@ -17,13 +17,14 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// The entries that are applied together: their writes, their revisions, and the memory that both
-/// take. It alone bounds that memory, by counting what the entries change and read (decision 084).
+/// Collects the writes and revisions of the entries that are applied together. This class is the
+/// only bound on their memory: it counts the bytes that the entries change and read (decision 084).
 ///
-/// Usually a group is one batch. When the effect of an entry outgrows the entry, [#records()] are
-/// written ahead in pieces. [#batch()] is always written last, with the applied index.
+/// A group is usually one write batch. If an entry changes much more data than its own size,
+/// [#records()] is written early, in chunks. [#batch()] is always written last, with the applied
+/// index.
 final class Group implements AutoCloseable {
-  /// A group that has changed or read this much takes no further entry.
+  /// A group accepts no further entry once it has changed or read this many bytes.
   static final long BYTES_MAX = 4L << 20;
 
   private final StateStore store;
@@ -40,15 +41,15 @@ final class Group implements AutoCloseable {
   /// The revision of the group's first change; `Long.MAX_VALUE` before it.
   private long firstRevision = Long.MAX_VALUE;
 
-  /// All changes and responses of the group.
+  /// The total size of the group's changes and responses.
   private long bytes;
 
-  /// The changes of the current entry since the last piece.
+  /// The size of the current entry's changes since the last chunk was written.
   private long pieceBytes;
 
   private long pieceBytesMax;
 
-  /// @param index where the state stands
+  /// @param index the applied index before the group
   Group(StateStore store, long index) {
     this.store = store;
     this.index = index;
@@ -59,8 +60,9 @@ final class Group implements AutoCloseable {
     return deferred;
   }
 
-  /// The writes that a start can undo, and that may therefore be written ahead. They take effect
-  /// before those of [#batch()]. Each piece replaces this batch, so do not keep it.
+  /// Returns the batch for writes that crash recovery can undo, and that may therefore be written
+  /// early. They take effect before those of [#batch()]. Each chunk replaces this batch, so do not
+  /// keep a reference.
   StateStore.Batch records() {
     StateStore.Batch open = records;
     if (open == null) {
@@ -70,7 +72,7 @@ final class Group implements AutoCloseable {
     return open;
   }
 
-  /// Starts the next entry. Its own bytes are in memory anyway, so they cause no piece.
+  /// Starts the next entry. Its size is added to the chunk limit, as it is already in memory.
   void begin(Entry entry) {
     index = entry.index();
     pieceBytes = 0;
@@ -79,39 +81,39 @@ final class Group implements AutoCloseable {
 
   /// Starts a request of the current entry.
   ///
-  /// @param asking whose permissions count
+  /// @param asking the caller to authorize
   void begin(Caller asking, AnswerSpace space) {
     caller = asking;
     answer = space;
   }
 
-  /// Sets what happens when the current entry turns out to need pieces.
+  /// Sets a callback that runs before the first chunk of the current entry is written.
   void onFirstPiece(Runnable action) {
     onFirstPiece = action;
   }
 
-  /// Counts the response to the current entry.
+  /// Ends the current entry, and adds the size of its response to the group's size.
   void end() {
     bytes += answer.takenBytes();
     answer = AnswerSpace.NONE;
   }
 
-  /// Whose request it is at present.
+  /// Returns the caller of the current request.
   Caller caller() {
     return caller;
   }
 
-  /// Of the present entry.
+  /// Returns the log index of the current entry.
   long index() {
     return index;
   }
 
-  /// Where the present request puts what it reads.
+  /// Returns the memory budget for the response to the current request.
   AnswerSpace answer() {
     return answer;
   }
 
-  /// Whether a client of this member waits for the present request.
+  /// Whether a client of this member waits for the current request.
   boolean isAwaited() {
     return !answer.equals(AnswerSpace.NONE);
   }
@@ -126,9 +128,9 @@ final class Group implements AutoCloseable {
     return revision < firstRevision;
   }
 
-  /// Keeps the changes of one transaction for the watchers; none is fine.
+  /// Records the changes of one transaction for the watchers. The list may be empty.
   ///
-  /// @param revision where the store stands after it
+  /// @param revision the store's revision after the transaction
   void changed(long revision, List<Change> changes) {
     lastRevision = revision;
     if (!changes.isEmpty() && !inPieces) {
@@ -136,20 +138,21 @@ final class Group implements AutoCloseable {
     }
   }
 
-  /// The revision has jumped. As after a request in pieces, the group ends, and the watchers continue from the history.
+  /// Records a revision bump. As after a chunked write, the group ends and the watchers catch up
+  /// from the MVCC history.
   void skippedTo(long revision) {
     lastRevision = revision;
     inPieces = true;
   }
 
-  /// How many changes there were, those of pieces not counted.
+  /// Returns the number of changes, excluding those written in chunks.
   int changes() {
     return revisions.stream().mapToInt(revision -> revision.changes().size()).sum();
   }
 
-  /// The writer for one transaction.
+  /// Returns the chunk writer for one transaction.
   ///
-  /// @param beforePiece receives the transaction's changes that the next piece holds
+  /// @param beforePiece called with the transaction's changes in each chunk, before it is written
   PieceWriter pieces(Consumer<List<Change>> beforePiece) {
     return new PieceWriter() {
       @Override
@@ -183,7 +186,7 @@ final class Group implements AutoCloseable {
     writeRecords();
   }
 
-  /// Writes all that remains in one batch.
+  /// Writes all pending writes in one batch.
   void write() {
     deferred.moveTo(records());
     writeRecords();
@@ -205,7 +208,8 @@ final class Group implements AutoCloseable {
     }
   }
 
-  /// Tells the watchers, and begins anew. What was written in pieces they read from the history.
+  /// Passes the recorded revisions to the watchers and clears them. After a chunked write, the
+  /// watchers read the changes from the MVCC history instead.
   void feed(WatchFeed watchers) {
     if (inPieces) {
       watchers.restarted(lastRevision);

@@ -19,7 +19,8 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.Set;
 
-/// While the cluster follows an etcd, its data change only as that one's do. The state of it lies in the `META` family under `import` (decision 030).
+/// During an import from etcd, applies the imported changes and rejects all other changes to the
+/// data. The import state is stored in the `META` family under `import` (decision 030).
 public final class ImportGate implements Executor {
   private static final byte[] KEY = "import".getBytes(US_ASCII);
 
@@ -42,9 +43,9 @@ public final class ImportGate implements Executor {
     return stored == null ? ImportState.getDefaultInstance() : ImportState.parseFrom(stored);
   }
 
-  /// Closes a state that was just restored.
+  /// Marks a newly restored store as following etcd, so that it rejects client writes.
   ///
-  /// @param index of etcd's log, that the snapshot stands at
+  /// @param index the index in etcd's Raft log at which the snapshot was taken
   public static void close(StateStore.Batch batch, long index) {
     batch.put(
         Family.META,
@@ -57,9 +58,10 @@ public final class ImportGate implements Executor {
             .toByteArray());
   }
 
-  /// The beginning of a request that may be one entry. See [ForeignRequests#mayDeleteMany].
+  /// Validates a request and truncates it to the changes that can share one entry. See
+  /// [ForeignRequests#mayDeleteMany].
   ///
-  /// @throws IllegalArgumentException if it holds what can't be applied
+  /// @throws IllegalArgumentException if the request contains a change that cannot be applied
   public static ImportRequest admit(ImportRequest request) {
     ImportRequest.Builder admitted =
         request.toBuilder().clearChanges().setUnknownFields(UnknownFieldSet.getDefaultInstance());
@@ -143,7 +145,8 @@ public final class ImportGate implements Executor {
       state = state.toBuilder().clearAlarms().addAllAlarms(alarms).build();
     } else {
       group.begin(change.caller(), AnswerSpace.NONE);
-      var _ = asInEtcd.execute(change.command(), group); // refused here, it was refused there
+      // The result is ignored: if the change is rejected here, etcd rejected it too.
+      var _ = asInEtcd.execute(change.command(), group);
     }
   }
 }

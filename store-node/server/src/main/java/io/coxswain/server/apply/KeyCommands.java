@@ -19,7 +19,8 @@ import io.coxswain.server.world.StateStore;
 import java.util.List;
 import java.util.Optional;
 
-/// The commands on keys. Each is one write transaction, so one revision, whatever it changes.
+/// Applies key-value commands. Each runs in one write transaction, so all its changes share one
+/// revision.
 final class KeyCommands {
   private final KvWrites kv;
   private final LeaseStore leases;
@@ -80,8 +81,8 @@ final class KeyCommands {
 
   /// Deletes the keys of a lease at one revision. The caller detaches them by removing the lease.
   ///
-  /// @param keys in the order in which every member deletes them
-  /// @return the revision after
+  /// @param keys the keys, in the same order on every member
+  /// @return the revision after the deletion
   long delete(List<ByteString> keys, Group group) {
     WriteTxn txn = kv.beginInPieces(group.records(), group.pieces(_ -> {}));
     keys.forEach(key -> txn.deleteRange(key, ByteString.EMPTY, false));
@@ -90,7 +91,7 @@ final class KeyCommands {
     return revision;
   }
 
-  /// The revision the store stands at, inside the group.
+  /// Returns the current revision, including the group's unpublished changes.
   long revision(Group group) {
     return end(kv.begin(group.records()), group);
   }
@@ -120,8 +121,9 @@ final class KeyCommands {
   private void moveLeases(List<Change> changes, Group group) {
     for (Change change : changes) {
       long lease = change.isDelete() ? 0 : change.keyValue().getLease();
-      // A deletion can detach any number of keys. A start can undo that if the attachment was
-      // stored, and all other moves concern keys that the group's requests name.
+      // A deletion can detach any number of keys, so it uses the batch that is written in chunks.
+      // Crash recovery can undo the detachment only if the attachment was stored before this group.
+      // The other lease changes are bounded: the requests name their keys.
       boolean undoable = change.isDelete() && group.follows(change.revisionBefore());
       StateStore.Batch batch = undoable ? group.records() : group.batch();
       leases.move(batch, change.keyValue().getKey(), change.leaseBefore(), lease);

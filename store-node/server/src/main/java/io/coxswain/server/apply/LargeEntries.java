@@ -2,8 +2,9 @@ package io.coxswain.server.apply;
 
 import io.coxswain.raft.Entry;
 
-/// Is told while an entry is applied that is large, or has a large effect. If the process ends in
-/// between, that entry may have exhausted its memory. Called on the applier's thread.
+/// Observes the start and end of applying an entry that is large or changes much data. If the
+/// process dies between the two calls, that entry may have exhausted its memory. Called on the
+/// applier's thread.
 public interface LargeEntries {
   LargeEntries NONE =
       new LargeEntries() {

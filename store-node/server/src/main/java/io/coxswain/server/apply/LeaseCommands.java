@@ -14,8 +14,8 @@ import io.coxswain.server.version.FeatureLevel;
 /// The commands on leases. Source: etcd `server/lease/lessor.go`.
 final class LeaseCommands {
 
-  /// What the minimum TTL follows before the cluster has agreed on a timing: etcd's default. Not the
-  /// member's own flag: members may differ in it.
+  /// The election timeout that sets the minimum TTL until the cluster has replicated a timing. It
+  /// is etcd's default, because the flag can differ between members.
   private static final long ELECTION_NANOS_BEFORE_TIMING = 1_000_000_000L;
 
   private static final long NANOS = 1_000_000_000L;
@@ -30,7 +30,7 @@ final class LeaseCommands {
     this.tenants = tenants;
   }
 
-  /// @param ttlSecondsMin by the timing in force at this entry
+  /// @param ttlSecondsMin the minimum TTL under the timing in effect at this entry
   Result grant(LeaseGrantRequest request, long ttlSecondsMin, FeatureLevel level, Group group) {
     long id = request.getID();
     if (id == 0) {
@@ -68,8 +68,8 @@ final class LeaseCommands {
     return new Result.Done(LeaseCheckpointResponse.getDefaultInstance(), keys.revision(group));
   }
 
-  /// Half as much again as an election takes: a shorter lease could end while there is no leader to
-  /// renew it at.
+  /// Returns the minimum TTL, 1.5 times the election timeout. A shorter lease could expire while
+  /// there is no leader to renew it.
   static long ttlSecondsMin(Timing timing) {
     return ttlSecondsMin(timing.epoch(), timing.electionNanos());
   }

@@ -35,8 +35,8 @@ public final class LevelEntries {
             >= level.number();
   }
 
-  /// @param index of the entry
-  /// @param revision of the store at that entry
+  /// @param index the log index of the entry
+  /// @param revision the store's revision at that entry
   static ClusterLevel apply(
       ClusterLevel before, FeatureLevelChange change, long index, long revision) {
     FeatureLevel level = FeatureLevel.require(change.getLevel(), "Raft log entry " + index);

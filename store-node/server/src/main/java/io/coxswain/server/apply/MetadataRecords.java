@@ -39,12 +39,12 @@ public final class MetadataRecords {
 
   private MetadataRecords() {}
 
-  /// What a view holds.
+  /// Reads the metadata from a view.
   ///
-  /// @param configured the timing to answer while none was ever replicated
+  /// @param configured the timing to use if none has been replicated
   public static AppliedMetadata load(StateStore.View view, Timing configured) throws IOException {
     byte[] level = view.get(Family.META, LEVEL);
-    // First, because a newer level may encode the other records differently.
+    // Decode the level first, because a newer level may encode the other records differently.
     ClusterLevel features = level == null ? ClusterLevel.INITIAL : decodeLevel(level);
     byte[] applied = view.get(Family.META, APPLIED);
     byte[] conf = view.get(Family.META, CONF);
@@ -64,7 +64,7 @@ public final class MetadataRecords {
     return version == null ? "" : new String(version, StandardCharsets.UTF_8);
   }
 
-  /// Writes what has changed since `before`, the applied index always.
+  /// Writes the applied index, and each record that differs from `before`.
   public static void put(StateStore.Batch batch, AppliedMetadata before, AppliedMetadata now) {
     batch.put(Family.META, APPLIED, longs(now.index(), now.term()));
     if (!now.conf().equals(before.conf())) {

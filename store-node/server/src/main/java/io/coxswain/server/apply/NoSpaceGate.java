@@ -7,11 +7,11 @@ import io.coxswain.api.etcd.TxnRequest;
 import java.util.List;
 import java.util.function.Predicate;
 
-/// While a NOSPACE alarm is raised nothing that takes space is accepted: no put, no transaction that holds
-/// one in any branch, no lease. Deleting, reading and compacting go on: they are the way out.
+/// While a NOSPACE alarm is active, rejects puts, transactions with a put in any branch, and lease
+/// grants. Deletes, reads and compactions still work, because users need them to free space.
 ///
-/// The alarm is replicated, so all members refuse the same entries; whether the quota is exceeded is a
-/// member's own finding and decides nothing here. Source: etcd `server/etcdserver/apply/capped.go`.
+/// The alarm is replicated, so all members reject the same entries. The quota is not checked here,
+/// because each member measures its own size. Source: etcd `server/etcdserver/apply/capped.go`.
 record NoSpaceGate(Predicate<AlarmType> raised, Executor next) implements Executor {
   @Override
   public Result execute(Command command, Group group) {

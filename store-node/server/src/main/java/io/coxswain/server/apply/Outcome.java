@@ -4,20 +4,20 @@ import io.coxswain.api.error.WireError;
 import io.coxswain.server.contract.Proposals;
 import io.coxswain.server.membership.MemberList;
 
-/// Result of one applied entry. `proposer` and `requestId` name the call that waits for it, on the
-/// proposing member only.
+/// The result of one applied entry. `proposer` and `requestId` identify the waiting call, which
+/// exists only on the proposing member.
 public sealed interface Outcome {
 
-  /// Nobody waits: a new leader's empty entry.
+  /// The outcome of an empty entry, such as a new leader's. No client waits for it.
   record Silent() implements Outcome {}
 
-  /// The request was carried out.
+  /// The request was applied.
   record Answered(long proposer, long requestId, Proposals.Applied answer) implements Outcome {}
 
-  /// The request was refused, on every member alike; nothing changed.
+  /// Every member rejected the request, and the state is unchanged.
   record Refused(long proposer, long requestId, WireError error) implements Outcome {}
 
-  /// The request was carried out, but what it read grew too large to be told.
+  /// The request was applied, but its response exceeded the size limit.
   record Unanswerable(long proposer, long requestId) implements Outcome {}
 
   /// A membership change was applied (it may have had no effect).

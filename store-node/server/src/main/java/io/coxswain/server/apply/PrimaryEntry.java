@@ -7,14 +7,14 @@ import io.coxswain.raft.Bytes;
 
 /// An entry of the primary's log, as a standby replays it.
 sealed interface PrimaryEntry {
-  /// Only advances the position.
+  /// An entry that only advances the standby's position in the primary's log.
   record Empty() implements PrimaryEntry {}
 
   record Retiming(TimingChange change) implements PrimaryEntry {}
 
   record Change(Request request) implements PrimaryEntry {}
 
-  /// @param index for the message of the fault
+  /// @param index the log index, for the error message
   /// @throws io.coxswain.server.fault.StoreFault if this version cannot apply the entry
   static PrimaryEntry decode(ByteString entry, long index) {
     return entry.isEmpty() ? new Empty() : of(parse(entry, index), index);

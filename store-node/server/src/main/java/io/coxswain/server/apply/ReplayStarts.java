@@ -12,8 +12,10 @@ import io.coxswain.server.world.StateStore;
 import java.io.IOException;
 import java.util.List;
 
-/// The parts of the state that a restore drops although they decide about later entries: alarms and the role reject writes, and the timing sets the shortest lease.
-/// The tenants travel with them, because etcd's file has no other place for them.
+/// Saves and restores the state that is needed to replay the Raft log on top of a snapshot. A plain
+/// restore drops this state, but it affects later entries: alarms and the cluster role reject
+/// writes, and the timing sets the minimum lease TTL. The tenants are included because etcd's
+/// snapshot format has no other place for them.
 public final class ReplayStarts {
   private ReplayStarts() {}
 
@@ -32,7 +34,7 @@ public final class ReplayStarts {
         .build();
   }
 
-  /// Writes all but the tenants into a state that was just restored.
+  /// Writes everything in `start` except the tenants to a newly restored store.
   public static void put(StateStore.Batch batch, AppliedMetadata empty, ReplayStart start) {
     var wire = start.getTiming();
     TimingHistory timing =
@@ -59,7 +61,7 @@ public final class ReplayStarts {
     return FeatureLevel.require(start.getFeatureLevel(), "The snapshot");
   }
 
-  /// In the words of `coxswain.admin.v1`.
+  /// Converts a timing to its `coxswain.admin.v1` message.
   public static io.coxswain.api.admin.Timing toWire(Timing timing) {
     return io.coxswain.api.admin.Timing.newBuilder()
         .setEpoch(timing.epoch())

@@ -34,25 +34,27 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The state machine on a state store.
+/// Implements the state machine on top of a state store.
 ///
-/// A group of entries becomes one batch: keys, leases, alarms, members, timing, and the index it stands
-/// at. When the batch is written, readers are shown the new state, then the watchers are fed, then the
-/// lessor is told; only then does [#apply] answer, so a client that has its answer finds all of it.
+/// A group of entries becomes one write batch, with keys, leases, alarms, members, timing and the
+/// applied index. After the write, the new state is published to readers, then to the watchers,
+/// then to the lessor. Only then does [#apply] return, so a client that has its response sees all
+/// effects.
 ///
-/// An entry with a large effect is written in several batches, the index with the last of them
-/// ([Group]). Nobody sees the others until then: readers stay at the earlier revision, and a start
-/// undoes them.
+/// An entry that changes much data is written in several batches, with the applied index in the
+/// last ([Group]). The earlier batches are invisible until then: readers stay at the previous
+/// revision, and crash recovery undoes them.
 ///
-/// If anything throws, nothing of the group was published and the process must end: what lies in memory
-/// may be ahead of the store. A restart goes on from the last batch that was flushed, with the entries
-/// after its index, so each entry counts exactly once.
+/// After an exception the group is not published, and the process must exit, because the in-memory
+/// state may be ahead of the store. A restart resumes after the applied index of the last flushed
+/// batch, so each entry takes effect exactly once.
 public final class ReplicatedState implements StateMachine {
-  /// Records looked at for compaction beside a group: these and two for each that the group wrote, so that
-  /// a sweep outruns the writes. A record costs some 5 us, and clients wait for the group.
+  /// Compaction scans this many records with each group, plus two per change in the group, so that
+  /// it outpaces the writes. The number is small because a record costs about 5 us and clients wait
+  /// for the group.
   private static final int SWEEP_RECORDS_LEAST = 20;
 
-  /// Records looked at in an idle moment; a request that comes then waits for the rest of them.
+  /// The number of records that compaction scans per idle step. A new request waits for the step.
   private static final int SWEEP_RECORDS_IDLE = 250;
 
   private final StateStore store;
@@ -74,10 +76,10 @@ public final class ReplicatedState implements StateMachine {
   private volatile AppliedMetadata standing;
   private volatile String clusterVersion;
 
-  /// Changes together with the data that readers see, so that no read combines a promotion with the data before it.
+  /// Published together with the data, so that no read sees a promotion with the data before it.
   private volatile ClusterRole role;
 
-  /// The standing of the entry that is being applied; equals [#standing] between groups.
+  /// The metadata including unpublished entries. Equals [#standing] between groups.
   private AppliedMetadata working;
 
   private ReplicatedState(StateStore store, KvWrites kv, Neighbours neighbours, Loaded loaded) {
@@ -94,7 +96,7 @@ public final class ReplicatedState implements StateMachine {
     this.keys = new KeyCommands(kv, leases, tenants);
     this.leaseCommands = new LeaseCommands(leases, keys, tenants);
     this.largeEntries = neighbours.largeEntries();
-    // The order in which a command is judged.
+    // A command passes the gates in this order: corrupt, no space, import, standby.
     this.standby =
         new StandbyGate(
             loaded.standby(),
@@ -109,12 +111,12 @@ public final class ReplicatedState implements StateMachine {
     this.role = workingRole();
   }
 
-  /// Who works beside the state.
+  /// The collaborators of the state machine.
   ///
-  /// @param leases what is granted now
-  /// @param watchers told of every revision
-  /// @param work looks on
-  /// @param callers get answers
+  /// @param leases the granted leases
+  /// @param watchers notified of every revision
+  /// @param work times requests and compactions
+  /// @param callers the clients that wait for responses
   /// @param tenantMeters count the requests that exceed a limit
   public record Neighbours(
       LeaseStore leases,
@@ -128,10 +130,10 @@ public final class ReplicatedState implements StateMachine {
     }
   }
 
-  /// Opens what the store holds, the leases into the neighbours' book.
+  /// Loads the state from the store. The leases are loaded into the lease store of `neighbours`.
   ///
-  /// @param kv on the same store
-  /// @param configured the timing to go by while none was ever replicated
+  /// @param kv the MVCC store, which must be backed by `store`
+  /// @param configured the timing to use if none has been replicated
   public static ReplicatedState open(
       StateStore store, KvWrites kv, Neighbours neighbours, Timing configured) throws IOException {
     try (StateStore.View view = store.view()) {
@@ -149,9 +151,9 @@ public final class ReplicatedState implements StateMachine {
     }
   }
 
-  /// Where a store stands, without loading the rest of it.
+  /// Reads only the applied metadata of a store.
   ///
-  /// @param configured the timing to answer while none was ever replicated
+  /// @param configured the timing to use if none has been replicated
   public static AppliedMetadata standingOf(StateStore store, Timing configured) throws IOException {
     try (StateStore.View view = store.view()) {
       return MetadataRecords.load(view, configured);
@@ -191,7 +193,7 @@ public final class ReplicatedState implements StateMachine {
     return coordination.current();
   }
 
-  /// What the members have agreed to speak; empty before they did. Thread-safe.
+  /// Returns the replicated cluster version, or an empty string if none is set. Thread-safe.
   public String clusterVersion() {
     return clusterVersion;
   }
@@ -212,7 +214,7 @@ public final class ReplicatedState implements StateMachine {
     return outcomes;
   }
 
-  /// Shows what has been applied so far, if there is anything new.
+  /// Writes and publishes the entries applied since the last call, if there are any.
   private void publish(Group group) {
     if (working.index() == standing.index()) {
       return;
@@ -304,7 +306,7 @@ public final class ReplicatedState implements StateMachine {
     };
   }
 
-  /// As etcd counts: that a revision is compacted already is no failure.
+  /// As in etcd's metrics, a `COMPACTED` error does not count as a failure.
   private static boolean isSuccess(Result result) {
     return switch (result) {
       case Result.Done _ -> true;
@@ -341,7 +343,8 @@ public final class ReplicatedState implements StateMachine {
     };
   }
 
-  /// A standby grants only its primary's leases.
+  /// Returns the minimum TTL. A standby uses the primary's timing, because it only replays the
+  /// primary's lease grants.
   private long ttlSecondsMin() {
     return standby
         .primary()
@@ -349,10 +352,10 @@ public final class ReplicatedState implements StateMachine {
         .orElseGet(() -> LeaseCommands.ttlSecondsMin(working.timing().current()));
   }
 
-  /// The entry that is being applied.
+  /// Returns the log position of the entry that is being applied.
   private LogPosition position(Group group) {
     Timing timing = working.timing().current();
-    // Before the first replicated timing, each member has that of its own flags.
+    // In epoch 0, the election timeout comes from each member's flags, so it is omitted.
     return LogPosition.newBuilder()
         .setIncarnation(working.features().incarnation())
         .setIndex(group.index())
@@ -363,7 +366,7 @@ public final class ReplicatedState implements StateMachine {
   }
 
   private Result changeTenants(TenantChange request, Group group) {
-    // The history is counted in the store, so the earlier entries of the group must be there.
+    // A tenant's history is counted by reading the store, so write the earlier entries first.
     publish(group);
     return new Result.Done(tenants.change(request, group.batch()), keys.revision(group));
   }
@@ -395,8 +398,8 @@ public final class ReplicatedState implements StateMachine {
     return new Result.Done(EmptyResponse.getDefaultInstance(), keys.revision(group));
   }
 
-  /// Consensus has switched to the new membership when the entry committed; here it becomes part of the
-  /// state, by the same rule.
+  /// Records a membership change in the state. Raft switched to the new membership when the entry
+  /// was committed, and both derive it by the same rule.
   private Outcome change(ConfChange change, Entry entry) {
     MemberList members = working.members().after(working.conf(), change, entry.index());
     working = working.with(working.conf().after(change, entry.index()), members);
@@ -404,8 +407,8 @@ public final class ReplicatedState implements StateMachine {
     return new Outcome.MembersChanged(context.proposer(), context.requestId(), members);
   }
 
-  /// As with membership. The answer says what is in force now: whoever asked for another epoch sees that
-  /// it was not granted.
+  /// Records a timing change in the state, by the same rule as Raft. The response has the timing in
+  /// effect, so the proposer can tell whether its epoch was accepted.
   private Outcome retime(Timing timing, Bytes context, Entry entry, Group group) {
     TimingHistory history = working.timing().advance(timing);
     working = working.with(history);
@@ -421,7 +424,7 @@ public final class ReplicatedState implements StateMachine {
                 .build()));
   }
 
-  /// What a store held when it was opened.
+  /// The state that is read from the store at startup.
   private record Loaded(
       AppliedMetadata standing,
       AlarmStore alarms,

@@ -19,22 +19,23 @@ import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
 
-/// A command and who waits for its result.
+/// A command, with the identity of the call that waits for its result.
 ///
-/// @param proposer member whose client waits; 0 = nobody
-/// @param requestId the proposer's name for the call
-/// @param caller whose permissions count
+/// @param proposer the ID of the member whose client waits; 0 if no client waits
+/// @param requestId the ID of the call on the proposing member
+/// @param caller the caller to authorize
 record Request(long proposer, long requestId, Caller caller, Command command) {
-  /// gRPC takes a hundred messages in each other, and an entry wraps them once more. Whatever is in the log must be read.
+  /// The protobuf recursion limit. gRPC accepts 100 levels of nesting and an entry adds another, so
+  /// the default is too low to decode every entry in the log.
   private static final int DEPTH_MAX = 1000;
 
   private static final Set<RequestKind> AUTH_CHANGES =
       EnumSet.range(RequestKind.AUTH_ENABLE, RequestKind.AUTH_ROLE_REVOKE_PERMISSION);
 
-  /// Reads an entry's bytes. The messages share them: nobody may write to them again.
+  /// Decodes an entry. The decoded messages alias `bytes`, which must not be modified afterwards.
   ///
-  /// @param index where the entry stands, for the message of the fault
-  /// @throws StoreFault if this version does not know what they say
+  /// @param index the log index, for the error message
+  /// @throws StoreFault if this version cannot decode the entry
   static Request decode(Bytes bytes, long index) {
     return of(parse(bytes, index), index);
   }
@@ -44,14 +45,14 @@ record Request(long proposer, long requestId, Caller caller, Command command) {
         proposerOf(message), requestIdOf(message), callerOf(message), commandOf(message, index));
   }
 
-  /// Empty: the change holds none.
+  /// Decodes the request of an imported change. Returns empty if the change has no request.
   static Optional<Request> of(ImportedChange change, long index) {
     return Optional.of(change.getRequest())
         .filter(bytes -> !bytes.isEmpty())
         .map(bytes -> decode(Bytes.wrap(bytes.toByteArray()), index));
   }
 
-  /// The change without the fields of its request that this version does not know.
+  /// Returns the change with the unknown protobuf fields removed from its request.
   static ImportedChange withoutUnknownFields(ImportedChange change) {
     InternalRaftRequest message =
         parse(Bytes.wrap(change.getRequest().toByteArray()), change.getIndex());
@@ -60,13 +61,13 @@ record Request(long proposer, long requestId, Caller caller, Command command) {
         : change;
   }
 
-  /// Who waits for an entry whose command lies elsewhere.
+  /// Decodes the origin from a header-only request, such as the context of a timing change.
   static Request.Origin originOf(Bytes header, long index) {
     InternalRaftRequest message = parse(header, index);
     return new Origin(proposerOf(message), requestIdOf(message));
   }
 
-  /// Who waits for a result.
+  /// Identifies the call that waits for a result.
   record Origin(long proposer, long requestId) {}
 
   static InternalRaftRequest parse(Bytes bytes, long index) {
@@ -91,7 +92,7 @@ record Request(long proposer, long requestId, Caller caller, Command command) {
     return message.getHeader().getCoxswainMemberId();
   }
 
-  /// Requests without a header carry their id outside of it.
+  /// A request without a header has its ID in a top-level field.
   private static long requestIdOf(InternalRaftRequest message) {
     return message.hasHeader() ? message.getHeader().getID() : message.getID();
   }

@@ -14,13 +14,13 @@ import io.coxswain.server.version.FeatureLevel;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
-/// Writes an `InternalRaftRequest` around a request without building one: header and one request field,
-/// straight into the array that becomes the log entry.
+/// Serializes a header and one request field as an `InternalRaftRequest`, directly into the byte
+/// array of the log entry and without building the outer message.
 public final class RequestEncoder {
 
   private RequestEncoder() {}
 
-  /// The header alone: who asked, for payloads that carry their request in their own way.
+  /// Encodes only the header, which identifies the proposer of a payload that is not a command.
   public static Bytes origin(long requestId, long memberId) {
     return Bytes.wrap(
         InternalRaftRequest.newBuilder()
@@ -39,8 +39,8 @@ public final class RequestEncoder {
 
   /// Encodes a request without its unknown fields.
   ///
-  /// @param level that every member supports
-  /// @param caller who is authorized when the entry is applied
+  /// @param level a feature level that every member supports
+  /// @param caller the caller to authorize when the entry is applied
   /// @throws RequestFailed `NOT_CAPABLE` if the kind needs a higher level
   public static Bytes encode(
       FeatureLevel level,

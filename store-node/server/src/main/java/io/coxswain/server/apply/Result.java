@@ -10,6 +10,6 @@ sealed interface Result {
   /// @param revision the header's revision
   record Done(MessageLite response, long revision) implements Result {}
 
-  /// Nothing was changed.
+  /// The command was rejected and changed nothing.
   record Refused(WireError error) implements Result {}
 }

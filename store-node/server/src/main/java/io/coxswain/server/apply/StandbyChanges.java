@@ -9,12 +9,13 @@ import io.coxswain.server.version.FeatureLevel;
 
 /// Checks a [StandbyChange] before it is proposed, so that every member can apply it.
 public final class StandbyChanges {
-  /// As for a restore: 16 digits.
+  /// The largest revision bump: 16 digits, the same limit as for a restore.
   private static final long BUMP_MAX = 9_999_999_999_999_999L;
 
   private StandbyChanges() {}
 
-  /// The change to propose. Of a replay, that may be only the first entries.
+  /// Validates a change and returns the change to propose. A replay may be truncated to its first
+  /// entries.
   ///
   /// @throws IllegalArgumentException with a message for the caller
   public static StandbyChange admit(StandbyChange change) {
@@ -50,7 +51,7 @@ public final class StandbyChanges {
     return admitted.build();
   }
 
-  /// Returns an empty entry in place of one that concerns only the primary's members.
+  /// Decodes and validates an entry. Returns an empty entry if it affects only the primary.
   private static PrimaryEntry check(ByteString bytes, long index) {
     if (bytes.isEmpty()) {
       return new PrimaryEntry.Empty();
@@ -95,7 +96,8 @@ public final class StandbyChanges {
         : command instanceof Command.Alarm || ForeignRequests.changesData(command);
   }
 
-  /// A change of tenants writes the batch before it, which must not hold a part of its own entry.
+  /// Whether an entry must be proposed separately. A tenant change first writes the pending batch,
+  /// which must not contain a part of the same Raft entry.
   private static boolean mustBeAlone(PrimaryEntry entry) {
     return entry instanceof PrimaryEntry.Change(Request request)
         && (request.command() instanceof Command.ChangeTenants

@@ -21,8 +21,9 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
-/// Keeps the cluster's role, and lets the data of a standby change only by its primary's entries (decision 064). The state is in the `META`
-/// family under `standby`. `standby.proto` gives the condition of each change.
+/// Tracks the cluster's role, and ensures that only the primary's entries change the data of a
+/// standby (decision 064). The state is stored in the `META` family under `standby`.
+/// `standby.proto` documents the precondition of each change.
 public final class StandbyGate implements Executor {
   private static final byte[] KEY = "standby".getBytes(US_ASCII);
 
@@ -32,7 +33,7 @@ public final class StandbyGate implements Executor {
   private final Executor primarysRequests;
   private StandbyState state;
 
-  /// @param commands applies a command that is authorized
+  /// @param commands applies a command after it has been authorized
   StandbyGate(StandbyState state, KeyCommands keys, AccessRules rules, Executor commands) {
     this.state = state;
     this.keys = keys;
@@ -52,7 +53,7 @@ public final class StandbyGate implements Executor {
     batch.put(Family.META, KEY, state.toByteArray());
   }
 
-  /// Makes a state that was just restored the standby of the cluster that the snapshot is from.
+  /// Marks a newly restored store as a standby of the cluster that the snapshot came from.
   public static void follow(StateStore.Batch batch, ReplayStart start) {
     put(
         batch,
@@ -90,7 +91,7 @@ public final class StandbyGate implements Executor {
         : new Result.Refused(WireError.NOT_CAPABLE);
   }
 
-  /// @param own the entry with this command, in this cluster's log
+  /// @param own the position of this command's entry in the local cluster's log
   Result carryOut(Command.Standby command, LogPosition own, ClusterLevel features, Group group) {
     StandbyChange change = command.request();
     switch (change.getChangeCase()) {
@@ -213,7 +214,8 @@ public final class StandbyGate implements Executor {
     }
   }
 
-  /// The primary's alarms and role are not this cluster's.
+  /// Applies a command from the primary's log. Alarm and role changes update only the recorded
+  /// state of the primary, not this cluster's own alarms and role.
   private Result asOnPrimary(Command command, Group group) {
     LogPosition primary = state.getPrimary();
     switch (command) {
@@ -231,7 +233,7 @@ public final class StandbyGate implements Executor {
     return new Result.Done(EmptyResponse.getDefaultInstance(), keys.revision(group));
   }
 
-  /// The cluster that a change has stopped the primary in favor of; 0 if it had no such effect.
+  /// Returns the successor that a change demoted or fenced the primary for, or 0 if it did neither.
   private static long successor(StandbyChange change, LogPosition primary) {
     if (change.hasDemote() && change.getDemote().getSuccessor() != primary.getIncarnation()) {
       return change.getDemote().getSuccessor();

@@ -4,16 +4,17 @@ import io.coxswain.raft.Entry;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The replicated state, carried forward entry by entry. One thread, the applier's.
+/// The Raft state machine. Confined to the applier's thread.
 public interface StateMachine {
 
-  /// Where the state stands now: after the last group.
+  /// Returns the applied index and the metadata as of the last applied group.
   AppliedMetadata standing();
 
-  /// Applies the first entries as one atomic group, which readers and watchers see when this
-  /// returns. The group ends early, after at least one entry, when its effect has grown large.
+  /// Applies a prefix of the entries as one atomic group, which is visible to readers and watchers
+  /// when this method returns. It applies at least one entry, and stops early once the group has
+  /// changed or read too much data.
   ///
-  /// @param group the entries that follow [AppliedMetadata#index()], in order, without a gap
+  /// @param group consecutive entries that directly follow [AppliedMetadata#index()]
   /// @return one outcome per applied entry, in order
   List<Outcome> apply(List<Entry> group);
 
@@ -26,8 +27,8 @@ public interface StateMachine {
     return outcomes;
   }
 
-  /// A bounded piece of housekeeping for idle moments (removing what compaction gave up).
+  /// Deletes a bounded number of compacted records. Called while the applier is idle.
   ///
-  /// @return whether there is more to do
+  /// @return whether more records remain to be deleted
   boolean tidy();
 }

@@ -14,7 +14,8 @@ import io.coxswain.server.version.FeatureLevel;
 import io.coxswain.server.world.StateStore;
 import java.util.List;
 
-/// Applies changes of the tenants, and checks other commands against their limits. Every member and every replay reaches the same verdict.
+/// Applies tenant changes, and checks other commands against the tenants' limits. The result is the
+/// same on every member and in every replay.
 final class TenantCommands {
   private final TenantAccounts accounts;
   private final LeaseStore leases;
@@ -27,7 +28,7 @@ final class TenantCommands {
     meters.retain(accounts.tenants());
   }
 
-  /// @param batch must not hold changes of keys
+  /// @param batch must not contain key changes
   TenantChangeResult change(TenantChange change, StateStore.Batch batch) {
     TenantChangeResult.Builder result = TenantChangeResult.newBuilder();
     switch (change.getChangeCase()) {
@@ -58,7 +59,8 @@ final class TenantCommands {
             new TenantDemand(accounts.space(), plan.operations().toList()).excesses(), group);
   }
 
-  /// Only the member whose client waits counts a request, so it counts once in the cluster and not again after a restart.
+  /// Whether an exceeded limit is enforced. Only the member whose client waits updates the metric,
+  /// so a request is counted once per cluster and not again after a restart.
   private boolean rejects(List<TenantExcess> excesses, Group group) {
     if (group.isAwaited()) {
       excesses.forEach(meters::countExceeded);
@@ -71,8 +73,9 @@ final class TenantCommands {
         TenantExcess.ofLease(accounts.tenants(), group.caller().user(), leases::countOf), group);
   }
 
-  /// The owner to store with a new lease, so that it also counts toward a tenant that is created later. A restored cluster has its
-  /// tenants before its leader has raised the level again.
+  /// Returns the owner to store with a new lease, so that the lease also counts toward a tenant
+  /// that is created later. Owners are stored from level 2, or if tenants exist: a restored cluster
+  /// has tenants before its leader has raised the level again.
   String ownerOfLease(FeatureLevel level, Group group) {
     String user = group.caller().user();
     boolean storesOwners = !level.isBelow(FeatureLevel.TWO) || hasTenants();

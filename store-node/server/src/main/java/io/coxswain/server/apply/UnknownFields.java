@@ -11,7 +11,8 @@ import io.coxswain.api.etcd.RequestOp;
 import io.coxswain.api.etcd.TxnRequest;
 import java.util.List;
 
-/// Keeps fields that this version does not know out of the Raft log. It would ignore them, while a newer member might obey them.
+/// Keeps unknown protobuf fields out of the Raft log. This version would ignore them while a newer
+/// member might act on them, and the members would diverge.
 final class UnknownFields {
   private UnknownFields() {}
 
@@ -33,7 +34,7 @@ final class UnknownFields {
     return known.build();
   }
 
-  /// Avoids reflection for the requests that clients send most.
+  /// Whether a message has unknown fields at any depth. Avoids reflection for common requests.
   static boolean areIn(Message message) {
     if (!message.getUnknownFields().isEmpty()) {
       return true;

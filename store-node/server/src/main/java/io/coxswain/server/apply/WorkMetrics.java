@@ -8,13 +8,14 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.function.DoubleConsumer;
 
-/// Times what the state is busy with. Thread-safe, but for [#compacting(boolean)], which is the applier's.
+/// Records the durations of requests, hashing and compaction. Thread-safe, except for
+/// [#compacting(boolean)], which only the applier may call.
 public final class WorkMetrics implements WorkObserver {
   private static final double NANOS_PER_SECOND = 1e9;
   private static final double NANOS_PER_MILLI = 1e6;
   private static final double MILLIS_PER_SECOND = 1e3;
 
-  /// The version of the API, which etcd's family carries as a label.
+  /// The API version, which is a label of etcd's metric.
   private static final String VERSION = "v3";
 
   private final Metrics metrics;

@@ -2,11 +2,11 @@ package io.coxswain.server.apply;
 
 import io.coxswain.server.contract.RequestKind;
 
-/// Hears of what the state is busy with, on the threads that do it: must be cheap, must not block. What it takes time of it measures
-/// itself, from a call to the end of the [Timer] answered.
+/// Times the work of the state machine, from a method call until the returned [Timer] is stopped.
+/// It is called on the threads that do the work, so it must be fast and must not block.
 public interface WorkObserver {
 
-  /// Wants to hear nothing.
+  /// An observer that does nothing.
   WorkObserver NONE =
       new WorkObserver() {
         @Override
@@ -28,20 +28,20 @@ public interface WorkObserver {
         public void compacting(boolean underWay) {}
       };
 
-  /// Runs until it is ended.
+  /// A running measurement.
   interface Timer {
     void ended(boolean success);
   }
 
-  /// A committed request is carried out.
+  /// Starts timing the application of a committed request.
   Timer request(RequestKind kind);
 
-  /// The history is hashed.
+  /// Starts timing a hash of the MVCC history.
   Timer hash();
 
-  /// A piece of what compaction gave up is removed in an idle moment.
+  /// Starts timing an idle-time step that deletes compacted records.
   Timer sweep();
 
-  /// @param underWay whether there is still something to remove; told after every batch
+  /// Reports after every batch whether compacted records remain to be deleted.
   void compacting(boolean underWay);
 }

@@ -33,19 +33,19 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 
-/// Who may ask for what, once authentication is on:
+/// Authorizes requests. With authentication enabled, they need these permissions:
 ///
 /// | request | needs |
 /// |---|---|
 /// | range, watch | READ on the range |
-/// | put | WRITE on the key and on all that its lease holds; READ for the previous value |
+/// | put | WRITE on the key and on all keys of its lease; READ for the previous value |
 /// | delete | WRITE on the range; READ for the previous values |
-/// | transaction | all that its comparisons and both its branches need, at any depth |
-/// | lease: revoke, keep alive | WRITE on all that it holds |
-/// | lease: time to live with its keys | READ on all that it holds |
-/// | lease: grant, time to live; which alarms there are | to be somebody |
-/// | a user; a role | to be that user; to hold that role |
-/// | whether authentication is on | nothing |
+/// | transaction | the permissions for its comparisons and both branches, at any depth |
+/// | lease: revoke, keep alive | WRITE on all its keys |
+/// | lease: time to live with its keys | READ on all its keys |
+/// | lease: grant, time to live; alarm list | any authenticated user |
+/// | user get; role get | being that user; having that role |
+/// | auth status | nothing |
 /// | everything else | the role `root` |
 ///
 /// Source: etcd `server/etcdserver/apply/auth.go`, `server/auth/store.go`.
@@ -73,9 +73,9 @@ public final class AccessRules {
     this.txnNanosMax = txnNanosMax;
   }
 
-  /// Lets pass what the caller may do now.
+  /// Authorizes a request against the current users and roles.
   ///
-  /// @throws RequestFailed if he may not
+  /// @throws RequestFailed if the caller lacks a permission
   public void require(Caller caller, MessageLite request) {
     if (!auth.isEnabled() || caller.isMember()) {
       return;
@@ -105,13 +105,13 @@ public final class AccessRules {
           requireSomebody(caller);
       case AuthRoleGetRequest role when holds(caller, role.getRoleBytes()) -> {}
       case AuthStatusRequest _ -> {}
-      // The password was right at that revision.
+      // The password was verified at the caller's auth revision, which must still be current.
       case InternalAuthenticateRequest _ -> requireUpToDate(caller);
       default -> requireRoot(caller);
     }
   }
 
-  /// The same for a transaction.
+  /// Authorizes a transaction.
   ///
   /// @return the estimated time that checking its leases takes, in nanoseconds
   public long requireTxn(Caller caller, TxnRequest txn) {
@@ -122,7 +122,7 @@ public final class AccessRules {
     return writeLeases(caller, txn);
   }
 
-  /// @throws RequestFailed if nobody was named
+  /// @throws RequestFailed if authentication is enabled and the caller is anonymous
   public void requireSomebody(Caller caller) {
     refuseIf(auth.isEnabled() && !caller.isKnown(), WireError.USER_EMPTY);
   }
@@ -162,16 +162,17 @@ public final class AccessRules {
     refuseIf(!permissions(caller).mayWrite(key, rangeEnd), WireError.PERMISSION_DENIED);
   }
 
-  /// Whoever reads the keys of a lease needs to read all of them.
+  /// Requires read permission on every key of a lease.
   ///
-  /// @throws RequestFailed if he may not
+  /// @throws RequestFailed if the caller lacks it
   public void readLease(Caller caller, long lease) {
     if (auth.isEnabled()) {
       checkLease(caller, lease, Permissions::readable);
     }
   }
 
-  /// A put needs this too: its caller could otherwise attach a key to a lease that others depend on.
+  /// Requires write permission on every key of a lease. A put with a lease needs this too, or its
+  /// caller could attach a key to a lease that other users depend on.
   private void writeLease(Caller caller, long lease) {
     requireSomebody(caller);
     checkLease(caller, lease, Permissions::writable);
@@ -212,7 +213,8 @@ public final class AccessRules {
   /// @return the estimated cost in nanoseconds
   private long checkLease(Caller caller, long lease, Function<Permissions, KeyRangeSet> permitted) {
     NavigableSet<ByteString> keys = keysOfLease.apply(lease);
-    // A lease without keys passes even for an outdated caller. This result is replicated.
+    // A lease without keys passes even with a stale auth revision. All members must agree on this,
+    // because it decides the result of log entries.
     if (keys.isEmpty()) {
       return 0;
     }

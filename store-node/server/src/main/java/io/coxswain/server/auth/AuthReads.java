@@ -10,39 +10,39 @@ import io.coxswain.api.etcd.AuthUserListResponse;
 import java.util.List;
 import java.util.Optional;
 
-/// Users and roles as this member has applied them. Any thread; answers come without their header.
+/// Reads the users and roles in this member's applied state. Responses have no header. Thread-safe.
 public interface AuthReads {
-  /// Whether callers are judged.
+  /// Whether authentication is enabled.
   boolean isEnabled();
 
-  /// Grows with every change; 1 while there was none.
+  /// Returns the auth revision, which starts at 1 and increases when users or roles change.
   long revision();
 
-  /// What a user may do; empty if there is no such user.
+  /// Returns a user's permissions; empty if there is no such user.
   Optional<Permissions> permissions(String user);
 
   /// The names of the roles that a user holds; none if there is no such user.
   List<ByteString> rolesOf(String user);
 
-  /// What a password is compared with; empty if there is no such user.
+  /// Returns a user's stored password hash; empty if there is no such user.
   Optional<Password> password(String user);
 
-  /// Who has logged in.
+  /// Returns the simple tokens that logins have created.
   SimpleTokens tokens();
 
-  /// @param hash bcrypt's text; empty: no password is right
-  /// @param none whether the user has none on purpose: he comes with a certificate
+  /// @param hash the bcrypt hash; if it is empty, no password matches
+  /// @param none whether the user was created with `no_password`, to authenticate by certificate
   record Password(String hash, boolean none) {}
 
   /// @throws io.coxswain.server.contract.RequestFailed if there is no such user
   AuthUserGetResponse user(AuthUserGetRequest request);
 
-  /// All names, in the order of their bytes.
+  /// Lists all user names in byte order.
   AuthUserListResponse users();
 
   /// @throws io.coxswain.server.contract.RequestFailed if there is no such role
   AuthRoleGetResponse role(AuthRoleGetRequest request);
 
-  /// All names, in the order of their bytes.
+  /// Lists all role names in byte order.
   AuthRoleListResponse roles();
 }

@@ -56,12 +56,13 @@ import org.jspecify.annotations.Nullable;
 ///
 /// | key | value |
 /// |---|---|
-/// | `enabled` | nothing; there while callers are judged |
+/// | `enabled` | empty; present while authentication is enabled |
 /// | `revision` | 8 bytes, big-endian |
 /// | `role/` and its name | `authpb.Role` |
 /// | `user/` and its name | `authpb.User` |
 ///
-/// Refusals, their order, and what raises the revision are etcd's (`server/auth/store.go`).
+/// The errors, the order of the checks and the increments of the auth revision match etcd's
+/// (`server/auth/store.go`).
 public final class AuthStore implements AuthReads {
   static final String ROOT = "root";
   static final byte[] ENABLED = {'e', 'n', 'a', 'b', 'l', 'e', 'd'};
@@ -70,7 +71,7 @@ public final class AuthStore implements AuthReads {
   private static final Comparator<ByteString> ORDER =
       ByteString.unsignedLexicographicalComparator();
 
-  /// What the role `root` may do, whatever was granted to it.
+  /// The permission of the role `root`, regardless of what was granted to it.
   private static final Permission EVERYTHING =
       Permission.newBuilder()
           .setPermType(Permission.Type.READWRITE)
@@ -84,7 +85,7 @@ public final class AuthStore implements AuthReads {
   private final SimpleTokens tokens = new SimpleTokens();
   private volatile boolean enabled;
 
-  /// What a store holds.
+  /// Loads the users, roles and auth settings from a view.
   public static AuthStore load(StateStore.View view) throws IOException {
     AuthStore loaded = new AuthStore();
     loaded.users.load(view);
@@ -141,17 +142,17 @@ public final class AuthStore implements AuthReads {
     return tokens;
   }
 
-  /// What users and roles take in memory, roughly. Any thread.
+  /// Returns the approximate memory of the users and roles. Thread-safe.
   public long bytes() {
     return users.bytes() + roles.bytes();
   }
 
-  /// Carries out one change. Applier only.
+  /// Applies one auth request. Only the applier may call it.
   ///
-  /// @param request one of etcd's that change users or roles, or a login
-  /// @param index of the entry
-  /// @return etcd's answer without its header
-  /// @throws RequestFailed if it is refused; then nothing was changed
+  /// @param request an etcd request that changes users or roles, or a login
+  /// @param index the log index of the entry
+  /// @return etcd's response without its header
+  /// @throws RequestFailed if the request is rejected, in which case nothing is changed
   public MessageLite carryOut(MessageLite request, long index, StateStore.Batch batch) {
     return switch (request) {
       case AuthEnableRequest _ -> enable(batch);
@@ -172,7 +173,7 @@ public final class AuthStore implements AuthReads {
     };
   }
 
-  /// From now on callers are judged. The revision stays, as in etcd.
+  /// Enables authentication. As in etcd, this does not increase the auth revision.
   private AuthEnableResponse enable(StateStore.Batch batch) {
     requireRoot();
     enabled = true;
@@ -190,7 +191,7 @@ public final class AuthStore implements AuthReads {
     return AuthDisableResponse.getDefaultInstance();
   }
 
-  /// The password was right; every member learns the token here.
+  /// Registers the token of a login on every member. The proposer has verified the password.
   private AuthenticateResponse logIn(InternalAuthenticateRequest login, long index) {
     refuseIf(!enabled, WireError.AUTH_NOT_ENABLED);
     var _ = requireUser(login.getNameBytes());
@@ -235,7 +236,7 @@ public final class AuthStore implements AuthReads {
     return AuthUserChangePasswordResponse.getDefaultInstance();
   }
 
-  /// The role `root` can be held without ever having been added.
+  /// The role `root` can be granted even if it was never created.
   private AuthUserGrantRoleResponse grant(
       AuthUserGrantRoleRequest request, StateStore.Batch batch) {
     User user = requireUser(request.getUserBytes());
@@ -283,7 +284,7 @@ public final class AuthStore implements AuthReads {
     return AuthRoleAddResponse.getDefaultInstance();
   }
 
-  /// Everybody who holds the role loses it.
+  /// Deletes a role and revokes it from all users.
   private AuthRoleDeleteResponse delete(AuthRoleDeleteRequest request, StateStore.Batch batch) {
     refuseIf(enabled && request.getRole().equals(ROOT), WireError.INVALID_AUTH_MGMT);
     var _ = requireRole(request.getRoleBytes());
@@ -311,7 +312,7 @@ public final class AuthStore implements AuthReads {
     return AuthRoleGrantPermissionResponse.getDefaultInstance();
   }
 
-  /// Only what was granted with the same bounds: a part of it can't be taken back.
+  /// Revokes the permission with exactly this key range. A part of a range cannot be revoked.
   private AuthRoleRevokePermissionResponse revoke(
       AuthRoleRevokePermissionRequest request, StateStore.Batch batch) {
     Role role = requireRole(request.getRoleBytes());

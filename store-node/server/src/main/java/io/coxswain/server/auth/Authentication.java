@@ -1,8 +1,8 @@
 package io.coxswain.server.auth;
 
-/// How a member finds out who calls.
+/// The means by which a member authenticates clients.
 ///
-/// @param byCertificate whether the common name of a client's certificate is its user's, if it sends no token: only where every certificate
-///     has been verified
+/// @param byCertificate whether a client without a token is identified by the common name of its
+///     certificate. This is safe only if all client certificates are verified
 public record Authentication(
     PasswordHasher passwords, TokenProvider tokens, boolean byCertificate) {}

@@ -8,7 +8,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Logs failed logins: in 10 seconds at most one for each address, and 10 in all. Each line has the total since the member started. Thread-safe.
+/// Logs failed logins, rate-limited to one line per address and 10 lines in total every 10 seconds.
+/// Each line has the number of failures since startup. Thread-safe.
 public final class FailedLoginLog {
   private static final Logger LOG = LoggerFactory.getLogger(FailedLoginLog.class);
   private static final Duration INTERVAL = Duration.ofSeconds(10);

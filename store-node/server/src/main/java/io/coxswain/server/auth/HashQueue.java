@@ -22,12 +22,15 @@ import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
-/// Runs bcrypt for one call at a time. Client addresses take turns, and so do the connections of one address. A full queue rejects the newest
-/// call of the largest connection of the largest address. Thread-safe.
+/// Runs bcrypt for one call at a time, round-robin across client addresses and across the
+/// connections of each address. When the queue is full, it picks the address and then the
+/// connection with the most queued calls, and rejects its newest call. Thread-safe.
 ///
-/// A connection that has sent a wrong password is paced. Others are not, because all clients are anonymous until they have logged in.
+/// Only a connection that has sent a wrong password is paced, because all clients are anonymous
+/// until they have logged in.
 final class HashQueue {
-  /// Generous, because etcd's client logs in for each watch, and gives up a watch whose login is rejected.
+  /// The queue limit is high because etcd's client logs in for each watch, and abandons a watch
+  /// whose login is rejected.
   static final int WAITING_MAX = 1000;
 
   private final Executor executor;
@@ -37,7 +40,8 @@ final class HashQueue {
   private final LinkedHashMap<String, FairQueue<Job<?>>> byAddress = new LinkedHashMap<>();
   private final List<CompletableFuture<?>> rejected = new ArrayList<>();
 
-  /// Connections whose last password was wrong. An entry lasts as long as the connection keeps its holder reachable.
+  /// The connections whose last password was wrong. The references are weak, so an entry disappears
+  /// with its connection.
   private final Set<Holder> failed = Collections.newSetFromMap(new WeakHashMap<>());
 
   private int waiting;
@@ -61,7 +65,7 @@ final class HashQueue {
       this.hashing = hashing;
     }
 
-    /// Returns whether it had to hash.
+    /// Runs the job. Returns true if it ran bcrypt, and false on a cache hit.
     boolean run() {
       Optional<T> known = cached.get();
       try {
@@ -81,9 +85,9 @@ final class HashQueue {
     this.executor = executor;
   }
 
-  /// @param cached asked when the call's turn has come; a cached result does not use up the turn
+  /// @param cached looked up just before hashing; after a hit, the connection keeps its turn
   /// @param hashing returns `false` for a wrong password
-  /// @return fails if the call is cancelled or rejected
+  /// @return a future that fails if the call is cancelled or rejected
   <T> CompletableFuture<T> submit(
       PasswordCall call, Supplier<Optional<T>> cached, Supplier<T> hashing) {
     Job<T> job = new Job<>(call, cached, hashing);
@@ -132,7 +136,7 @@ final class HashQueue {
     return wasIdle;
   }
 
-  /// Of equals it picks the last, whose turn is furthest away.
+  /// Breaks ties in favour of the last element, which would be served last.
   private static <T> T largest(Collection<T> holders, ToIntFunction<T> size) {
     T largest = holders.iterator().next();
     int sizeMax = 0;

@@ -12,16 +12,16 @@ import java.security.interfaces.RSAKey;
 import java.util.Optional;
 import org.jose4j.keys.HmacKey;
 
-/// What tokens are signed and checked with.
+/// The keys that sign and verify JWTs.
 ///
-/// @param signing empty: they are made elsewhere
+/// @param signing empty if this member only verifies tokens that are issued elsewhere
 record JwtKeys(Optional<Key> signing, Key checking) {
 
   /// @throws ConfigRefused if the files can't be used
   static JwtKeys read(TokenSettings.Jwt settings, HostFiles files) {
     try {
       if (settings.method().startsWith("HS")) {
-        // All of the file, a newline at its end included, as in etcd.
+        // As in etcd, the secret is the whole file, including a trailing newline.
         byte[] content = files.read(settings.privateKey());
         if (content.length == 0) {
           throw new IOException(settings.privateKey() + " is empty");

@@ -17,8 +17,9 @@ import org.jose4j.jwa.AlgorithmConstraints.ConstraintType;
 import org.jose4j.jws.JsonWebSignature;
 import org.jose4j.lang.JoseException;
 
-/// Signed tokens that say whose they are: any member can check them, whoever made them. They can't be taken back, but each change of users or
-/// roles makes all of them useless for keys.
+/// Issues and verifies JWTs. A token contains its user name, so any member can verify it regardless
+/// of the issuer. Tokens cannot be revoked individually, but after any change of users or roles
+/// their auth revision is too old for key access.
 ///
 /// Source: etcd `server/auth/jwt.go`; RFC 7519.
 public final class JwtTokenProvider implements TokenProvider {
@@ -46,7 +47,7 @@ public final class JwtTokenProvider implements TokenProvider {
       JsonWebSignature signed = new JsonWebSignature();
       signed.setAlgorithmConstraints(
           new AlgorithmConstraints(ConstraintType.PERMIT, settings.method()));
-      signed.setDoKeyValidation(false); // etcd takes keys that are shorter than the RFC wants
+      signed.setDoKeyValidation(false); // etcd accepts shorter keys than the RFC allows
       signed.setCompactSerialization(token);
       signed.setKey(keys.checking());
       Map<String, Object> claims = JsonUtil.parseJson(signed.getPayload());
@@ -63,7 +64,7 @@ public final class JwtTokenProvider implements TokenProvider {
     throw new RequestFailed(WireError.INVALID_AUTH_TOKEN);
   }
 
-  /// Both claims are optional, but one that is not a number makes the token invalid.
+  /// Checks the `exp` and `nbf` claims. Both are optional, but must be numbers if present.
   private boolean isCurrent(Map<String, Object> claims) {
     long now = clock.wallMillis();
     return claims.getOrDefault(EXPIRY, Double.MAX_VALUE) instanceof Number end
@@ -72,7 +73,8 @@ public final class JwtTokenProvider implements TokenProvider {
         && now >= start.doubleValue() * MILLIS;
   }
 
-  /// The library reads past characters at the end that encode nothing, so one token could be written in many ways.
+  /// Rejects invalid base64url. The JOSE library ignores trailing garbage, so one token would
+  /// otherwise have many valid spellings.
   private static void requireStrict(String token) {
     try {
       for (String part : token.split("\\.", -1)) {

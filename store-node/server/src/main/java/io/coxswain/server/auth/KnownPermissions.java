@@ -6,15 +6,16 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 
-/// What users may do, worked out once for each revision of users and roles. Thread-safe.
+/// Caches each user's merged permissions for the current auth revision. Thread-safe.
 final class KnownPermissions {
-  /// Some tens of megabytes at most, however many users share a role with however many grants.
+  /// The cache is cleared above this many key ranges. That bounds it to tens of megabytes, even if
+  /// many users share a role with many grants.
   private static final int RANGES_MAX = 100_000;
 
   private final Function<String, Optional<Permissions>> source;
   private volatile Known known = new Known(0);
 
-  /// Those of one revision.
+  /// The cache of one auth revision.
   private static final class Known {
     private final long revision;
     private final Map<String, Permissions> byUser = new ConcurrentHashMap<>();
@@ -25,7 +26,7 @@ final class KnownPermissions {
     }
   }
 
-  /// @param source works them out by the users and roles as they are now; empty if there is no such user
+  /// @param source computes a user's current permissions; empty if there is no such user
   KnownPermissions(Function<String, Optional<Permissions>> source) {
     this.source = source;
   }

@@ -6,7 +6,7 @@ import io.coxswain.server.contract.Proposals;
 import io.coxswain.server.contract.RequestFailed;
 import java.util.concurrent.CompletableFuture;
 
-/// For members whose clients come with certificates only.
+/// Rejects all tokens and logins, for members whose clients authenticate only by certificate.
 public final class NoTokens implements TokenProvider {
   @Override
   public Caller callerOf(String token, AuthReads auth) {

@@ -14,11 +14,12 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.bouncycastle.crypto.generators.OpenBSDBCrypt;
 
-/// Hashes passwords with bcrypt, as etcd does. That takes some 100 ms of a core on purpose, so it has an executor of its own. Thread-safe.
+/// Hashes passwords with bcrypt, as etcd does. A hash deliberately takes about 100 ms of CPU, so it
+/// runs on a dedicated executor. Thread-safe.
 public final class PasswordHasher {
   private static final int SALT_BYTES = 16;
 
-  /// bcrypt looks at no more of a password.
+  /// bcrypt ignores any bytes beyond this length.
   private static final int PASSWORD_BYTES_MAX = 72;
 
   private final HashQueue queue;
@@ -26,9 +27,9 @@ public final class PasswordHasher {
   private final int cost;
   private final RightPasswords right;
 
-  /// @param executor where hashing may take its time; it is given one task at a time
-  /// @param secret can't be guessed
-  /// @param cost rounds of a new hash, as a power of 2: 4 to 31
+  /// @param executor runs the slow hashing tasks, which are submitted one at a time
+  /// @param secret a cryptographically secure random source
+  /// @param cost the bcrypt cost of new hashes (log2 of the rounds), from 4 to 31
   public PasswordHasher(Executor executor, Randomness secret, int cost, Pacing pacing) {
     this.queue = new HashQueue(executor, pacing);
     this.secret = secret;
@@ -36,9 +37,10 @@ public final class PasswordHasher {
     this.cost = cost;
   }
 
-  /// Hashes a password; an empty one is fine.
+  /// Hashes a password, which may be empty.
   ///
-  /// @return the hash (`$2a$10$...`) in base64, as `hashedPassword` has it; fails if the password is too long or too many wait
+  /// @return the hash (`$2a$10$...`) in base64, the format of `hashedPassword`. The future fails if
+  ///     the password is too long or the queue is full
   public CompletableFuture<String> hash(PasswordCall call, String password) {
     byte[] bytes = password.getBytes(UTF_8);
     if (bytes.length > PASSWORD_BYTES_MAX) {
@@ -60,9 +62,10 @@ public final class PasswordHasher {
                 .encodeToString(OpenBSDBCrypt.generate("2a", bytes, salt, cost).getBytes(UTF_8)));
   }
 
-  /// Whether a password is the one that was hashed. Fails if too many wait.
+  /// Checks a password against a hash. The future fails if the queue is full.
   ///
-  /// @param hash as stored. Anything else fits no password, and takes as long: time must not tell which users there are
+  /// @param hash the stored bcrypt hash. Any other string matches no password but takes as long to
+  ///     check, so that timing does not reveal which users exist
   public CompletableFuture<Boolean> matches(PasswordCall call, String password, String hash) {
     byte[] whole = password.getBytes(UTF_8);
     byte[] bytes = Arrays.copyOf(whole, Math.min(whole.length, PASSWORD_BYTES_MAX));

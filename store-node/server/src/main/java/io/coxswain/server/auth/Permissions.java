@@ -6,18 +6,18 @@ import io.coxswain.server.keys.KeyRange;
 import io.coxswain.server.keys.KeyRangeSet;
 import java.util.List;
 
-/// What the roles of one user allow together.
+/// The merged permissions of all roles of one user.
 ///
-/// @param isRoot whether he may do everything
+/// @param isRoot whether the user has the role `root`, which permits everything
 public record Permissions(boolean isRoot, KeyRangeSet readable, KeyRangeSet writable) {
 
-  /// @param granted by all of the roles
+  /// @param granted the permissions of all the user's roles
   static Permissions of(boolean isRoot, List<Permission> granted) {
     return new Permissions(
         isRoot, ranges(granted, Permission.Type.READ), ranges(granted, Permission.Type.WRITE));
   }
 
-  /// A type that nobody knows allows nothing.
+  /// Merges the key ranges that allow one type of access. Unknown permission types allow nothing.
   private static KeyRangeSet ranges(List<Permission> granted, Permission.Type wanted) {
     KeyRangeSet keys = new KeyRangeSet();
     for (Permission permission : granted) {

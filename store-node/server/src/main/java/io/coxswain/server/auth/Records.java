@@ -18,17 +18,19 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
-/// All users, or all roles, by name: in memory and in the `AUTH` family, under a prefix. Changed by the applier only, read by any thread.
+/// A table of users or of roles by name, kept in memory and under a key prefix in the `AUTH`
+/// family. Only the applier changes it; any thread may read it.
 ///
-/// @param <T> what is stored for a name
+/// @param <T> the record type
 final class Records<T extends MessageLite> {
-  /// What all together may take in memory: they are held whole. Every member counts the same, so all refuse the same.
+  /// The memory limit of one table, which is held entirely in memory. The size estimate is
+  /// deterministic, so all members reject the same requests.
   static final long BYTES_MAX = 4 << 20;
 
-  /// A record and its place among the others.
+  /// The memory overhead of a record and its map entry.
   private static final int RECORD_BYTES = 250;
 
-  /// A role of a user, or a permission of a role, beside its text.
+  /// The memory overhead of each role of a user, or each permission of a role.
   private static final int ELEMENT_BYTES = 150;
 
   private final ByteString prefix;
@@ -39,8 +41,8 @@ final class Records<T extends MessageLite> {
 
   private final AtomicLong bytes = new AtomicLong();
 
-  /// @param prefix of the keys; all others in the family must differ from it
-  /// @param elements how many a record holds
+  /// @param prefix the key prefix, which no other key in the family may have
+  /// @param elements counts the roles or permissions in a record
   Records(String prefix, Parser<T> parser, ToIntFunction<T> elements) {
     this.prefix = ByteString.copyFromUtf8(prefix);
     this.parser = parser;
@@ -72,14 +74,14 @@ final class Records<T extends MessageLite> {
     return byName.values();
   }
 
-  /// What they take in memory, roughly.
+  /// Returns the approximate memory of all records.
   long bytes() {
     return bytes.get();
   }
 
-  /// Adds a record or replaces it.
+  /// Adds or replaces a record.
   ///
-  /// @throws RequestFailed if it is larger than before, and there is no room for it; then nothing was changed
+  /// @throws RequestFailed if the table would grow beyond its limit; nothing is changed then
   void put(StateStore.Batch batch, ByteString name, T record) {
     T before = byName.get(name);
     long growth = bytesOf(record) - (before == null ? 0 : bytesOf(before));
@@ -100,7 +102,7 @@ final class Records<T extends MessageLite> {
     }
   }
 
-  /// A copy that doesn't share the bytes of the log entry which it came in.
+  /// Parses a copy of a record, so that the table does not retain the bytes of the log entry.
   private T reread(byte[] stored) {
     try {
       return parser.parseFrom(stored);

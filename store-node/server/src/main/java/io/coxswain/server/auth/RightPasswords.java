@@ -11,8 +11,9 @@ import java.util.Map;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/// Passwords that were right lately, as hashes under a key that never leaves this process. Clients log in again for each of their watches, all
-/// at once after a restart, and bcrypt is slow on purpose. Thread-safe.
+/// Caches recently verified passwords, as HMACs under a key that never leaves this process. bcrypt
+/// is deliberately slow, and clients log in again for each watch, all at once after a restart.
+/// Thread-safe.
 final class RightPasswords {
   private static final int COUNT_MAX = 10_000;
   private static final String ALGORITHM = "HmacSHA256";
@@ -28,7 +29,7 @@ final class RightPasswords {
         }
       };
 
-  /// @param secret can't be guessed
+  /// @param secret a cryptographically secure random source
   RightPasswords(Randomness secret) {
     ByteBuffer drawn = ByteBuffer.allocate(KEY_BYTES);
     while (drawn.hasRemaining()) {
@@ -37,7 +38,7 @@ final class RightPasswords {
     key = new SecretKeySpec(drawn.array(), ALGORITHM);
   }
 
-  /// @param hash bcrypt's, which has a salt: no two users share one
+  /// @param hash the bcrypt hash, which is salted and therefore unique to the user
   void add(String hash, byte[] password) {
     byte[] digest = digest(hash, password);
     synchronized (byHash) {
@@ -45,8 +46,9 @@ final class RightPasswords {
     }
   }
 
-  /// Checks a password for a caller that has not waited for its turn. A wrong one removes the entry, which only a run of bcrypt restores. A caller
-  /// could otherwise test guesses for free, by cancelling every login that does not succeed at once.
+  /// Checks a password before the caller has waited in the hash queue. A wrong password evicts the
+  /// entry, and only a bcrypt run restores it. Otherwise an attacker could test guesses at no cost,
+  /// by cancelling every login that does not succeed at once.
   boolean containsOrForget(String hash, byte[] password) {
     byte[] digest = digest(hash, password);
     synchronized (byHash) {
@@ -56,7 +58,7 @@ final class RightPasswords {
     }
   }
 
-  /// Only for a caller that runs bcrypt if the result is false.
+  /// Checks a password without evicting. The caller must run bcrypt if the result is false.
   boolean contains(String hash, byte[] password) {
     byte[] known;
     synchronized (byHash) {

@@ -12,7 +12,8 @@ import io.coxswain.server.world.Randomness;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
-/// Random tokens that every member learns through the log: 16 letters and the index of the entry.
+/// Issues etcd's simple tokens, which are replicated through the Raft log. A token consists of 16
+/// random letters and the index of its log entry.
 public final class SimpleTokenProvider implements TokenProvider {
   private static final String LETTERS = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz";
   private static final int LENGTH = 16;
@@ -21,15 +22,16 @@ public final class SimpleTokenProvider implements TokenProvider {
   private final Randomness secret;
   private final long ttlNanos;
 
-  /// @param secret can't be guessed
-  /// @param ttl after which a token that isn't used is forgotten, by each member for itself
+  /// @param secret a cryptographically secure random source
+  /// @param ttl the idle time after which a token expires, tracked separately by each member
   public SimpleTokenProvider(Clock clock, Randomness secret, Duration ttl) {
     this.clock = clock;
     this.secret = secret;
     this.ttlNanos = ttl.toNanos();
   }
 
-  /// The revision is read first: whoever is logged out by the next one is then known by an old one.
+  /// Reads the auth revision before the token. If a concurrent change invalidates the token, the
+  /// caller then has the stale revision.
   @Override
   public Caller callerOf(String token, AuthReads auth) {
     long revision = auth.revision();

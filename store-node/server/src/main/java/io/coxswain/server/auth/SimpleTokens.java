@@ -8,23 +8,26 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/// The tokens of those who have logged in, in memory only: a restart and an installed snapshot lose them, and clients log in again. Every
-/// member has the same when it has applied the same, but each lets go by itself of those that were not used there. Thread-safe.
+/// The valid simple tokens. They are kept only in memory, so clients must log in again after a
+/// restart or a snapshot install. All members add the same tokens from the Raft log, but each
+/// expires them by its own record of their use. Thread-safe.
 ///
 /// Source: etcd `server/auth/simple_token.go`.
 public final class SimpleTokens {
-  /// Of one user: scripts log in for every request, and every member would remember all of that for minutes.
+  /// The maximum number of tokens per user. Some scripts log in for every request, and every member
+  /// would otherwise keep all those tokens for minutes.
   static final int PER_USER_MAX = 1000;
 
   private final Map<String, Token> tokens = new ConcurrentHashMap<>();
 
-  /// The names of each user's, oldest first; guarded by `this`.
+  /// Each user's tokens, oldest first. Guarded by `this`.
   private final Map<String, Deque<String>> byUser = new HashMap<>();
 
   private static final class Token {
     private final String user;
 
-    /// When it was used last; null: not since anybody looked. Applying knows no time.
+    /// The time of the last use. It is null until the first use or expiry check, because the
+    /// applier, which adds tokens, has no clock.
     private volatile @Nullable Long usedNanos;
 
     Token(String user) {
@@ -32,7 +35,7 @@ public final class SimpleTokens {
     }
   }
 
-  /// The user's oldest one goes if he has too many.
+  /// Adds a token, and evicts the user's oldest token if the limit is exceeded.
   synchronized void add(String token, String user) {
     Deque<String> all = byUser.computeIfAbsent(user, _ -> new ArrayDeque<>());
     all.add(token);
@@ -42,7 +45,7 @@ public final class SimpleTokens {
     }
   }
 
-  /// Logs a user out everywhere.
+  /// Invalidates all tokens of a user.
   synchronized void removeAllOf(String user) {
     Deque<String> all = byUser.remove(user);
     if (all != null) {
@@ -55,7 +58,7 @@ public final class SimpleTokens {
     byUser.clear();
   }
 
-  /// Whose it is; that renews it.
+  /// Returns the user of a token, and resets the token's idle time.
   Optional<String> use(String name, long nowNanos) {
     Token token = tokens.get(name);
     if (token == null) {
@@ -65,7 +68,7 @@ public final class SimpleTokens {
     return Optional.of(token.user);
   }
 
-  /// Removes those that nobody has used here for so long. To be called now and then.
+  /// Removes the tokens that have been idle on this member for `ttlNanos`. Call it periodically.
   synchronized void expire(long nowNanos, long ttlNanos) {
     boolean some =
         tokens

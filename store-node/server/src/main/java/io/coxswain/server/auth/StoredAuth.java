@@ -14,48 +14,48 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 
-/// Users and roles as they are stored, password hashes included: for snapshot files.
+/// Reads and restores users and roles, including password hashes, for snapshot files.
 public final class StoredAuth {
   private final AuthStore store;
 
-  /// Those of a view; they are held in memory, which [Records#BYTES_MAX] bounds.
+  /// Loads the users and roles of a view into memory. [Records#BYTES_MAX] bounds their size.
   public StoredAuth(StateStore.View view) throws IOException {
     this.store = AuthStore.load(view);
   }
 
-  /// Nobody yet, to be restored into an empty store.
+  /// Starts without users or roles, for a restore into an empty store.
   public StoredAuth() {
     this.store = new AuthStore();
   }
 
-  /// Whether authentication is on, and its revision.
+  /// Gives access to the enabled flag and the auth revision.
   public AuthReads status() {
     return store;
   }
 
-  /// In the order of their names.
+  /// Returns the users, sorted by name.
   public Collection<User> users() {
     return store.users.all();
   }
 
-  /// In the order of their names.
+  /// Returns the roles, sorted by name.
   public Collection<Role> roles() {
     return store.roles.all();
   }
 
-  /// @throws RequestFailed if users take more memory than a member gives them
+  /// @throws RequestFailed if the users exceed a member's memory limit for them
   public void restore(StateStore.Batch batch, User user) {
     store.users.put(batch, user.getName(), user);
   }
 
-  /// @throws RequestFailed if roles take more memory than a member gives them
+  /// @throws RequestFailed if the roles exceed a member's memory limit for them
   public void restore(StateStore.Batch batch, Role role) {
     store.roles.put(batch, role.getName(), role);
   }
 
-  /// Takes all roles from everybody, and leaves `root` to whoever has its certificate.
+  /// Revokes all roles from all users, and recreates `root` as a certificate-only user.
   ///
-  /// @return those who had any, each with them
+  /// @return the name and former roles of each other user who had a role
   public List<String> lock(StateStore.Batch batch, boolean enabled) {
     List<String> locked = new ArrayList<>();
     for (User user : List.copyOf(users())) {
@@ -82,7 +82,7 @@ public final class StoredAuth {
     return locked;
   }
 
-  /// Writes that authentication is on.
+  /// Stores authentication as enabled.
   public static void restoreEnabled(StateStore.Batch batch) {
     batch.put(Family.AUTH, AuthStore.ENABLED, new byte[0]);
   }

@@ -8,24 +8,25 @@ import io.coxswain.server.world.HostFiles;
 import io.coxswain.server.world.Randomness;
 import java.util.concurrent.CompletableFuture;
 
-/// What stands for a login afterwards (`--auth-token`). Thread-safe.
+/// Issues and verifies auth tokens, as configured by `--auth-token`. Thread-safe.
 public interface TokenProvider {
 
-  /// Whose token it is.
+  /// Returns the caller that a token identifies.
   ///
-  /// @throws io.coxswain.server.contract.RequestFailed if it is none, or no longer
+  /// @throws io.coxswain.server.contract.RequestFailed if the token is invalid or has expired
   Caller callerOf(String token, AuthReads auth);
 
-  /// Makes a token for somebody whose password was right.
+  /// Issues a token to a user whose password has been verified.
   ///
-  /// @param user and the revision at which it was
-  /// @return fails with "revision of auth store is old" if users or roles have changed since: then it must be compared again
+  /// @param user the user, with the auth revision at which the password was verified
+  /// @return a future that can fail with "revision of auth store is old" if users or roles have
+  ///     changed since. The password must then be verified again
   CompletableFuture<String> assign(Caller user, Proposals proposals);
 
-  /// As a member is told at its start.
+  /// Creates the provider for the given settings.
   ///
-  /// @param secret can't be guessed
-  /// @throws io.coxswain.server.config.ConfigRefused if a key can't be used
+  /// @param secret a cryptographically secure random source
+  /// @throws io.coxswain.server.config.ConfigRefused if a key cannot be used
   static TokenProvider of(TokenSettings settings, HostFiles files, Clock clock, Randomness secret) {
     return switch (settings) {
       case TokenSettings.Simple(var ttl) -> new SimpleTokenProvider(clock, secret, ttl);
@@ -34,6 +35,6 @@ public interface TokenProvider {
     };
   }
 
-  /// Lets go of what has expired. To be called several times a second.
+  /// Removes expired tokens. Call it several times a second.
   default void tick(AuthReads auth) {}
 }

@@ -1,14 +1,15 @@
 package io.coxswain.server.contract;
 
-/// Who asks for something, as far as users and roles go.
+/// The identity under which a request is authorized.
 ///
-/// @param user name; empty: nobody named, or a certificate without a common name
-/// @param authRevision of the users and roles by which he was known; 0: he was not known
+/// @param user the user name; empty for an anonymous client or a certificate without a common name
+/// @param authRevision the auth revision at which the caller was authenticated; 0 if anonymous
 public record Caller(String user, long authRevision) {
-  /// A client that didn't say who it is.
+  /// An unauthenticated client.
   public static final Caller NOBODY = new Caller("", 0);
 
-  /// A member on its own account, such as a leader that ends expired leases: it may do anything.
+  /// The caller of a member's internal requests, such as revoking expired leases. It has all
+  /// permissions.
   public static final Caller MEMBER = new Caller("", -1);
 
   public boolean isMember() {

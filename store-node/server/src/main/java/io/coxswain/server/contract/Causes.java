@@ -3,11 +3,11 @@ package io.coxswain.server.contract;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 
-/// Why a future failed.
+/// Extracts the cause of a failed future.
 public final class Causes {
   private Causes() {}
 
-  /// The failure itself, without what futures wrap around it on its way from stage to stage.
+  /// Removes any `CompletionException` and `ExecutionException` wrappers from a failure.
   public static Throwable of(Throwable failure) {
     boolean wrapped =
         failure instanceof CompletionException || failure instanceof ExecutionException;

@@ -2,7 +2,8 @@ package io.coxswain.server.contract;
 
 import io.coxswain.api.error.WireError;
 
-/// Whether the cluster owns its data. In the other roles it rejects writes, linearizable reads and keep-alives, and its leases do not expire.
+/// Whether the cluster is the source of truth for its data. In every role except `PRIMARY`, it
+/// rejects writes, linearizable reads and keep-alives, and its leases do not expire.
 public enum ClusterRole {
   PRIMARY(""),
   IMPORTING(

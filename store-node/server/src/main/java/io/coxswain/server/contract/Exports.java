@@ -4,7 +4,8 @@ import io.coxswain.api.etcd.HashResponse;
 import io.coxswain.api.etcd.SnapshotResponse;
 import io.grpc.Status;
 
-/// Reads of the whole state of this member, in the background. A few run at once; more fail with `TOO_MANY_REQUESTS`.
+/// Runs background reads of this member's whole state. Only a few can run concurrently; further
+/// requests fail with `TOO_MANY_REQUESTS`.
 public interface Exports {
   /// Sends the state as etcd's snapshot file: blobs of at most 128 KiB, then their SHA-256.
   void snapshot(Receiver<SnapshotResponse> receiver);
@@ -12,25 +13,25 @@ public interface Exports {
   /// Sends one checksum over keys, leases, users, roles and members. Its header holds the revision alone.
   void hash(Receiver<HashResponse> receiver);
 
-  /// Tells that a receiver has become ready, or has gone.
+  /// Signals that a receiver has become ready or has closed.
   void wake();
 
-  /// The client of one export. Called by one thread at a time.
+  /// The client's stream for one export. Called by one thread at a time.
   ///
-  /// @param <R> the messages that it takes
+  /// @param <R> the message type
   interface Receiver<R> {
-    /// Whether it takes a message without that piling up.
+    /// Whether the stream can send a message without buffering it.
     boolean isReady();
 
-    /// Whether it has taken all up to the end, or has given up.
+    /// Whether the client has received the whole stream or has cancelled it.
     boolean isGone();
 
     void send(R message);
 
-    /// Follows the last message.
+    /// Ends the stream after the last message.
     void end(Status status);
 
-    /// Discards whatever waits for it: it doesn't read.
+    /// Aborts the stream of a client that has stopped reading, and discards its buffered messages.
     void cutOff();
   }
 }

@@ -14,7 +14,7 @@ import java.util.concurrent.CancellationException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The one place where our failures become what a client reads.
+/// Converts exceptions to the gRPC status that a client receives. All such conversions belong here.
 public final class Faults {
   private static final Logger LOG = LoggerFactory.getLogger(Faults.class);
   private static final int DESCRIPTION_CHARS_MAX = 1024;
@@ -24,8 +24,8 @@ public final class Faults {
 
   private Faults() {}
 
-  /// The status a call is closed with. An unforeseen failure is ours: it is logged, and sent as etcd sends such, UNKNOWN with its
-  /// text.
+  /// Returns the status for a failed call. An unexpected exception is a bug: it is logged and, as
+  /// in etcd, returned as UNKNOWN with its message.
   public static Status toStatus(Throwable failure) {
     return printable(statusOf(Causes.of(failure)));
   }
@@ -57,7 +57,7 @@ public final class Faults {
     };
   }
 
-  /// With its stack trace; for where no status can be sent any more.
+  /// Logs an unexpected exception with its stack trace. Call it directly if no status can be sent.
   public static void logUnforeseen(Throwable cause) {
     LOG.error("a client request failed unexpectedly; this is a bug in the store", cause);
   }

@@ -6,9 +6,9 @@ import java.util.concurrent.CompletableFuture;
 /// Checksums of the store, for comparing members.
 public interface Hashes {
 
-  /// etcd's HashKV, computed in the background: it reads all of history up to the revision. Fails with
-  /// [RequestFailed]: compacted, future revision.
+  /// Computes etcd's HashKV in the background, because it reads the whole history up to the
+  /// revision. Fails with [RequestFailed] for a compacted or future revision.
   ///
-  /// @param revision up to which; 0 = the current one
+  /// @param revision the last revision to hash; 0 for the current one
   CompletableFuture<HashAnswer> hashKv(long revision);
 }

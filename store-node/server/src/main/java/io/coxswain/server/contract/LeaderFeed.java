@@ -4,7 +4,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
-/// Publishes the present leader to listeners. Thread-safe; listeners never block.
+/// Publishes the current leader to listeners, which must not block. Thread-safe.
 public final class LeaderFeed {
 
   /// The leader that this member knows.
@@ -15,12 +15,12 @@ public final class LeaderFeed {
   private final Set<Consumer<Lead>> listeners = ConcurrentHashMap.newKeySet();
   private volatile Lead latest = new Lead(0, 0);
 
-  /// What this member knows now.
+  /// Returns the most recently published leader and term.
   public Lead latest() {
     return latest;
   }
 
-  /// Told by the consensus lane; the same lead twice is news only once.
+  /// Notifies the listeners if the leader or the term has changed. Called by the consensus lane.
   public void publish(Lead lead) {
     if (!lead.equals(latest)) {
       latest = lead;
@@ -28,9 +28,9 @@ public final class LeaderFeed {
     }
   }
 
-  /// Hears every change from now on, possibly the present lead again.
+  /// Subscribes to all later changes. The listener may also receive the current value.
   ///
-  /// @return ends it
+  /// @return an action that unsubscribes the listener
   public Runnable listen(Consumer<Lead> listener) {
     listeners.add(listener);
     return () -> listeners.remove(listener);

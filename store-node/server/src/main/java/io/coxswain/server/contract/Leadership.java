@@ -5,7 +5,8 @@ import java.util.concurrent.CompletableFuture;
 /// Transfers of leadership.
 public interface Leadership {
 
-  /// Transfers leadership to `targetId`; completes when a new leader is known. Fails with [RequestFailed]: not
-  /// leader, target unknown or a learner, time-out.
+  /// Transfers leadership to `targetId`, and completes when a new leader is known. Fails with
+  /// [RequestFailed] if this member is not the leader, the target is unknown or a learner, or the
+  /// transfer times out.
   CompletableFuture<Void> transferTo(long targetId);
 }

@@ -11,7 +11,7 @@ import io.coxswain.server.version.FeatureLevel;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/// Present status of this member; every getter is cheap and thread-safe.
+/// The current status of this member. Every getter is cheap and thread-safe.
 public interface MemberFacts {
   long clusterId();
 
@@ -42,8 +42,8 @@ public interface MemberFacts {
   /// Alarms that are raised, from replicated state.
   List<AlarmMember> alarms();
 
-  /// Completes once everything that was committed when this member started is applied here: before, what it reads
-  /// lies in the past.
+  /// Completes once this member has applied all entries that were committed when it started. Until
+  /// then, local reads are stale.
   CompletableFuture<Void> caughtUp();
 
   /// Bytes of the state on disk; more than 0.
@@ -54,7 +54,7 @@ public interface MemberFacts {
 
   long quotaBytes();
 
-  /// Whether so little of this member's disk is free that it takes no writes.
+  /// Whether this member rejects writes because its disk is nearly full.
   boolean diskIsLow();
 
   /// The tenants that this member has applied. The instance stays the same until they change.
@@ -66,9 +66,9 @@ public interface MemberFacts {
   /// The number of leases of a tenant's users.
   long leasesOf(Tenant tenant);
 
-  /// The same instance for the life of the process.
+  /// Returns the tenant meters, which are one instance for the life of the process.
   TenantMeters tenantMeters();
 
-  /// The same instance for the life of the process.
+  /// Returns the pacer, which is one instance for the life of the process.
   Pacer pacer();
 }

@@ -7,14 +7,14 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 
-/// The replicated member list and its changes, one at a time.
+/// Reads and changes the replicated member list. Changes are made one at a time.
 public interface Membership {
 
-  /// A member as every member sees it.
+  /// An entry of the replicated member list.
   ///
-  /// @param id uint64
-  /// @param name empty until the member has published itself
-  /// @param site the default instance unless the member has published one
+  /// @param id an unsigned 64-bit ID
+  /// @param name empty until the member has published its attributes
+  /// @param site the default instance unless the member has published a site
   record Member(
       long id,
       String name,
@@ -62,9 +62,9 @@ public interface Membership {
     }
   }
 
-  /// Changes that can be asked for.
+  /// A requested membership change.
   sealed interface Change {
-    /// A new member; its id is minted from its peer URLs and the time, as etcd does.
+    /// Adds a member. As in etcd, its ID is derived from its peer URLs and the current time.
     record Add(List<String> peerUrls, boolean learner) implements Change {
       public Add {
         peerUrls = List.copyOf(peerUrls);
@@ -82,16 +82,17 @@ public interface Membership {
     }
   }
 
-  /// This member's applied view.
+  /// Returns the member list that this member has applied.
   Snapshot current();
 
-  /// Proposes a change and answers the list once this member has applied it. The leader judges the gates
-  /// (strict reconfiguration check, learner lag, quorum). Fails with [RequestFailed], or with
-  /// [MembershipMoved] if `expectedIndex` is outdated.
+  /// Proposes a change, and returns the new list once this member has applied it. The leader runs
+  /// the safety checks (strict reconfiguration, learner lag, quorum). Fails with [RequestFailed],
+  /// or with [MembershipMoved] if `expectedIndex` is outdated.
   ///
-  /// @param expectedIndex refuse unless the list is still the one of this membership index; empty = any
+  /// @param expectedIndex if present, the change is made only at this membership index
   CompletableFuture<Result> change(Change change, OptionalLong expectedIndex);
 
-  /// @param subject the member added, promoted, updated; or the removed one as it was
+  /// @param subject the member that was added, promoted or updated, or the removed member's last
+  ///     state
   record Result(Member subject, Snapshot after) {}
 }

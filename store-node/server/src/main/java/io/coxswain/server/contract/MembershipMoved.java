@@ -1,6 +1,6 @@
 package io.coxswain.server.contract;
 
-/// A membership change that was decided on another member list than the one in force; nothing changed.
+/// Thrown if a membership change was based on an outdated member list. The change was not made.
 public final class MembershipMoved extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
@@ -15,7 +15,7 @@ public final class MembershipMoved extends RuntimeException {
     this.membershipIndex = membershipIndex;
   }
 
-  /// Membership index of the list in force.
+  /// Returns the current membership index.
   public long membershipIndex() {
     return membershipIndex;
   }

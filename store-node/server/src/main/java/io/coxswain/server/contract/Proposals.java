@@ -4,21 +4,23 @@ import com.google.protobuf.MessageLite;
 import io.coxswain.api.error.WireError;
 import java.util.concurrent.CompletableFuture;
 
-/// The way of a write into the replicated log and back.
+/// Proposes writes to the Raft log and returns their results.
 public interface Proposals {
 
-  /// Proposes a request and answers when this member has applied it.
+  /// Proposes a request, and completes when this member has applied it.
   ///
-  /// The future may complete on the apply lane: continue without blocking. It fails with
-  /// [RequestFailed]: what apply decided (compacted, lease not found, no space, ...), or, with unknown
-  /// outcome, that no leader took it in time, leadership was lost or the member stops.
+  /// The future may complete on the applier lane, so its callbacks must not block. It fails with
+  /// [RequestFailed] if the state machine rejects the request (compacted, lease not found, no space
+  /// and so on). It also fails if no leader accepts the request in time, leadership is lost or the
+  /// member stops; the request may then still take effect.
   ///
-  /// @param caller who asks; whether he may is judged when the request is applied
-  /// @param kind which field of `InternalRaftRequest` the request is
+  /// @param caller the caller to authorize when the request is applied
+  /// @param kind the field of `InternalRaftRequest` that carries the request
   /// @param request the etcd request, already validated
   CompletableFuture<Applied> propose(Caller caller, RequestKind kind, MessageLite request);
 
-  /// The same for a write that can be withdrawn until it reaches Raft. It fails with `CANCELED` then.
+  /// Proposes a write that can be withdrawn until it reaches Raft. A withdrawn write fails with
+  /// `CANCELED`.
   default CompletableFuture<Applied> propose(
       Caller caller, RequestKind kind, MessageLite request, WriteClaim claim) {
     return claim.take()
@@ -26,15 +28,15 @@ public interface Proposals {
         : CompletableFuture.failedFuture(new RequestFailed(WireError.CANCELED));
   }
 
-  /// Proposes what this member wants itself, not one of its clients.
+  /// Proposes an internal request of this member, which needs no authorization.
   default CompletableFuture<Applied> propose(RequestKind kind, MessageLite request) {
     return propose(Caller.MEMBER, kind, request);
   }
 
-  /// What applying answered.
+  /// The result of an applied request.
   ///
-  /// @param revision the store's revision after (for a read-only answer: at) this request
-  /// @param raftTerm the member's term when it was applied
+  /// @param revision the store's revision after this request
+  /// @param raftTerm the term of the request's log entry
   /// @param response the etcd response without its header
   record Applied(long revision, long raftTerm, MessageLite response) {}
 }

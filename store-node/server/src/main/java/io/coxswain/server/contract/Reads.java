@@ -2,7 +2,7 @@ package io.coxswain.server.contract;
 
 import java.util.concurrent.CompletableFuture;
 
-/// The gate of a linearizable read (Raft thesis 6.4).
+/// The ReadIndex barrier for linearizable reads (Raft thesis, 6.4).
 public interface Reads {
 
   /// Completes when this member's state holds everything that was committed before the call. Fails with

@@ -6,7 +6,7 @@ import io.grpc.StatusRuntimeException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/// A request that was answered with one of etcd's errors. Carries no stack trace: it is an answer.
+/// Fails a request with one of etcd's errors. It is an expected result, so it has no stack trace.
 public final class RequestFailed extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
@@ -23,14 +23,15 @@ public final class RequestFailed extends RuntimeException {
     this.text = text;
   }
 
-  /// Refuses a request in which something is wrong.
+  /// Throws `error` if the condition is true.
   public static void refuseIf(boolean wrong, WireError error) {
     if (wrong) {
       throw new RequestFailed(error);
     }
   }
 
-  /// For a refusal that etcd doesn't know: its closest error, followed by what to ask for instead.
+  /// Creates a rejection that etcd has no error for, from the closest etcd error followed by advice
+  /// to the client.
   public static RequestFailed advising(WireError closest, String advice) {
     return new RequestFailed(closest, closest.text() + ": " + advice);
   }
@@ -44,7 +45,7 @@ public final class RequestFailed extends RuntimeException {
     }
   }
 
-  /// What a call is closed with.
+  /// Returns the gRPC status for the client.
   public Status status() {
     return error.status().withDescription(text);
   }

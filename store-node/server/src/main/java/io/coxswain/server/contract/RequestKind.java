@@ -3,8 +3,8 @@ package io.coxswain.server.contract;
 import com.google.common.base.CaseFormat;
 import io.coxswain.server.version.FeatureLevel;
 
-/// The kinds of request that travel through the log: each is a field of etcd's `InternalRaftRequest`
-/// (api/etcdserverpb/raft_internal.proto) or, from 1000 on, one of ours.
+/// The kinds of request in the Raft log. Each is a field of etcd's `InternalRaftRequest`
+/// (api/etcdserverpb/raft_internal.proto). Field numbers from 20000 on are Coxswain's extensions.
 public enum RequestKind {
   PUT(4),
   DELETE_RANGE(5),
@@ -28,17 +28,17 @@ public enum RequestKind {
   AUTH_ROLE_REVOKE_PERMISSION(1204),
   CLUSTER_VERSION_SET(1300),
   CLUSTER_MEMBER_ATTR_SET(1301),
-  /// Ours: heartbeat interval and election timeout of the whole cluster, compare-and-set on the epoch.
+  /// Sets the cluster's heartbeat interval and election timeout, by compare-and-set on the epoch.
   TIMING(20000),
-  /// Ours: changes of the etcd that this cluster takes over from.
+  /// Applies changes from the etcd cluster that is being imported.
   IMPORT(20001),
-  /// Ours: raises the feature level.
+  /// Raises the feature level.
   FEATURE_LEVEL(20002),
-  /// Ours: changes the tenants.
+  /// Changes the tenants.
   TENANT(20003),
-  /// Ours: replays entries of a primary, or changes the role of this cluster.
+  /// Replays entries of a primary, or changes the role of this cluster.
   STANDBY(20004),
-  /// Ours: replaces the record that the sites' operators share.
+  /// Replaces the record that the sites' operators share.
   COORDINATION(20005);
 
   private final int fieldNumber;
@@ -60,7 +60,7 @@ public enum RequestKind {
     return fieldNumber;
   }
 
-  /// What etcd's metrics call it: `LeaseGrant`.
+  /// Returns the name used in etcd's metrics, such as `LeaseGrant`.
   public String etcdName() {
     return CaseFormat.UPPER_UNDERSCORE.to(CaseFormat.UPPER_CAMEL, name());
   }

@@ -11,7 +11,8 @@ public final class WriteClaim {
 
   private State state = State.FREE;
 
-  /// Returns whether the write may go to Raft. If so, it cannot be withdrawn.
+  /// Claims the write for proposal, which prevents its withdrawal. Returns false if it has already
+  /// been withdrawn.
   public synchronized boolean take() {
     if (state == State.FREE) {
       state = State.TAKEN;
@@ -19,14 +20,14 @@ public final class WriteClaim {
     return state == State.TAKEN;
   }
 
-  /// Raft has neither appended nor forwarded the write.
+  /// Undoes [#take()]. Call it only if Raft has neither appended nor forwarded the write.
   public synchronized void release() {
     if (state == State.TAKEN) {
       state = State.FREE;
     }
   }
 
-  /// Returns whether the write has not reached Raft. If so, it never will.
+  /// Withdraws the write, so that it is never proposed. Returns false if it is already claimed.
   public synchronized boolean withdraw() {
     if (state == State.FREE) {
       state = State.WITHDRAWN;

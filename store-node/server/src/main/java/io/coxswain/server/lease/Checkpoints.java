@@ -9,25 +9,28 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/// Has the leader write the remaining TTL of leases to the log, so that an abandoned lease expires although no leader lasts as long as its
-/// TTL. It does so while leaders change often, and always under etcd's feature gate `LeaseCheckpoint`. Confined to the lessor's lane.
+/// Writes lease checkpoints (remaining TTLs) to the Raft log, so that an abandoned lease expires
+/// even if no leader lasts as long as its TTL. The leader writes them while leader changes are
+/// frequent, and always with etcd's feature gate `LeaseCheckpoint`. Confined to the lessor's lane.
 ///
-/// Invariant: a renewal is answered only when every earlier checkpoint of its lease is cleared in the log.
+/// Invariant: a renewal is acknowledged only after every earlier checkpoint of its lease has been
+/// cleared in the Raft log.
 final class Checkpoints {
 
-  /// How often all leases are looked through under the feature gate.
+  /// The interval between checkpoint rounds when the feature gate is on.
   static final long ROUND_NANOS = 30_000_000_000L;
 
-  /// Under the feature gate, a lease is written down when the next leader would give it so much more than it has. Leases that are renewed
-  /// more often cause no entries.
+  /// With the feature gate, a lease is checkpointed once a leader change would extend it by this
+  /// many seconds. Leases that are renewed more often than this need no log entries.
   static final long SURPLUS_SECONDS_MIN = 60;
 
   private static final long NANOS = 1_000_000_000L;
 
-  /// Limits the checkpoints of short terms to a thousand leases a second.
+  /// Limits checkpointing to 1000 leases per second while leadership is unstable.
   private static final long NANOS_PER_LEASE = 1_000_000;
 
-  /// After short terms, a round begins whenever this term has grown by a quarter, so that a leader change loses at most a fifth of it.
+  /// While leadership is unstable, the interval between rounds is a quarter of the term's age. A
+  /// leader change then loses at most a fifth of the time that elapsed in the term.
   private static final int ROUNDS_PER_TERM = 4;
 
   /// Leadership counts as stable again when this term has lasted this many times as long as the recent ones.
@@ -38,8 +41,9 @@ final class Checkpoints {
   private final Clock clock;
   private final boolean enabled;
 
-  /// Leases whose checkpoint was proposed, or was there when this member began to lead, and is not being cleared. They are kept by ID,
-  /// because a checkpoint on its way also lands on a later lease of the same ID.
+  /// The leases that may have a checkpoint, proposed by this leader or an earlier one, that is not
+  /// being cleared. They are keyed by ID, because an in-flight checkpoint also applies to a later
+  /// lease with the same ID.
   private final Map<Long, Lease> marked = new HashMap<>();
 
   private long beganNanos;
@@ -53,14 +57,15 @@ final class Checkpoints {
     this.enabled = enabled;
   }
 
-  /// The seconds that a new leader gives to a lease.
+  /// Returns the remaining TTL that a new leader assigns to a lease.
   long startSeconds(Lease lease) {
     long remaining = lease.remainingSeconds();
     if (remaining == 0) {
       return lease.ttlSeconds();
     }
-    // A checkpoint that was meant for an earlier lease of this ID must not cut this one short. The
-    // feature gate accepts that risk, so that a restarted member can follow the checkpoint too.
+    // A checkpoint for an earlier lease with this ID must not shorten this lease. With the feature
+    // gate that risk is accepted, so that a restarted member, which does not know the lease's age,
+    // can also use the checkpoint.
     long unexpired = enabled ? 0 : lease.ttlSeconds() - lease.ageNanos(clock.nanoTime()) / NANOS;
     return Math.min(Math.max(remaining, unexpired), lease.ttlSeconds());
   }
@@ -112,7 +117,7 @@ final class Checkpoints {
     for (Lease lease : timed) {
       long left = Math.ceilDiv(lease.deadlineNanos() - now, NANOS);
       if (lease.remainingSeconds() > 0 && marked.get(lease.id()) != lease) {
-        due.add(checkpoint(lease, 0)); // it was meant for an earlier lease of this id
+        due.add(checkpoint(lease, 0)); // clear the checkpoint of an earlier lease with this ID
       } else if (left > 0 && isWorthWriting(lease, left, now)) {
         mark(lease);
         due.add(checkpoint(lease, left));
@@ -130,7 +135,8 @@ final class Checkpoints {
     return outlivesLeaders ? surplus > 0 : enabled && surplus >= SURPLUS_SECONDS_MIN;
   }
 
-  /// Completes when none of these leases has a checkpoint that was proposed before; at once, as a rule. Call [#keep] if it fails.
+  /// Clears all checkpoints proposed so far for these leases. Usually there are none, and the
+  /// future is already complete. Call [#keep] if it fails.
   CompletableFuture<Void> clear(Collection<Lease> renewed) {
     List<LeaseCheckpoint> cleared = new ArrayList<>();
     for (Lease lease : renewed) {
@@ -143,7 +149,7 @@ final class Checkpoints {
         : authority.applyCheckpoints(cleared);
   }
 
-  /// These leases may still have a checkpoint on its way.
+  /// Marks leases again after [#clear] has failed, because a checkpoint may still be in flight.
   void keep(Collection<Lease> uncleared) {
     if (enabled || recentTermNanos != Long.MAX_VALUE) {
       uncleared.forEach(this::mark);

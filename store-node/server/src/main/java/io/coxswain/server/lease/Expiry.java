@@ -20,24 +20,24 @@ import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
-/// The leader's watch over deadlines. Keeps nothing and expires nothing between [#end()] and
-/// [#begin]. Lessor's lane only.
+/// Tracks lease deadlines on the leader and finds expired leases. It is inactive from [#end()]
+/// until the next [#begin]. Confined to the lessor's lane.
 ///
-/// A renewal moves only the lease's own deadline: the queue holds one look per lease, and a look that
-/// comes too early is put off to the deadline of then.
+/// A priority queue holds one scheduled check per lease. A renewal updates only the lease's
+/// deadline, not the queue. A check that finds a later deadline is rescheduled.
 final class Expiry {
-  /// Leases, and keys that go with them, whose revocation is proposed and not applied yet: other clients' requests wait behind them. One
-  /// lease may hold more.
+  /// The limit on leases plus attached keys in revocations that are proposed but not applied,
+  /// because client requests queue behind them. A single large lease can exceed it.
   static final int IN_FLIGHT_MAX = 1000;
 
-  /// The same while a quiet tenant is being protected.
+  /// Replaces [#IN_FLIGHT_MAX] while pacing protects a low-traffic tenant.
   static final int PACED_IN_FLIGHT_MAX = 100;
 
   /// The estimated CPU time to revoke a lease or delete one of its keys. It is far below the cost of a grant, so that the leader keeps up with
   /// the grants of all members.
   private static final long REVOCATION_NANOS = 25_000;
 
-  /// About 90 years: TTLs beyond it never end, and sums don't overflow.
+  /// TTLs are capped at about 95 years, so that deadlines in nanoseconds do not overflow.
   static final long TTL_SECONDS_KEPT_MAX = 3_000_000_000L;
 
   private static final long NANOS = 1_000_000_000L;
@@ -46,23 +46,23 @@ final class Expiry {
   private final Clock clock;
   private final Pacing pacing;
 
-  /// A proposal may get lost; it is made again after this time.
+  /// The delay before a revocation is proposed again, because a proposal can be lost.
   private final Supplier<Duration> retry;
 
   private final Map<Long, Lease> kept = new HashMap<>();
 
   private final PriorityQueue<Look> looks = new PriorityQueue<>(Look.SOONEST_FIRST);
 
-  /// Leases whose revocation is proposed: the longest waiting first.
+  /// The leases with an in-flight revocation, oldest proposal first.
   private final LinkedHashMap<Lease, Revocation> revoking = new LinkedHashMap<>();
 
-  /// The weight of all of them.
+  /// The total weight of the in-flight revocations.
   private long inFlight;
 
   private final LongAdder found = new LongAdder();
   private boolean keeping;
 
-  /// Expired leases by owner, while anybody is paced. They can still be renewed.
+  /// Expired leases whose revocation is delayed by pacing, by owner. They can still be renewed.
   private final FairQueue<Lease> deferred = new FairQueue<>();
 
   private long deferredUntilNanos;
@@ -74,7 +74,8 @@ final class Expiry {
     this.retry = retry;
   }
 
-  /// This member leads now: every lease gets its seconds and the extension.
+  /// Starts tracking when this member becomes leader. Each lease expires after `seconds` plus the
+  /// extension.
   void begin(ToLongFunction<Lease> seconds, long extensionNanos) {
     end();
     keeping = true;
@@ -92,9 +93,9 @@ final class Expiry {
     inFlight = 0;
   }
 
-  /// Looks at leases that were granted, revoked or checkpointed.
+  /// Updates the tracking of leases that were granted, revoked or checkpointed.
   ///
-  /// @return those that are gone
+  /// @return the IDs of the revoked leases
   List<Long> changed(List<Long> ids) {
     List<Long> gone = new ArrayList<>();
     for (Long id : ids) {
@@ -113,7 +114,7 @@ final class Expiry {
     return gone;
   }
 
-  /// Gives the whole TTL again, counted from `fromNanos`; never takes time away.
+  /// Extends the deadline to the full TTL after `fromNanos`. Never shortens it.
   void renew(Lease lease, long fromNanos) {
     long deadline = fromNanos + nanos(lease.ttlSeconds());
     if (deadline - lease.deadlineNanos() > 0) {
@@ -121,17 +122,16 @@ final class Expiry {
     }
   }
 
-  /// The leases whose deadline is kept.
   Collection<Lease> kept() {
     return kept.values();
   }
 
-  /// Whether it has expired and is being revoked: it can't be renewed any more.
+  /// Whether the lease has expired and its revocation is in flight. It cannot be renewed then.
   boolean isRevoking(Lease lease) {
     return revoking.containsKey(lease);
   }
 
-  /// What has expired by now and is to be revoked, so many that the bound holds.
+  /// Returns the IDs of the leases to revoke, including retries, within the in-flight limit.
   List<Long> takeExpired() {
     long now = clock.nanoTime();
     List<Long> expired = new ArrayList<>();
@@ -185,12 +185,12 @@ final class Expiry {
     return lease.owner().isEmpty() ? Holder.INTERNAL : Holder.user(lease.owner());
   }
 
-  /// Leases that had expired when they were looked at, since the start. Any thread.
+  /// Returns the number of leases that have expired since startup. Thread-safe.
   long found() {
     return found.sum();
   }
 
-  /// When to call [#takeExpired()] next; `Long.MAX_VALUE` = not before something changes.
+  /// Returns the time of the next [#takeExpired()] call; `Long.MAX_VALUE` if none is scheduled.
   long nextNanos() {
     long next = nextLookOrRetryNanos();
     return !deferred.isEmpty() && (next == Long.MAX_VALUE || deferredUntilNanos - next < 0)
@@ -230,13 +230,13 @@ final class Expiry {
     expired.add(lease.id());
   }
 
-  /// Its revocation is not in flight any more, if it was.
+  /// Removes the lease's in-flight revocation, if it has one.
   private void settle(Lease lease) {
     Revocation ended = revoking.remove(lease);
     inFlight -= ended == null ? 0 : ended.weight();
   }
 
-  /// An id may be granted again after its lease has gone: that is another lease.
+  /// Compares by identity, because the ID of a revoked lease can be reused for a new lease.
   private boolean isCurrent(Lease lease) {
     return kept.get(lease.id()) == lease;
   }
@@ -247,11 +247,11 @@ final class Expiry {
 
   /// A proposal to revoke a lease.
   ///
-  /// @param retryNanos when to make it again
-  /// @param weight the lease and its keys
+  /// @param retryNanos the time at which to propose it again
+  /// @param weight one for the lease, plus its number of keys
   private record Revocation(long retryNanos, int weight) {}
 
-  /// Come back to a lease. Instants are compared by difference.
+  /// A scheduled expiry check of a lease. Monotonic times are compared by subtraction.
   private record Look(Lease lease, long atNanos) {
     static final Comparator<Look> SOONEST_FIRST =
         (one, other) -> {

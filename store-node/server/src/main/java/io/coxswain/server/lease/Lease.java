@@ -7,28 +7,29 @@ import java.util.Collections;
 import java.util.NavigableSet;
 import java.util.concurrent.ConcurrentSkipListSet;
 
-/// One lease. What is replicated is written by the applier alone; the deadline is the lessor's, and means
-/// something on the leader only. Any thread may read.
+/// One lease. Only the applier writes its replicated fields. Only the lessor writes its deadline,
+/// which is valid only on the leader. Any thread may read both.
 final class Lease {
   private static final NavigableSet<ByteString> NO_KEYS = Collections.emptyNavigableSet();
 
-  /// The leases of one user share its name.
+  /// Interns owner names, so that the leases of one user share one string.
   private static final Interner<String> OWNERS = Interners.newWeakInterner();
 
   private final long id;
   private final long ttlSeconds;
   private final String owner;
 
-  /// In bytewise order: the order in which a revocation deletes them on every member. There may be very many leases without keys.
+  /// The attached keys in byte order, in which every member deletes them on revocation. Leases
+  /// without keys share one empty set, because there can be very many.
   private volatile NavigableSet<ByteString> keys = NO_KEYS;
 
-  /// Left at the last checkpoint; 0 = there was none since the last renewal.
+  /// The remaining TTL at the last checkpoint; 0 if there was none since the last renewal.
   private volatile long remainingSeconds;
 
-  /// Monotonic. Invariant: never earlier than any client was promised.
+  /// The expiry time on the monotonic clock. It is never earlier than promised to any client.
   private volatile long deadlineNanos;
 
-  /// When this member's lessor first saw the lease; the lessor's alone.
+  /// The time at which the local lessor first saw the lease. Confined to the lessor's lane.
   private long seenNanos;
 
   private boolean seen;
@@ -44,7 +45,7 @@ final class Lease {
     return id;
   }
 
-  /// The user who was granted it; empty if that is unknown.
+  /// Returns the user that the lease was granted to; empty if unknown.
   String owner() {
     return owner;
   }
@@ -57,7 +58,7 @@ final class Lease {
     return Collections.unmodifiableNavigableSet(keys);
   }
 
-  /// @return whether it did not hold it before
+  /// @return whether the key was newly attached
   boolean attach(ByteString key) {
     if (keys.isEmpty()) {
       keys = new ConcurrentSkipListSet<>(ByteString.unsignedLexicographicalComparator());
@@ -65,7 +66,7 @@ final class Lease {
     return keys.add(key);
   }
 
-  /// @return whether it held it
+  /// @return whether the key was attached
   boolean detach(ByteString key) {
     boolean held = !keys.isEmpty() && keys.remove(key);
     if (held && keys.isEmpty()) {
@@ -82,7 +83,7 @@ final class Lease {
     remainingSeconds = seconds;
   }
 
-  /// Notes the first time that the lessor looks at this lease.
+  /// Records when the lessor first saw this lease. Later calls have no effect.
   void see(long nowNanos) {
     if (!seen) {
       seen = true;

@@ -4,25 +4,26 @@ import io.coxswain.api.etcd.LeaseCheckpoint;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/// Quorum operations that the lessor needs. All are asked by the leader's lessor only, and never
-/// block.
+/// The Raft operations that the lessor needs. Only the leader's lessor calls them, and none blocks.
 public interface LeaseAuthority {
 
-  /// Completes when this member has proven that it still led after the call, and has applied everything
-  /// that was committed before the call: a read round (thesis 6.4). Fails with `RequestFailed`.
+  /// Confirms leadership with a ReadIndex round (Raft thesis, 6.4). The future completes when a
+  /// quorum has confirmed this leader after the call, and all entries committed before the call are
+  /// applied. It fails with `RequestFailed`.
   ///
-  /// Without it a leader that was stopped for a while would renew leases that its successor has given up
+  /// Without this check, a leader that was paused could renew leases that its successor has revoked
   /// (etcd #15247).
   CompletableFuture<Void> confirmLead();
 
-  /// Proposes to revoke leases, one `LeaseRevokeRequest` each. Dropped unless this member leads that very
-  /// term; never forwarded to another leader, who has renewed them. No answer: what is still there later is
-  /// proposed again.
+  /// Proposes one `LeaseRevokeRequest` per lease. The proposals are dropped unless this member
+  /// leads `term`. They are never forwarded, because a new leader has extended the leases. There is
+  /// no result: the caller retries for leases that still exist later.
   void proposeRevocations(long term, List<Long> leaseIds);
 
-  /// Proposes checkpoints, as [#proposeRevocations] proposes.
+  /// Proposes checkpoints, under the same rules as [#proposeRevocations].
   void proposeCheckpoints(long term, List<LeaseCheckpoint> checkpoints);
 
-  /// Proposes checkpoints behind all that were proposed before, and completes when they are applied here. Fails with `RequestFailed`.
+  /// Proposes checkpoints, ordered after all earlier ones. The future completes when this member
+  /// has applied them, or fails with `RequestFailed`.
   CompletableFuture<Void> applyCheckpoints(List<LeaseCheckpoint> checkpoints);
 }

@@ -6,23 +6,23 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/// Reads and renewals of leases; granting and revoking are not among them (those go through the log).
+/// Reads and renews leases. Grants and revocations go through the Raft log instead.
 public interface LeaseReads {
 
-  /// Renews on the leader (forwarded if this member is not it); answers the granted TTL in seconds, or 0
-  /// if there is no such lease (etcd: not an error). Fails with `RequestFailed` if there is no leader.
+  /// Renews a lease on the leader, forwarding the request if needed. Returns the granted TTL in
+  /// seconds or, as etcd does, 0 for an unknown lease. Fails with `RequestFailed` without a leader.
   CompletableFuture<Long> keepAlive(long leaseId);
 
-  /// Remaining time, from the leader. Empty if unknown.
+  /// Gets the remaining TTL from the leader. The result is empty for an unknown lease.
   CompletableFuture<Optional<TimeToLive>> timeToLive(long leaseId);
 
-  /// The keys that a lease holds, as this member has applied it; none if it is unknown.
+  /// Returns the keys attached to a lease in the local state; empty for an unknown lease.
   List<ByteString> keys(long leaseId);
 
-  /// The same keys as a live view in bytewise order, which copies nothing.
+  /// Like [#keys], but returns a live view in byte order instead of a copy.
   NavigableSet<ByteString> sortedKeys(long leaseId);
 
-  /// How many leases [#list()] names.
+  /// Returns the number of leases.
   int count();
 
   /// All lease ids, soonest expiry first.

@@ -13,12 +13,13 @@ import java.util.Optional;
 ///
 /// | key | value |
 /// |---|---|
-/// | id, 8 bytes big-endian | TTL and remaining seconds, 8 bytes each; from feature level 2 on, then the owner's name |
-/// | id, 8 bytes big-endian, then a key (never empty) | nothing: the lease holds that key |
+/// | id, 8 bytes big-endian | TTL and remaining seconds, 8 bytes each; followed by the owner's name from feature level 2 on |
+/// | id, 8 bytes big-endian, then a key (never empty) | empty; the key is attached to the lease |
 public final class LeaseRecords {
   private static final byte[] NOTHING = new byte[0];
 
-  /// Deleting a range costs all later reads a little, and many single keys a lot of memory.
+  /// Attachments beyond this number are removed with one range deletion. A range deletion slows
+  /// later reads slightly, but many single deletions use much memory.
   private static final int DELETED_SINGLY_MAX = 1000;
 
   private static final int DELETED_SINGLY_BYTES_MAX = 1 << 20;
@@ -36,7 +37,7 @@ public final class LeaseRecords {
     batch.put(Family.LEASE, keyOf(lease.id()), value);
   }
 
-  /// The lease and all it holds.
+  /// Deletes the records of a lease and of its key attachments.
   static void deleteLease(StateStore.Batch batch, Lease lease) {
     batch.delete(Family.LEASE, keyOf(lease.id()));
     int single = 0;
@@ -71,7 +72,8 @@ public final class LeaseRecords {
     batch.delete(Family.LEASE, keyOf(leaseId, held));
   }
 
-  /// An entry of the family as a value of etcd's bucket `lease`, which has the same key; empty: it is a held key, which etcd does not store.
+  /// Converts a record to its value in etcd's `lease` bucket, which uses the same key. Returns
+  /// empty for an attachment record, which etcd does not store.
   public static Optional<ByteString> export(byte[] key, byte[] value) {
     if (!isLease(key)) {
       return Optional.empty();

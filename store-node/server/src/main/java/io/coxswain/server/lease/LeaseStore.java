@@ -22,25 +22,25 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/// The replicated leases: who was granted what, and which keys they hold. Changed by the applier only, and
-/// written into its batches; read by any thread.
+/// The replicated leases, with their owners, TTLs and attached keys. Only the applier changes them,
+/// writing each change to its batch. Any thread may read them.
 ///
-/// A book says nothing about time: whether a lease has expired is the [Lessor]'s business, on the leader.
+/// This class does not track time. The leader's [Lessor] decides when a lease has expired.
 public final class LeaseStore {
 
-  /// Hears of changes, on the applier's thread.
+  /// Receives change notifications on the applier's thread.
   public interface Listener {
     /// Leases were granted, revoked or checkpointed.
     void leasesChanged();
   }
 
-  /// etcd's bound.
+  /// etcd's maximum lease TTL.
   public static final long TTL_SECONDS_MAX = 9_000_000_000L;
 
-  /// A lease, its places in the book and among the deadlines of a leader.
+  /// The estimated memory of a lease, including its entries here and in the leader's expiry queue.
   static final long LEASE_BYTES = 300;
 
-  /// What surrounds a key that a lease holds.
+  /// The memory overhead of an attached key.
   static final long HELD_KEY_BYTES = 110;
 
   private final Listener listener;
@@ -49,19 +49,19 @@ public final class LeaseStore {
   private volatile Map<Long, Lease> leases = new ConcurrentHashMap<>();
   private volatile Multiset<String> owners = ConcurrentHashMultiset.create();
 
-  /// Ids that changed since the lessor last looked; each at most once, so never more than there are leases
-  /// and fresh revocations.
+  /// The IDs of the leases that changed since the last [#takeChanged()]. As a set, it is bounded by
+  /// the number of existing and recently revoked leases.
   private final Set<Long> changed = ConcurrentHashMap.newKeySet();
 
   private boolean unannounced;
 
-  /// @param memory that the leases take a part of
+  /// @param memory computes the heap size of a key
   public LeaseStore(Listener listener, MemoryPlan memory) {
     this.listener = listener;
     this.memory = memory;
   }
 
-  /// Replaces everything by what the store holds: at start, and after a snapshot was installed.
+  /// Replaces all leases with the stored ones. Called at startup and after a snapshot install.
   public void load(StateStore.View view) {
     Map<Long, Lease> loaded = new ConcurrentHashMap<>();
     long loadedBytes = 0;
@@ -87,7 +87,6 @@ public final class LeaseStore {
     bytes.set(loadedBytes);
   }
 
-  /// Whether a key may be attached to it.
   public boolean exists(long id) {
     return leases.containsKey(id);
   }
@@ -101,15 +100,15 @@ public final class LeaseStore {
     return leases.size();
   }
 
-  /// What the leases and the keys that they hold take in memory, roughly. Any thread.
+  /// Returns the approximate memory of the leases and their attached keys. Thread-safe.
   public long bytes() {
     return bytes.get();
   }
 
   /// Adds a lease.
   ///
-  /// @param id not 0 and not taken
-  /// @param owner the user whom it counts against; empty for nobody
+  /// @param id must be non-zero and unused
+  /// @param owner the user whose tenant limit the lease counts toward; empty for none
   public void grant(StateStore.Batch batch, long id, long ttlSeconds, String owner) {
     Lease lease = new Lease(id, ttlSeconds, 0, owner);
     if (id == 0 || leases.putIfAbsent(id, lease) != null) {
@@ -121,7 +120,7 @@ public final class LeaseStore {
     note(id);
   }
 
-  /// The keys a lease holds, in the order in which they are deleted when it goes.
+  /// Returns a copy of a lease's keys, in the order in which a revocation deletes them.
   public List<ByteString> keysOf(long id) {
     Lease lease = leases.get(id);
     return lease == null ? List.of() : List.copyOf(lease.keys());
@@ -133,7 +132,7 @@ public final class LeaseStore {
     return lease == null ? Collections.emptyNavigableSet() : lease.keys();
   }
 
-  /// Removes a lease. Its keys are the caller's to delete.
+  /// Removes a lease. The caller must delete its keys.
   public void revoke(StateStore.Batch batch, long id) {
     Lease lease = leases.remove(id);
     if (lease != null) {
@@ -144,7 +143,7 @@ public final class LeaseStore {
     }
   }
 
-  /// Notes how much of the TTL was left when the leader last looked; nothing happens to unknown leases.
+  /// Stores the remaining TTL that the leader reported. An unknown lease is ignored.
   public void checkpoint(StateStore.Batch batch, long id, long remainingSeconds) {
     Lease lease = leases.get(id);
     if (lease != null) {
@@ -154,10 +153,10 @@ public final class LeaseStore {
     }
   }
 
-  /// A key's lease changed.
+  /// Moves a key from one lease to another.
   ///
-  /// @param from lease that held it, 0 = none; one that is gone already is no error
-  /// @param to lease that holds it now, 0 = none; must exist
+  /// @param from the previous lease, which may have been revoked; 0 for none
+  /// @param to the new lease, which must exist; 0 for none
   public void move(StateStore.Batch batch, ByteString key, long from, long to) {
     if (from == to) {
       return;
@@ -169,13 +168,13 @@ public final class LeaseStore {
     }
     if (to != 0) {
       requireNonNull(leases.get(to), "a key is put under a lease that does not exist")
-          .attach(ByteString.copyFrom(key.asReadOnlyByteBuffer())); // the original shares its entry
+          .attach(ByteString.copyFrom(key.asReadOnlyByteBuffer())); // avoid retaining the entry
       bytes.addAndGet(bytesOf(key));
       LeaseRecords.putHeld(batch, to, key);
     }
   }
 
-  /// After the batch has been written and published: lets the lessor know.
+  /// Notifies the listener if leases have changed. Call it after the batch is published.
   public void announce() {
     if (unannounced) {
       unannounced = false;
@@ -183,8 +182,8 @@ public final class LeaseStore {
     }
   }
 
-  /// Ids that were granted, revoked or checkpointed since this was last asked. Look at the leases only
-  /// afterwards: what changes in between is named again.
+  /// Returns and clears the IDs of the leases that were granted, revoked or checkpointed. Read the
+  /// leases only after this call, so that a concurrent change is either seen or reported next time.
   List<Long> takeChanged() {
     List<Long> taken = List.copyOf(changed);
     taken.forEach(changed::remove);

@@ -20,34 +20,36 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/// The lane that keeps time for leases: on the leader it renews, answers how much is left, and proposes
-/// to revoke what has expired; on any other member it does nothing.
+/// The lane that manages lease deadlines. On the leader, it renews leases, reports their remaining
+/// TTL and proposes the revocation of expired ones. On other members it is idle.
 ///
-/// What is promised: a client whose keep-alive was answered with TTL t holds the lease for t seconds from
-/// when it asked, whoever leads then. So a renewal is answered only after a read round that began later
-/// has confirmed leadership: a later leader was elected after that, and grants the whole TTL anew (or what [Checkpoints] say), plus an
-/// election timeout (which covers the time in which nobody could renew).
+/// If a keep-alive returns TTL t, the lease is guaranteed to last t seconds from the request, even
+/// across leader changes. To ensure this, a renewal is acknowledged only after a ReadIndex round
+/// that started after it has confirmed leadership. Any later leader is elected after that, and
+/// resets the lease to its full TTL or to its checkpoint ([Checkpoints]). It adds one election
+/// timeout for the time in which clients could not renew.
 public final class Lessor implements Lane<Lessor.Event> {
 
-  /// What can happen to a lessor.
+  /// A message in the lessor's mailbox.
   public sealed interface Event {
-    /// This member leads `term` and has applied everything of earlier terms.
+    /// This member has become the leader of `term` and has applied all entries of earlier terms.
     ///
-    /// @param extensionNanos added to every lease: the election timeout in force
-    /// @param recentTermNanos how long the recent leaders lasted; `Long.MAX_VALUE` if that is unknown
+    /// @param extensionNanos the current election timeout, which is added to every lease
+    /// @param recentTermNanos how long the recent leaders lasted; `Long.MAX_VALUE` if unknown
     record Led(long term, long extensionNanos, long recentTermNanos) implements Event {}
 
-    /// This member does not lead any more.
+    /// This member has lost leadership.
     record Deposed() implements Event {}
 
-    /// The book has changed, or a round has ended: look.
+    /// Wakes the lane, because leases have changed or a confirmation round has completed.
     record Look() implements Event {}
 
-    /// A client's question.
+    /// A client's keep-alive or time-to-live request.
     record Asked(Question question) implements Event {}
   }
 
-  /// Questions that may wait for a round, and renewals that may wait for a revocation.
+  /// The limit on requests that wait for a leadership confirmation, and separately on renewals that
+  /// wait for a revocation.
   static final int QUESTIONS_MAX = 65_536;
 
   private final Mailbox<Event> own;
@@ -58,22 +60,23 @@ public final class Lessor implements Lane<Lessor.Event> {
   private final Checkpoints checkpoints;
   private final LongAdder renewals = new LongAdder();
 
-  /// 0 while this member does not lead.
+  /// The term that this member leads; 0 if it is not the leader.
   private long term;
 
-  /// Questions that arrived in one turn, and the confirmation of leadership that began after them.
+  /// A batch of requests, and the leadership confirmation that started after they arrived.
   private record Round(List<Question> questions, CompletableFuture<Void> confirmed) {}
 
-  /// Oldest first. Rounds overlap, so that a question waits for one round trip only. They end in order, because a round relies on the
-  /// checkpoints that earlier rounds clear.
+  /// The in-flight rounds, oldest first. They overlap, so that a request waits for only one round
+  /// trip. They finish in order, because a round relies on earlier rounds to clear checkpoints.
   private final ArrayDeque<Round> rounds = new ArrayDeque<>();
 
   private List<Question> waiting = new ArrayList<>();
 
-  /// Questions in `rounds` and `waiting`.
+  /// The number of requests in `rounds` and `waiting`.
   private int unconfirmed;
 
-  /// Renewals that came when the revocation was proposed already: answered when it is applied.
+  /// Renewals that arrived after their lease's revocation was proposed. They complete with TTL 0
+  /// once it is applied.
   private final Map<Long, List<Question.Renew>> revoked = new HashMap<>();
 
   private int late;
@@ -96,32 +99,33 @@ public final class Lessor implements Lane<Lessor.Event> {
     this.checkpoints = new Checkpoints(book, authority, clock, checkpointing);
   }
 
-  /// Renews a lease; answers its TTL in seconds, or 0 if there is no such lease. Fails with
-  /// `RequestFailed`: not leader, or too many wait. Thread-safe.
+  /// Renews a lease and returns its TTL in seconds, or 0 for an unknown lease. Fails with
+  /// `RequestFailed` if this member is not the leader or too many requests are pending.
+  /// Thread-safe.
   public CompletableFuture<Long> renew(long id) {
     Question.Renew question = new Question.Renew(id, clock.nanoTime(), new CompletableFuture<>());
     ask(question);
     return question.answer();
   }
 
-  /// How much is left; empty if there is no such lease. Fails as [#renew]. Thread-safe.
+  /// Returns the remaining TTL, or empty for an unknown lease. Fails like [#renew]. Thread-safe.
   public CompletableFuture<Optional<TimeToLive>> inspect(long id) {
     Question.Inspect question = new Question.Inspect(id, new CompletableFuture<>());
     ask(question);
     return question.answer();
   }
 
-  /// Renewals that were granted, since the start. Any thread.
+  /// Returns the number of successful renewals since startup. Thread-safe.
   public long renewals() {
     return renewals.sum();
   }
 
-  /// Leases that were found expired while this member led, since the start. Any thread.
+  /// Returns the number of leases that this member has expired since startup. Thread-safe.
   public long expirations() {
     return expiry.found();
   }
 
-  /// All lease ids, soonest expiry first as far as this member knows (the leader does). Thread-safe.
+  /// Returns all lease IDs, sorted by deadline. Only the leader's order is accurate. Thread-safe.
   public List<Long> list() {
     record Due(long id, long inNanos) {}
     long now = clock.nanoTime();
@@ -160,7 +164,8 @@ public final class Lessor implements Lane<Lessor.Event> {
       CompletableFuture<Void> round =
           checkpoints.clear(renewed(inRound)).thenCompose(_ -> authority.confirmLead());
       rounds.add(new Round(inRound, round));
-      // What whenComplete answers is done only after its action: the lane could look before that.
+      // Store the original future. The one that whenComplete returns completes only after the
+      // callback, so the woken lane could find it incomplete.
       var _ = round.whenComplete((_, _) -> look());
     }
   }
@@ -218,7 +223,7 @@ public final class Lessor implements Lane<Lessor.Event> {
   }
 
   private void look() {
-    own.offer(new Event.Look()); // if the box is full, the lane looks anyway
+    own.offer(new Event.Look()); // a full mailbox wakes the lane anyway
   }
 
   private void ask(Question question) {
@@ -236,7 +241,8 @@ public final class Lessor implements Lane<Lessor.Event> {
       waiting.add(question);
       unconfirmed++;
       if (question instanceof Question.Renew renewal) {
-        // At once, so that it doesn't expire while the round runs; more time is always safe.
+        // Renew before the confirmation, so that the lease cannot expire during the round.
+        // Extending a lease is always safe.
         renewIfAlive(renewal);
       }
     }

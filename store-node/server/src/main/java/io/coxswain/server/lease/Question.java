@@ -10,11 +10,11 @@ import java.util.concurrent.CompletableFuture;
 sealed interface Question {
   long id();
 
-  /// No answer will come.
+  /// Completes the request with an error.
   void fail(WireError why);
 
-  /// @param askedNanos from when on the client may count
-  /// @param answer TTL in seconds, 0 = no such lease
+  /// @param askedNanos the arrival time of the request, from which the new TTL counts
+  /// @param answer the TTL in seconds; 0 for an unknown lease
   record Renew(long id, long askedNanos, CompletableFuture<Long> answer) implements Question {
     @Override
     public void fail(WireError why) {

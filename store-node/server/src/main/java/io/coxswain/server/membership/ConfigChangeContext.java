@@ -11,12 +11,12 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Details of a membership change beside kind and id: etcd's `ConfigChangeContext` as JSON, and, under
-/// keys that etcd skips, which member's client waits for it.
+/// The context of a Raft membership change, encoded as etcd's `ConfigChangeContext` JSON.
+/// Additional keys, which etcd ignores, identify the call that waits for the change.
 ///
-/// @param promote the change makes a voter of a learner; everything else about it stays
-/// @param proposer member that proposed the change, 0 if nobody waits (bootstrap)
-/// @param requestId the proposer's id for it
+/// @param promote whether the change promotes a learner, whose other attributes are kept
+/// @param proposer the member that proposed the change; 0 during bootstrap, when no client waits
+/// @param requestId the ID of the call on the proposing member
 public record ConfigChangeContext(
     long memberId,
     List<String> peerUrls,
@@ -33,13 +33,13 @@ public record ConfigChangeContext(
     peerUrls = List.copyOf(peerUrls);
   }
 
-  /// The context of an entry that adds a founder. It names nobody: a member has a name from when
-  /// it has announced itself, so an id with a name has lived.
+  /// Returns the context of an entry that adds an initial member. The name is left empty until the
+  /// member publishes it, so a name proves that the member has started.
   public static ConfigChangeContext ofGenesis(long memberId, List<String> peerUrls) {
     return new ConfigChangeContext(memberId, peerUrls, false, "", false, 0, 0);
   }
 
-  /// As JSON.
+  /// Encodes this context as JSON.
   public Bytes encode() {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (JsonGenerator json = JSON.createGenerator(bytes)) {
@@ -68,9 +68,9 @@ public record ConfigChangeContext(
     return Bytes.wrap(bytes.toByteArray());
   }
 
-  /// Reads what [#encode()] or etcd wrote; an empty context stands for nothing but the id.
+  /// Decodes the output of [#encode()] or of etcd. Empty bytes give a context with only the ID.
   ///
-  /// @throws IllegalArgumentException if the bytes are neither
+  /// @throws IllegalArgumentException if the bytes are not JSON
   public static ConfigChangeContext decode(long memberId, Bytes bytes) {
     if (bytes.size() == 0) {
       return new ConfigChangeContext(memberId, List.of(), false, "", false, 0, 0);

@@ -8,24 +8,25 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Collection;
 import java.util.List;
 
-/// Ids exactly as etcd mints them (`server/etcdserver/api/membership/{member,cluster}.go`): every member
-/// comes to the same ones without asking anybody.
+/// Computes member and cluster IDs exactly as etcd does
+/// (`server/etcdserver/api/membership/{member,cluster}.go`). All members derive the same IDs
+/// without communicating.
 public final class MemberIds {
 
   private MemberIds() {}
 
-  /// A founder of a new cluster: from its peer URLs and the cluster token.
+  /// Computes the ID of an initial member from its peer URLs and the cluster token.
   public static long ofGenesisMember(List<URI> peerUrls, String clusterToken) {
     return firstEightBytes(joined(peerUrls) + clusterToken);
   }
 
-  /// A member added to a running cluster: from its peer URLs and the second in which it is added, so
-  /// that the same address gets a new id each time.
+  /// Computes the ID of a member that is added to a running cluster, from its peer URLs and the
+  /// current Unix time. The time gives a reused address a new ID.
   public static long ofAddedMember(List<URI> peerUrls, long wallSeconds) {
     return firstEightBytes(joined(peerUrls) + wallSeconds);
   }
 
-  /// The cluster: from the ids of its founders.
+  /// Computes the cluster ID from the IDs of the initial members.
   public static long ofCluster(Collection<Long> memberIds) {
     ByteBuffer bytes = ByteBuffer.allocate(memberIds.size() * Long.BYTES);
     memberIds.stream().sorted(Long::compareUnsigned).forEach(bytes::putLong);

@@ -16,15 +16,15 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/// The replicated member list. Immutable: each change answers a new one. Every cluster's list starts
-/// empty and its first entries add the founders.
+/// The replicated member list. It is immutable, so each change returns a new list. A cluster starts
+/// with an empty list, and its first log entries add the initial members.
 ///
-/// The state machine calls [#after] for every committed membership change and [#published] for every
-/// `ClusterMemberAttrSetRequest`, and stores [#encode()] in the batch of the same index.
+/// The state machine calls [#after] for every committed membership change and [#published] for
+/// every `ClusterMemberAttrSetRequest`, and stores [#encode()] in the batch of the same index.
 ///
-/// @param index log index of the last change that took effect, 0 if none did
-/// @param members ascending by unsigned id
-/// @param removedIds ids that were members once and never will be again
+/// @param index the log index of the last change that took effect; 0 if none did
+/// @param members sorted by unsigned ID
+/// @param removedIds the IDs of removed members, which are never reused
 public record MemberList(long index, List<Member> members, Set<Long> removedIds) {
   public static final MemberList EMPTY = new MemberList(0, List.of(), Set.of());
 
@@ -33,11 +33,11 @@ public record MemberList(long index, List<Member> members, Set<Long> removedIds)
     removedIds = Set.copyOf(removedIds);
   }
 
-  /// The list after a committed change. A change that has no effect on the membership in force (see
-  /// [ConfState#after]) has none here.
+  /// Returns the list after a committed change. A change that Raft ignores (see [ConfState#after])
+  /// is also ignored here.
   ///
-  /// @param before the membership in force before the change
-  /// @param index where the change stands in the log
+  /// @param before the Raft configuration before the change
+  /// @param index the log index of the change
   public MemberList after(ConfState before, ConfChange change, long index) {
     if (!before.allows(change)) {
       return this;
@@ -52,7 +52,7 @@ public record MemberList(long index, List<Member> members, Set<Long> removedIds)
     };
   }
 
-  /// The list after a member has announced itself; unchanged if it is no member.
+  /// Returns the list with a member's published attributes. An unknown member is ignored.
   public MemberList published(long memberId, Attributes attributes) {
     return replaced(
         index,
@@ -67,7 +67,7 @@ public record MemberList(long index, List<Member> members, Set<Long> removedIds)
                 attributes.getCoxswainSite()));
   }
 
-  /// As clients see it.
+  /// Returns the list in the form that the client API uses.
   public Membership.Snapshot toSnapshot() {
     return new Membership.Snapshot(members, index);
   }
@@ -92,7 +92,7 @@ public record MemberList(long index, List<Member> members, Set<Long> removedIds)
     return removedIds.contains(memberId);
   }
 
-  /// The stored form.
+  /// Encodes the list as a `MemberRegister` for the state store.
   public byte[] encode() {
     MemberRegister.Builder register = MemberRegister.newBuilder().setMembershipIndex(index);
     members.forEach(member -> register.addMembers(toMessage(member)));
@@ -121,7 +121,7 @@ public record MemberList(long index, List<Member> members, Set<Long> removedIds)
     }
   }
 
-  /// A member as etcd's API spells it.
+  /// Converts a member to etcd's API message.
   public static io.coxswain.api.etcd.Member toMessage(Member member) {
     return io.coxswain.api.etcd.Member.newBuilder()
         .setID(member.id())
@@ -132,7 +132,7 @@ public record MemberList(long index, List<Member> members, Set<Long> removedIds)
         .build();
   }
 
-  /// The other way round.
+  /// Converts etcd's API message to a member without a site.
   public static Member ofMessage(io.coxswain.api.etcd.Member message) {
     return ofMessage(message, Site.getDefaultInstance());
   }

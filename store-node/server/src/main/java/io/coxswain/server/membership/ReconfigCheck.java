@@ -13,12 +13,13 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 
-/// Whether a membership change may be proposed now, judged by the leader from what it sees itself: pure.
+/// Decides whether the leader may propose a membership change, based on the leader's own view. It
+/// has no side effects.
 ///
-/// Letters: `V` voters, `q` = V/2 + 1 their quorum, `H` healthy voters: the leader and those it has been
-/// hearing from for [#HEALTHY_SECONDS] without a break, as in etcd. The strict rules are etcd's
-/// (`server/etcdserver/server.go`, `mayAddMember`, `mayRemoveMember`, `mayPromote`) and, beyond them, that
-/// a removal or promotion leaves a healthy quorum of what will be.
+/// As in etcd, a voter is healthy if it is the leader or has been connected to the leader for
+/// [#HEALTHY_SECONDS] without interruption. The strict checks are etcd's (`mayAddMember`,
+/// `mayRemoveMember` and `mayPromote` in `server/etcdserver/server.go`). In addition, a removal or
+/// promotion must leave a healthy quorum of the new configuration.
 public final class ReconfigCheck {
   /// How long a connection must have held to count as healthy (etcd's `HealthInterval`).
   public static final int HEALTHY_SECONDS = 5;
@@ -31,9 +32,9 @@ public final class ReconfigCheck {
   private final Set<Long> longConnected;
   private final boolean strict;
 
-  /// @param status of this member, the leader
-  /// @param members the list as applied here
-  /// @param longConnected members that have been heard from for [#HEALTHY_SECONDS] without a break
+  /// @param status the Raft status of this member, which should be the leader
+  /// @param members the locally applied member list
+  /// @param longConnected the members that have been connected for at least [#HEALTHY_SECONDS]
   /// @param strict `--strict-reconfig-check`
   public ReconfigCheck(
       RaftStatus status, MemberList members, Set<Long> longConnected, boolean strict) {
@@ -43,19 +44,19 @@ public final class ReconfigCheck {
     this.strict = strict;
   }
 
-  /// What may be proposed, or why nothing may.
+  /// The result of the check: the change to propose, or the reason to reject it.
   public sealed interface Verdict {
     record Allowed(ConfChange change) implements Verdict {}
 
     record Denied(WireError error) implements Verdict {}
 
-    /// The caller decided on another membership than the one in force.
+    /// The membership index that the caller expected is not the current one.
     record Outdated(long membershipIndex) implements Verdict {}
   }
 
-  /// Who waits for the change.
+  /// Identifies the call that waits for the change.
   ///
-  /// @param wallSeconds now, for the id of a new member
+  /// @param wallSeconds the current Unix time, from which a new member's ID is derived
   public record Proposer(long memberId, long requestId, long wallSeconds) {}
 
   public Verdict judge(Change change, OptionalLong expectedIndex, Proposer proposer) {
@@ -63,8 +64,7 @@ public final class ReconfigCheck {
       return new Verdict.Denied(status.leader() == 0 ? WireError.NO_LEADER : WireError.NOT_LEADER);
     }
     if (members.index() != status.conf().index()) {
-      // A change has committed that this member has not applied yet: its list is not the one in
-      // force.
+      // The member list is stale, because a committed change has not been applied here yet.
       return new Verdict.Denied(WireError.UNHEALTHY);
     }
     if (expectedIndex.isPresent() && expectedIndex.getAsLong() != members.index()) {
@@ -91,7 +91,8 @@ public final class ReconfigCheck {
     if (strict && !learner && !enoughStarted(voters(), 1)) {
       return new Verdict.Denied(WireError.MEMBER_NOT_ENOUGH_STARTED);
     }
-    // The new member counts as away until it has joined; a lone one could never grow else.
+    // The new member counts as unhealthy until it has joined. A single voter is exempt, or its
+    // cluster could never grow.
     int voters = voters().size();
     if (strict && voters > 1 && healthyVoters() < Quorum.of(voters + 1)) {
       return new Verdict.Denied(WireError.UNHEALTHY);
@@ -173,8 +174,8 @@ public final class ReconfigCheck {
                 .encode()));
   }
 
-  /// A quorum of the voters that will be must have started (published itself); growing from one to two is
-  /// allowed, else a single member could never grow.
+  /// Whether a quorum of the future voters has started, which means published its name. Growing
+  /// from one voter to two is always allowed, or a single member could never grow.
   private static boolean enoughStarted(List<Member> voters, int joining, int joiningStarted) {
     long started =
         joiningStarted + voters.stream().filter(voter -> !voter.name().isEmpty()).count();

@@ -6,13 +6,14 @@ import io.coxswain.server.mvcc.ReadCost;
 import io.coxswain.server.mvcc.WriteTxn;
 import org.jspecify.annotations.Nullable;
 
-/// Room for what one request reads while it is applied. Every member applies the request, but only the one whose client waits builds
-/// the answer, and no larger one than it has memory for: reading changes nothing, so the state stays the same on all.
+/// The memory and time budget for the data that one request reads while it is applied. Every member
+/// applies the request, but only the member whose client waits builds the response, and only within
+/// this budget. Skipping a read changes no state, so the members stay consistent.
 public final class AnswerSpace {
-  /// Nobody waits.
+  /// The budget of a request that no local client waits for. It permits no reads.
   public static final AnswerSpace NONE = new AnswerSpace(null);
 
-  /// Null: none of the rest goes into the answer.
+  /// The remaining budget; null if no further read is included in the response.
   private @Nullable ReadCost left;
 
   private boolean exceeded;
@@ -22,12 +23,13 @@ public final class AnswerSpace {
     this.left = left;
   }
 
-  /// More time than was allowed when it was proposed: the range may have grown a little since.
+  /// Creates a budget. It allows twice the time that was allowed at proposal, because the range may
+  /// have grown since.
   public static AnswerSpace of(long bytesMax) {
     return new AnswerSpace(new ReadCost(bytesMax, 2 * ReadCost.TXN_NANOS));
   }
 
-  /// Whether what the query finds goes into the answer; if so its cost is taken.
+  /// Deducts the cost of a query from the budget. Returns false if the read must be skipped.
   boolean fits(WriteTxn txn, RangeQuery query) {
     ReadCost before = left;
     if (before == null) {
@@ -45,12 +47,12 @@ public final class AnswerSpace {
     }
   }
 
-  /// The memory that the response takes so far.
+  /// Returns the memory reserved for the response so far.
   public long takenBytes() {
     return takenBytes;
   }
 
-  /// Whether something that belongs to the answer did not fit: what was built is worth nothing.
+  /// Whether a read exceeded the budget. The response is then incomplete and must be discarded.
   public boolean isExceeded() {
     return exceeded;
   }

@@ -9,16 +9,17 @@ import io.coxswain.server.mvcc.RangeQuery.Filters;
 import io.coxswain.server.mvcc.RangeQuery.Order;
 import io.coxswain.server.mvcc.RangeQuery.Target;
 
-/// The condition of a transaction. It holds if it holds for every key of its range; on no key at all,
-/// values never compare (there is no way to write "no value" on the wire) and numbers compare as 0.
+/// Evaluates a `Compare` of a transaction, which must hold for every key in its range. If the range
+/// has no keys, numeric fields compare as 0, and a value comparison is false because the protocol
+/// cannot express a missing value.
 ///
 /// Source: etcd `server/etcdserver/txn/txn.go`.
 public final class Comparison {
   private Comparison() {}
 
-  /// Whether it holds.
+  /// Whether the comparison is true at a revision.
   ///
-  /// @param revision at which it is asked; 0 = now
+  /// @param revision 0 for the current revision
   public static boolean holds(Ranges keys, long revision, Compare compare) {
     boolean[] any = {false};
     boolean all =
@@ -34,9 +35,9 @@ public final class Comparison {
             && holds(compare, KeyValue.getDefaultInstance());
   }
 
-  /// How long [#holds] takes at most, as in [KvReads#visitNanos].
+  /// Estimates the worst-case time of [#holds], as in [KvReads#visitNanos].
   ///
-  /// @return some number beyond `nanosMax` if it is more than that
+  /// @return the estimate, or any number above `nanosMax` if the estimate exceeds it
   public static long nanos(KvReads keys, Compare compare, long nanosMax) {
     return keys.visitNanos(query(compare, 0), nanosMax);
   }

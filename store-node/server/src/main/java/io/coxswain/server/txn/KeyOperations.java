@@ -17,8 +17,9 @@ import io.coxswain.server.mvcc.RangeQuery;
 import io.coxswain.server.mvcc.WriteTxn;
 import java.util.Optional;
 
-/// One operation on keys inside a write transaction, whether it came alone or in a `Txn`. Checks are
-/// apart from doing, because nothing may fail once a transaction has changed something (etcd #18667).
+/// Validates and executes puts, deletes and ranges in a write transaction, for single requests and
+/// for the operations of a `Txn`. Validation is a separate step, because nothing may fail once a
+/// transaction has made a change (etcd #18667).
 ///
 /// Source: etcd `server/etcdserver/txn/{put,range,delete}.go`.
 public final class KeyOperations {
@@ -28,7 +29,7 @@ public final class KeyOperations {
     this.leases = leases;
   }
 
-  /// Why a put can't be done on the state as it is now.
+  /// Returns the error for a put that the current state does not allow, or else empty.
   public Optional<WireError> refusal(WriteTxn txn, PutRequest put) {
     if (put.getLease() != 0 && !leases.exists(put.getLease())) {
       return Optional.of(WireError.LEASE_NOT_FOUND);
@@ -39,7 +40,7 @@ public final class KeyOperations {
         : Optional.empty();
   }
 
-  /// Why a range can't be read.
+  /// Returns the error for a range whose revision is unreadable, or else empty.
   Optional<WireError> refusal(WriteTxn txn, RangeRequest range) {
     try {
       txn.checkReadable(range.getRevision());
@@ -76,7 +77,7 @@ public final class KeyOperations {
         .addAllPrevKvs(deleted.previous());
   }
 
-  /// Changes nothing, so it is read only if it goes into the answer.
+  /// Reads a range, unless the response does not need it or has no space for it.
   RangeResponse range(WriteTxn txn, RangeRequest range, AnswerSpace answer) {
     RangeQuery query = RangeTranslation.query(range);
     if (!answer.fits(txn, query)) {
@@ -86,7 +87,7 @@ public final class KeyOperations {
     return RangeTranslation.response(found, headerAt(found.revision()));
   }
 
-  /// What answers inside a transaction have for a header.
+  /// Returns the header of a response inside a transaction, which has only the revision.
   static ResponseHeader headerAt(long revision) {
     return ResponseHeader.newBuilder().setRevision(revision).build();
   }

@@ -11,11 +11,11 @@ import io.coxswain.server.mvcc.RangeQuery.Filters;
 import io.coxswain.server.mvcc.RangeQuery.Order;
 import io.coxswain.server.mvcc.RangeQuery.Target;
 
-/// Between etcd's range messages and the store's, for a range on its own and inside a transaction.
+/// Converts between etcd's range messages and the MVCC store's query and result types.
 public final class RangeTranslation {
   private RangeTranslation() {}
 
-  /// @param request already checked
+  /// @param request must have been validated
   public static RangeQuery query(RangeRequest request) {
     return new RangeQuery(
         request.getKey(),

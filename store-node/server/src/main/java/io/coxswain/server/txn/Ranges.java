@@ -4,11 +4,11 @@ import io.coxswain.api.mvcc.KeyValue;
 import io.coxswain.server.mvcc.RangeQuery;
 import java.util.function.Predicate;
 
-/// A view of the keys: the store's, or an open transaction's.
+/// A readable view of the keys, backed by the store or by an open transaction.
 @FunctionalInterface
 public interface Ranges {
-  /// Shows the keys of a range one by one, as long as the visitor wants more.
+  /// Passes the key-values of a range to the visitor, until it returns false.
   ///
-  /// @return whether it has seen all of them
+  /// @return false if the visitor stopped the scan
   boolean visit(RangeQuery query, Predicate<KeyValue> visitor);
 }

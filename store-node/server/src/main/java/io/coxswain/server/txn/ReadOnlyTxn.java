@@ -12,8 +12,8 @@ import io.coxswain.server.mvcc.KvReads;
 import io.coxswain.server.mvcc.RangeAnswer;
 import java.util.List;
 
-/// A transaction of ranges only: it needs no log, only a state that is recent enough. All of it is read at
-/// one revision.
+/// Executes a transaction that contains only ranges. It bypasses the Raft log and needs only a
+/// sufficiently recent state. The whole transaction reads from one revision.
 ///
 /// Source: etcd `server/etcdserver/txn/{txn,range}.go`, `IsTxnReadonly` and `IsTxnSerializable`.
 public final class ReadOnlyTxn {
@@ -25,17 +25,18 @@ public final class ReadOnlyTxn {
         && request.getFailureList().stream().allMatch(RequestOp::hasRequestRange);
   }
 
-  /// Whether every range asks for this member's state only. Without any range nobody has asked for that:
-  /// the conditions are judged linearizably (etcd judges them on the member's own state).
+  /// Whether the transaction has at least one range and all its ranges are serializable. Unlike in
+  /// etcd, a transaction with only comparisons is linearizable, because the client did not opt in
+  /// to stale reads.
   public static boolean isSerializable(TxnRequest request) {
     return request.getSuccessCount() + request.getFailureCount() > 0
         && allSerializable(request.getSuccessList())
         && allSerializable(request.getFailureList());
   }
 
-  /// Answers it. The header holds the revision only.
+  /// Executes the transaction. The response header has only the revision.
   ///
-  /// @throws RequestFailed if a range asks for a revision that is compacted or not there yet
+  /// @throws RequestFailed if a range requests a compacted or future revision
   public static TxnResponse answer(KvReads kv, TxnRequest request) {
     while (true) {
       long revision = kv.currentRevision();
@@ -45,7 +46,7 @@ public final class ReadOnlyTxn {
         if (kv.compactedRevision() <= revision) {
           throw overtaken;
         }
-        // A compaction went past the revision that we held on to: the next one is newer.
+        // The revision was compacted during the read, so retry at the current one.
       }
     }
   }
@@ -74,7 +75,7 @@ public final class ReadOnlyTxn {
     if (range.getRevision() > current) {
       throw new RequestFailed(WireError.FUTURE_REV);
     }
-    long first = kv.wasCompacted() ? kv.compactedRevision() : -1; // as etcd counts
+    long first = kv.wasCompacted() ? kv.compactedRevision() : -1; // etcd's initial value is -1
     if (range.getRevision() != 0 && range.getRevision() < first) {
       throw new RequestFailed(WireError.COMPACTED);
     }

@@ -18,9 +18,10 @@ import java.util.stream.Stream;
 
 /// The bytes and keys that the operations of one request would add to each tenant.
 ///
-/// Only puts add anything, so a request without one exceeds no limit. The result decides log entries: a change to it needs a feature level.
+/// Only puts add anything, so a request without a put exceeds no limit. The result determines
+/// whether a committed entry is rejected, so changing the calculation needs a new feature level.
 public final class TenantDemand {
-  /// An upper bound of a record's bytes beside its key and value.
+  /// An upper bound on the size of a record, excluding its key and value.
   private static final int RECORD_OVERHEAD = 72;
 
   private final TenantSpace space;
@@ -61,7 +62,7 @@ public final class TenantDemand {
       if (TenantResource.BYTES.exceeds(tenant, usage.bytes() + bytesOf(own))) {
         excesses.add(new TenantExcess(tenant, TenantResource.BYTES));
       }
-      // Far from the limit, no key needs to be looked up.
+      // Look up the keys only if the tenant is close to its limit.
       if (TenantResource.KEYS.exceeds(tenant, usage.keys() + own.size())) {
         long added = createdKeys(own) - deletedKeys(tenant);
         if (added > 0 && TenantResource.KEYS.exceeds(tenant, usage.keys() + added)) {

@@ -15,11 +15,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// A transaction with its branches chosen: first every comparison, nested ones included, on the state
-/// before; then every check; then the operations, which can't fail any more.
+/// A transaction whose branches have been chosen. A transaction is applied in three phases. First,
+/// all comparisons, including nested ones, are evaluated on the initial state. Then the chosen
+/// operations are validated. Finally they are executed, which cannot fail.
 ///
-/// @param succeeded whether all comparisons held
-/// @param steps the operations of the branch
+/// @param succeeded whether all comparisons were true
+/// @param steps the operations of the chosen branch
 public record TxnPlan(boolean succeeded, List<Step> steps) {
   private static final ByteString NO_END = ByteString.copyFrom(new byte[1]);
 
@@ -44,10 +45,11 @@ public record TxnPlan(boolean succeeded, List<Step> steps) {
     return new TxnPlan(succeeded, List.copyOf(steps));
   }
 
-  /// The first operation that can't be done, in the order of execution.
+  /// Returns the error of the first invalid operation in execution order, or else empty.
   ///
-  /// etcd's check for overlaps lets a put pass behind a deletion of all keys from one on. If that put wants to keep a value or a lease, its key
-  /// is gone by then.
+  /// etcd's overlap check accepts a put after an open-ended deletion that covers its key. Such a
+  /// put is rejected here if it sets `ignore_value` or `ignore_lease`, because the key is deleted
+  /// by then.
   public Optional<WireError> refusal(WriteTxn before, KeyOperations keys) {
     ByteString deletedFrom = null;
     for (RequestOp operation : operations().toList()) {
@@ -67,12 +69,12 @@ public record TxnPlan(boolean succeeded, List<Step> steps) {
     return Optional.empty();
   }
 
-  /// @param from the first of all keys that are meant; null: none is
+  /// @param from the start of an open-ended range; null for no range
   private static boolean isAmong(ByteString key, @Nullable ByteString from) {
     return from != null && ByteString.unsignedLexicographicalComparator().compare(key, from) >= 0;
   }
 
-  /// In the order of execution.
+  /// Returns the chosen operations, including nested ones, in execution order.
   public Stream<RequestOp> operations() {
     return steps.stream()
         .flatMap(step ->
@@ -82,9 +84,9 @@ public record TxnPlan(boolean succeeded, List<Step> steps) {
             });
   }
 
-  /// Does it. The header of the response is for whoever knows the last revision.
+  /// Executes the plan. The caller sets the response header, once the final revision is known.
   ///
-  /// @param answer takes what is read
+  /// @param answer the budget for the data that is read
   public TxnResponse.Builder execute(WriteTxn txn, KeyOperations keys, AnswerSpace answer) {
     TxnResponse.Builder response = TxnResponse.newBuilder().setSucceeded(succeeded);
     for (Step step : steps) {
@@ -93,7 +95,7 @@ public record TxnPlan(boolean succeeded, List<Step> steps) {
             case Step.Nested(TxnPlan plan) ->
                 ResponseOp.newBuilder()
                     .setResponseTxn(
-                        // Empty in etcd too: the revision stands in the outermost header.
+                        // As in etcd, a nested transaction has an empty header.
                         plan.execute(txn, keys, answer).setHeader(KeyOperations.headerAt(0)))
                     .build();
             case Step.Operation(RequestOp request) -> execute(txn, keys, request, answer);
@@ -111,8 +113,8 @@ public record TxnPlan(boolean succeeded, List<Step> steps) {
     };
   }
 
-  /// A parsed key or value shares the bytes of its entry. Caches count only the put, so they must
-  /// not retain the comparisons and the other branch.
+  /// Copies a put's key and value, which otherwise alias the bytes of the whole log entry. Caches
+  /// account only for the put, so they must not retain the comparisons and the other branch.
   private static PutRequest copied(PutRequest put) {
     return put.toBuilder()
         .setKey(ByteString.copyFrom(put.getKey().asReadOnlyByteBuffer()))

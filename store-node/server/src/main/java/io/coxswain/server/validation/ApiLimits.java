@@ -1,14 +1,15 @@
 package io.coxswain.server.validation;
 
-/// Limits of a request: etcd's flags of the same names.
+/// The request limits that etcd's `--max-request-bytes` and `--max-txn-ops` set.
 ///
-/// @param maxRequestBytes largest request that is proposed
-/// @param maxTxnOps operations per branch of a transaction, nested ones counted along the path
+/// @param maxRequestBytes the maximum size of a proposed request
+/// @param maxTxnOps the maximum number of operations per branch, summed along each path of nested
+///     transactions
 public record ApiLimits(int maxRequestBytes, int maxTxnOps) {
   /// etcd's defaults.
   public static final ApiLimits DEFAULT = new ApiLimits(1_572_864, 128);
 
-  /// What gRPC may receive beyond the request itself before it cuts the message off.
+  /// The margin by which gRPC's message size limit exceeds the request size limit.
   private static final int TRANSPORT_OVERHEAD_BYTES = 512 * 1024;
 
   public ApiLimits {
@@ -19,7 +20,7 @@ public record ApiLimits(int maxRequestBytes, int maxTxnOps) {
     }
   }
 
-  /// Largest message that is read at all.
+  /// Returns gRPC's size limit for incoming messages.
   public int maxInboundMessageBytes() {
     return (int) Math.min(Integer.MAX_VALUE, (long) maxRequestBytes + TRANSPORT_OVERHEAD_BYTES);
   }

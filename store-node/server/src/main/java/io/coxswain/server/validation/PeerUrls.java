@@ -7,14 +7,16 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.List;
 
-/// etcd's rule for peer URLs (`client/pkg/types/urls.go`): at least one; `http` or `https` with host, port and no path, or `unix`,
-/// `unixs`. etcd checks them when a member is added, we also when they are updated: it dies of bad ones.
+/// Validates peer URLs as etcd does (`client/pkg/types/urls.go`). There must be at least one. Each
+/// is either `http` or `https` with a host, a port and no path, or `unix` or `unixs`. etcd checks
+/// them only when a member is added, and crashes on an invalid update. Coxswain also checks
+/// updates.
 public final class PeerUrls {
   private PeerUrls() {}
 
-  /// The URLs as etcd keeps them: trimmed, their schemes in lower case, sorted.
+  /// Validates the URLs and normalizes them as etcd does: trimmed, with lower-case schemes, sorted.
   ///
-  /// @throws RequestFailed if one is malformed
+  /// @throws RequestFailed if a URL is malformed
   public static List<String> checked(List<String> urls) {
     if (urls.isEmpty()) {
       throw new RequestFailed(WireError.MEMBER_BAD_URLS);
@@ -29,7 +31,7 @@ public final class PeerUrls {
         return url;
       }
     } catch (URISyntaxException _) {
-      // Refused below, as any other.
+      // Rejected below, like any other malformed URL.
     }
     throw new RequestFailed(WireError.MEMBER_BAD_URLS);
   }

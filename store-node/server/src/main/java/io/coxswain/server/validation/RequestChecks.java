@@ -16,9 +16,11 @@ import io.coxswain.server.contract.RequestFailed;
 import io.grpc.Status;
 import java.util.List;
 
-/// Validates a request in itself, whatever the store holds: the checks and their order are etcd's (`v3rpc/key.go`).
+/// Validates requests without reading the store. The checks and their order match etcd's
+/// (`v3rpc/key.go`).
 public final class RequestChecks {
-  /// A transaction may hold as many times the operations of one branch, all nested ones and their comparisons counted.
+  /// The total number of operations and comparisons in a transaction, including nested ones, is
+  /// limited to this multiple of `--max-txn-ops`.
   static final int BRANCHES_MAX = 64;
 
   /// The deepest nesting that etcd accepts by default. Transactions are applied recursively, so the depth needs a bound.
@@ -34,7 +36,7 @@ public final class RequestChecks {
         WireError.INVALID_SORT_OPTION);
   }
 
-  /// A streamed range comes in key order, unfiltered.
+  /// Validates a `RangeStream` request, which supports neither sorting nor revision filters.
   public static void rangeStream(RangeRequest request) {
     range(request);
     boolean naturalOrder =
@@ -64,17 +66,19 @@ public final class RequestChecks {
     refuseIf(request.getKey().isEmpty(), WireError.EMPTY_KEY);
   }
 
-  /// @param maxOps most entries in the longest of compare, success and failure; a nested transaction has what its parent left
+  /// @param maxOps the limit for the longest of the compare, success and failure lists. A nested
+  ///     transaction gets the remainder that its parent did not use
   public static void txn(TxnRequest request, int maxOps) {
     long all = operations(request, maxOps);
     refuseIf(all > (long) BRANCHES_MAX * maxOps, WireError.TOO_MANY_OPS);
-    // After the counts, so that the size of what is compared is bounded.
+    // Check overlaps last, so that the limits above bound the cost.
     TxnOverlaps.check(request.getSuccessList());
     TxnOverlaps.check(request.getFailureList());
   }
 
-  /// As [#txn] for a transaction that an etcd has applied. That cluster had its own limits, and one revision that is copied from a watch can
-  /// write a key and then delete it.
+  /// Like [#txn], for a transaction that another cluster has applied. It skips the operation limit,
+  /// because that cluster had its own. It skips the overlap check, because a revision copied from a
+  /// watch can put a key and then delete it.
   public static void importedTxn(TxnRequest request) {
     refuseIf(depth(request) > IMPORTED_DEPTH_MAX, WireError.TOO_MANY_OPS);
     var _ = operations(request, Integer.MAX_VALUE);
@@ -92,12 +96,12 @@ public final class RequestChecks {
     return below + 1;
   }
 
-  /// Refuses what would make a log entry larger than the limit.
+  /// Rejects a request that is larger than `maxRequestBytes`.
   public static void size(MessageLite request, int maxRequestBytes) {
     refuseIf(request.getSerializedSize() > maxRequestBytes, WireError.REQUEST_TOO_LARGE);
   }
 
-  /// @return how many there are in the whole tree, comparisons included
+  /// @return the total number of operations and comparisons, including nested ones
   private static long operations(TxnRequest request, int maxOps) {
     int longest =
         Math.max(

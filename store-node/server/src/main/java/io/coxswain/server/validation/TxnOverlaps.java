@@ -14,11 +14,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// Refuses a branch in which one key would be put twice, or put and deleted, since events of one revision have no order among
-/// themselves. The two branches of one nested transaction exclude each other, so they may touch the same keys.
+/// Rejects a transaction branch that puts a key twice, or both puts and deletes it, because the
+/// events of one revision are unordered. The two branches of a nested transaction are mutually
+/// exclusive, so they may touch the same keys.
 ///
-/// The rule is etcd's to the letter (`checkIntervals` in `v3rpc/key.go`), gaps included: deletes of a later sibling are not held
-/// against puts of an earlier one, and a delete of "everything from a key on" against nothing.
+/// This matches etcd's `checkIntervals` (`v3rpc/key.go`) exactly, including its gaps. The deletes
+/// of a nested transaction are not checked against the puts of an earlier sibling, and an
+/// open-ended delete conflicts with nothing.
 final class TxnOverlaps {
   private final Set<ByteString> puts = new HashSet<>();
   private final KeyRangeSet deletes = new KeyRangeSet();
@@ -64,7 +66,7 @@ final class TxnOverlaps {
     deletes.addAll(failure.deletes);
   }
 
-  /// @param allowed keys that may be there already
+  /// @param allowed keys that may already have been put, by the opposite branch
   private void addPut(ByteString key, Set<ByteString> allowed) {
     boolean twice = !puts.add(key) && !allowed.contains(key);
     if (twice || deletes.contains(key)) {
