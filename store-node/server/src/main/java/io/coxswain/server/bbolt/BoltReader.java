@@ -14,12 +14,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Reads the top-level buckets of a file, each at most once, holding one page for each level of the tree.
+/// Reads the top-level buckets of a bbolt file, each at most once. It keeps one page per tree level
+/// in memory.
 public final class BoltReader {
   private static final int PAGE_BYTES_MIN = 1 << 10;
   private static final int PAGE_BYTES_MAX = 1 << 20;
 
-  /// A leaf of etcd's holds up to four values, however large; it advises 10 MiB for one at most.
+  /// A leaf can hold four values of any size, and etcd recommends at most 10 MiB per value.
   private static final int LEAF_BYTES_MAX = 64 << 20;
 
   private static final int DEPTH_MAX = 32;
@@ -29,17 +30,17 @@ public final class BoltReader {
   private final BitSet seen = new BitSet();
   private final Map<String, Node> buckets = new HashMap<>();
 
-  /// Takes the entries of a bucket. They share their page: copy what is kept.
+  /// Receives the entries of a bucket. Values alias their page, so copy any that are retained.
   public interface Visitor {
     /// @param offset of the entry's key in the file
     void visit(BucketEntry entry, long offset) throws IOException;
   }
 
-  /// Bytes of the file, and where they lie.
+  /// A part of the file, with its offset.
   private record Node(ByteBuffer bytes, long offset) {}
 
   /// @param wanted the names of the buckets that may be read later
-  /// @throws MalformedFile if it has no valid head, or is shorter than that says
+  /// @throws MalformedFile if the file has no valid meta page, or is shorter than that declares
   public BoltReader(Disk.File file, Set<String> wanted) throws IOException {
     this.file = file;
     this.meta = findMeta();
@@ -59,14 +60,15 @@ public final class BoltReader {
     new Walk(Page.FLAG_BUCKET, list).visit(page(meta.root(), 0), 0);
   }
 
-  /// Whether the file has this one of the wanted buckets.
+  /// Whether the file contains a bucket. The name must have been passed to the constructor.
   public boolean has(String bucket) {
     return buckets.containsKey(bucket);
   }
 
-  /// Shows a bucket in the order of its keys; one that is not there is empty. A reader can visit each bucket only once.
+  /// Passes a bucket's entries to the visitor in key order. A missing bucket is treated as empty.
+  /// Each bucket can be visited only once.
   ///
-  /// @throws MalformedFile at the first page that can't be
+  /// @throws MalformedFile at the first invalid page
   public void visit(String name, Visitor visitor) throws IOException {
     Node bucket = buckets.get(name);
     if (bucket == null) {
@@ -84,7 +86,8 @@ public final class BoltReader {
     new Walk(0, visitor).visit(top, 0);
   }
 
-  /// If page 0 is damaged, nothing says where page 1 lies: every size is tried.
+  /// Returns the newest valid meta page. It tries every page size, because the offset of page 1 is
+  /// unknown if page 0 is corrupt.
   private MetaPage findMeta() throws IOException {
     Optional<MetaPage> first = metaAt(0);
     for (int bytes = PAGE_BYTES_MIN; bytes <= PAGE_BYTES_MAX; bytes *= 2) {
@@ -110,7 +113,7 @@ public final class BoltReader {
         : MetaPage.decode(read(file, offset, MetaPage.USED_BYTES));
   }
 
-  /// @param referrer the offset of what points to it
+  /// @param referrer the file offset of the reference to this page, for error messages
   private Node page(long number, long referrer) throws IOException {
     require(
         number >= MetaPage.COUNT && number < meta.pages(),
@@ -133,11 +136,11 @@ public final class BoltReader {
     return new Node(pages == 1 ? first : read(file, offset, (int) bytes), offset);
   }
 
-  /// Exactly so many bytes of a file, little-endian.
+  /// Reads exactly `bytes` bytes into a little-endian buffer.
   public static ByteBuffer read(Disk.File file, long offset, int bytes) throws IOException {
     ByteBuffer buffer = Page.buffer(bytes);
     while (buffer.position() < bytes) {
-      // The JDK takes as much direct memory as one read asks for.
+      // Limit each read, because the JDK allocates a direct buffer of the same size.
       buffer.limit(Math.min(bytes, buffer.position() + PAGE_BYTES_MAX));
       long at = offset + buffer.position();
       require(file.read(at, buffer) >= 0, at, "it is truncated");
@@ -157,7 +160,7 @@ public final class BoltReader {
     private final Visitor visitor;
     private ByteString last = ByteString.EMPTY;
 
-    /// @param flags that all its leaf elements must have
+    /// @param flags the flags that every leaf element must have
     Walk(int flags, Visitor visitor) {
       this.flags = flags;
       this.visitor = visitor;

@@ -6,13 +6,15 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Packs sorted buckets into pages, bottom-up, with one open page for each level of the tree. Pages come out in the order of the file, from page 2 on. The two
-/// before them are known last: to stream a file, pack it once for its [MetaPage] and once for its bytes.
+/// Packs sorted buckets into bbolt pages, bottom-up, with one open page per tree level. It emits
+/// pages in file order, starting at page 2. The two meta pages are known only at the end, so
+/// streaming a file takes two runs: one for its [MetaPage] and one for its other pages.
 public final class BoltWriter {
-  /// Even, as bbolt would have it on page 0.
+  /// The transaction ID. It is even, because bbolt writes even transactions to meta page 0.
   private static final long TRANSACTION = 2;
 
-  /// A page overflows rather than leave more than this part of it empty: padding counts against etcd's quota.
+  /// A page grows into overflow pages if its padding would exceed an eighth of its data, because
+  /// padding counts toward etcd's quota.
   private static final int PADDING_DIVISOR = 8;
 
   private final Consumer<Page> out;
@@ -24,12 +26,12 @@ public final class BoltWriter {
     this.out = out;
   }
 
-  /// Adds to the present bucket. Keys must ascend bytewise, and none is empty.
+  /// Adds an entry to the current bucket. Keys must be non-empty and in ascending byte order.
   public void add(BucketEntry entry) {
     leaves.add(entry);
   }
 
-  /// Makes a bucket of all that was added since the last one. Names must ascend bytewise.
+  /// Ends the current bucket and names it. Names must be in ascending byte order.
   public void endBucket(String name) {
     buckets.add(BucketEntry.of(name, reference(leaves.finish(), Page.BUCKET_BYTES)));
     leaves = new Level(Page.Kind.LEAF);
@@ -76,7 +78,7 @@ public final class BoltWriter {
       bytes += kind.bytesOf(entry);
     }
 
-    /// Closes this level and those above; answers the root.
+    /// Writes the open pages of this level and those above, and returns the root's page number.
     long finish() {
       return above == null ? write() : handUp().finish();
     }

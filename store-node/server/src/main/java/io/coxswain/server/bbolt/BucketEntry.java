@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 
 /// A key of a bucket with its value.
 public record BucketEntry(ByteString key, ByteString value) {
-  /// With a key that is text.
+  /// Creates an entry with a UTF-8 key.
   public static BucketEntry of(String key, ByteString value) {
     return new BucketEntry(ByteString.copyFromUtf8(key), value);
   }

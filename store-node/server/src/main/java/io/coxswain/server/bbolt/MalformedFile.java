@@ -2,7 +2,7 @@ package io.coxswain.server.bbolt;
 
 import java.io.IOException;
 
-/// A file that is damaged, or no database of etcd's. The message names the reason and the offset.
+/// Thrown if a file is corrupt or is not an etcd database. The message has the reason and offset.
 public final class MalformedFile extends IOException {
   private static final long serialVersionUID = 1L;
 

@@ -4,13 +4,17 @@ import com.google.protobuf.ByteString;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 
-/// Pages 0 and 1 of a file; the valid one with the later transaction counts. After the page header: magic u32, version u32, page size u32, flags u32, root u64,
-/// sequence u64, freelist u64, pages u64, transaction u64, and FNV-1a over these 56 bytes (bbolt `internal/common/meta.go`).
+/// A bbolt meta page. Pages 0 and 1 are meta pages, and the valid one with the higher transaction
+/// ID is used.
+///
+/// The page header is followed by magic u32, version u32, page size u32, flags u32, root u64,
+/// sequence u64, freelist u64, pages u64, transaction u64, and the FNV-1a hash of these 56 bytes
+/// (bbolt `internal/common/meta.go`).
 ///
 /// @param root the page that lists the buckets
-/// @param pages in the file, these two included
+/// @param pages the number of pages in the file, including the meta pages
 public record MetaPage(int pageBytes, long root, long pages, long transaction) {
-  /// Of its page, so much is used.
+  /// The number of bytes in use at the start of a meta page.
   static final int USED_BYTES = 80;
 
   static final int COUNT = 2;
@@ -18,7 +22,7 @@ public record MetaPage(int pageBytes, long root, long pages, long transaction) {
   private static final int VERSION = 2;
   private static final int CHECKSUM_AT = USED_BYTES - Long.BYTES;
 
-  /// Free pages are found by walking the tree, as etcd has it on Linux.
+  /// Means that no freelist is stored, as with etcd on Linux. bbolt rebuilds it from the tree.
   private static final long NO_FREELIST = -1;
 
   /// The length of the file that it describes.
@@ -39,7 +43,7 @@ public record MetaPage(int pageBytes, long root, long pages, long transaction) {
     return ByteString.copyFrom(page.putLong(checksum(page)).clear());
   }
 
-  /// Empty: it is none, or damaged.
+  /// Returns empty if the bytes are not a valid meta page.
   static Optional<MetaPage> decode(ByteBuffer page) {
     return page.getInt(16) == MAGIC
             && page.getInt(20) == VERSION

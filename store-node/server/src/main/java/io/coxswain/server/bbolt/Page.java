@@ -15,12 +15,12 @@ import java.util.List;
 /// | branch element | position u32, key length u32, child u64 |
 /// | leaf element | flags u32, position u32, key length u32, value length u32 |
 ///
-/// Keys and values follow the elements; a position counts from its own element.
+/// Keys and values follow the elements; a position is an offset from the start of its element.
 ///
-/// @param entries of a branch: the first key of each child, with its number as the value
-/// @param pages that it takes, overflow included
+/// @param entries for a branch, the first key of each child with the child's page number as value
+/// @param pages the number of pages that the node occupies, including overflow pages
 public record Page(long number, Kind kind, List<BucketEntry> entries, int pages) {
-  /// The size that is written; readers take any.
+  /// The page size of written files. The reader also accepts other sizes.
   static final int BYTES = 4096;
 
   static final int HEADER_BYTES = 16;
@@ -34,7 +34,7 @@ public record Page(long number, Kind kind, List<BucketEntry> entries, int pages)
 
   static final int BUCKET_BYTES = 16;
 
-  /// Values from this size on are referred to instead of copied.
+  /// Values of at least this size are shared with the encoded page instead of copied.
   private static final int SHARED_BYTES_MIN = 2048;
 
   /// Which elements a page holds.
@@ -53,7 +53,7 @@ public record Page(long number, Kind kind, List<BucketEntry> entries, int pages)
     return ByteBuffer.allocate(bytes).order(ByteOrder.LITTLE_ENDIAN);
   }
 
-  /// Its bytes in the file.
+  /// Returns the page's bytes as they appear in the file.
   public ByteString encode() {
     int shared =
         entries.stream()

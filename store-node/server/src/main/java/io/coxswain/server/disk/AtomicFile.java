@@ -7,8 +7,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.zip.CRC32C;
 
-/// A file of a few bytes that is replaced as a whole: after a crash it holds the old bytes or the new. Behind
-/// them stands their CRC-32C, so that a bit which the disk has changed is never taken for what was written.
+/// A small file that is replaced atomically: after a crash it has either the old or the new
+/// content. A CRC-32C follows the content, so that corruption is detected.
 public record AtomicFile(Disk disk, String directory, String name) {
 
   private static final int CHECKSUM_BYTES = checksum(new byte[0]).length;
@@ -17,10 +17,10 @@ public record AtomicFile(Disk disk, String directory, String name) {
     return disk.exists(path());
   }
 
-  /// What it holds.
+  /// Reads the content and verifies its checksum.
   ///
-  /// @throws java.nio.file.NoSuchFileException if absent
-  /// @throws IOException if it can't be read, or holds something else than was written
+  /// @throws java.nio.file.NoSuchFileException if the file does not exist
+  /// @throws IOException if it cannot be read or is corrupt
   public byte[] read() throws IOException {
     byte[] all = readAll();
     int length = all.length - CHECKSUM_BYTES;
@@ -47,7 +47,7 @@ public record AtomicFile(Disk disk, String directory, String name) {
     }
   }
 
-  /// The same, of a file that holds nothing but ASCII.
+  /// Like [#read()], for ASCII content.
   public String text() throws IOException {
     return new String(read(), StandardCharsets.US_ASCII);
   }
@@ -57,7 +57,7 @@ public record AtomicFile(Disk disk, String directory, String name) {
     replace(ascii.getBytes(StandardCharsets.US_ASCII));
   }
 
-  /// Returns when the new bytes are on disk. The directory must exist.
+  /// Replaces the content atomically and durably. The directory must exist.
   public void replace(byte[] bytes) throws IOException {
     String unfinished = path() + ".tmp";
     disk.delete(unfinished);
@@ -70,7 +70,7 @@ public record AtomicFile(Disk disk, String directory, String name) {
     disk.syncDirectory(directory);
   }
 
-  /// Returns when it is gone for good; nothing happens if absent.
+  /// Deletes the file durably, if it exists.
   public void delete() throws IOException {
     if (exists()) {
       disk.delete(path());

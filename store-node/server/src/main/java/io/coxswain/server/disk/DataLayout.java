@@ -3,31 +3,31 @@ package io.coxswain.server.disk;
 /// Layout of the data directory. The names on disk never change: members are upgraded in place.
 ///
 /// ```
-/// restoring/                there while `member` is made from a snapshot file
+/// restoring/                exists while `member` is restored from a snapshot file
 /// staged/NAME/              a restored data directory that waits for --take-staged
-/// staging/LOCK              held while a restore is staged or taken
-/// replaced/NAME/            the data directory that it has replaced; never removed
-/// proxy                     keeps etcd out while its files are replaced
-/// pairing                   names the --wal-dir, which then holds wal* and reserve in the place of `member`
+/// staging/LOCK              held while a restore is staged or activated
+/// replaced/NAME/            the data directory that a staged restore replaced; never removed
+/// proxy                     stops etcd from starting while its files are replaced
+/// pairing                   names the --wal-dir, which then holds wal* and reserve instead of `member`
 /// mounts                    the parts of `member` that were mount points or links at the last start
 /// member/
-///   owner, wal/owner        the same ID in both says that the log belongs to this state
-///   damaged                 says that the state store was found corrupt
+///   owner, wal/owner        equal IDs prove that the WAL belongs to this state
+///   damaged                 marks the state store as corrupt
 ///   format                  the data format; absent in formats 1 and 2
-///   wal/                    the log, in etcd's format
-///   wal.recovering/         a log that is being written anew after a lost quorum
-///   wal.recovered/          ... and is complete, but not in place yet
-///   wal.before-recovery/    the log that it has replaced
-///   state/CURRENT           names the directory beside it that holds the state
-///   incoming/, outgoing/    snapshots on their way; emptied at each start
-///   reserve                 room that is held back for the log
+///   wal/                    the WAL, in etcd's format
+///   wal.recovering/         the new WAL while a quorum recovery writes it
+///   wal.recovered/          the complete new WAL, before it is renamed to wal/
+///   wal.before-recovery/    the WAL that the quorum recovery replaced
+///   state/CURRENT           names the sibling directory that holds the state
+///   incoming/, outgoing/    snapshots in transit; emptied at each start
+///   reserve                 disk space reserved for the WAL
 ///   applying                names a large entry while it is applied
 ///   boot-counter            how often this member has started
-///   birth-mark, births      the id of this directory until there is a log, and those of other members
-///   converted, snap         say that the data came from etcd, and keep etcd out
-///   reverted                says that this directory has lost entries that peers remember
-///   recovered               says that a lost quorum was recovered here
-///   space, disk-was-full    quota and compaction as told while it ran; why the NOSPACE alarm was raised
+///   birth-mark, births      this data directory's ID until a WAL exists; other members' IDs
+///   converted, snap         mark data converted from etcd, and stop etcd from starting
+///   reverted                marks that this directory lost entries that peers know it had
+///   recovered               marks that a quorum recovery ran on this member
+///   space, disk-was-full    quota and compaction set at run time; cause of the NOSPACE alarm
 /// ```
 public final class DataLayout {
   public static final String RESTORING = "restoring";
@@ -46,10 +46,10 @@ public final class DataLayout {
   public static final String OUTGOING = MEMBER + "/outgoing";
   static final String RESERVE = MEMBER + "/reserve";
 
-  /// etcd does not start in a data directory that has this name.
+  /// etcd refuses to start if its data directory contains an entry with this name.
   public static final String ETCD_FENCE = "proxy";
 
-  /// A directory of etcd's, or a file beside [#CONVERTED].
+  /// etcd's snapshot directory. After a conversion ([#CONVERTED]) it is a file that blocks etcd.
   public static final String ETCD_SNAP = MEMBER + "/snap";
 
   public static final String ETCD_DATABASE = ETCD_SNAP + "/db";

@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 
-/// A disk that passes every call on to another one. Who extends it says which files differ, and how.
+/// A disk that delegates every call to another disk. Subclasses decorate the files that it opens.
 abstract class ForwardingDisk implements Disk {
   final Disk disk;
 
@@ -13,7 +13,7 @@ abstract class ForwardingDisk implements Disk {
     this.disk = disk;
   }
 
-  /// What callers get for a file that was opened or created.
+  /// Decorates a file that was opened or created.
   abstract File wrap(String path, File file);
 
   @Override
@@ -76,7 +76,7 @@ abstract class ForwardingDisk implements Disk {
     return disk.capacityBytes();
   }
 
-  /// A file that passes every call on to another one but its writes.
+  /// A file that delegates every call except `write`, which subclasses implement.
   abstract static class ForwardingFile implements File {
     final File file;
 

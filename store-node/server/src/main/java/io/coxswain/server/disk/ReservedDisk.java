@@ -8,28 +8,29 @@ import java.nio.ByteBuffer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// A disk of which a part is held back in a file: when a write finds no room, the file goes and the write is
-/// done once more. So the log can still take what ends a shortage (the alarm, its end, a change of leader or
-/// members) after somebody else has filled the disk. Thread-safe; its files aren't.
+/// A disk that reserves space in a ballast file. When a write runs out of space, it deletes that
+/// file and retries. So even on a full disk, the WAL can store the entries needed to recover:
+/// raising and clearing the alarm, and leader or membership changes. The disk is thread-safe, but
+/// its files are not.
 ///
-/// Snapshots that arrive from other members are written past it: they must not use up what it holds.
+/// Incoming snapshots bypass this class, so that they cannot use up the reserve.
 public final class ReservedDisk extends ForwardingDisk {
   private static final Logger LOG = LoggerFactory.getLogger(ReservedDisk.class);
 
-  /// What [#grow()] adds at a time.
+  /// The maximum number of bytes that one call of [#grow()] adds.
   private static final int STEP_BYTES_MAX = 1 << 20;
 
   private final Randomness randomness;
   private final boolean enabled;
   private volatile long wantedBytes;
 
-  /// @param disk the disk itself
-  /// @param wantedBytes how much is to be held back; 0 = nothing
+  /// @param disk the underlying disk
+  /// @param wantedBytes the target size of the reserve; 0 for none
   public ReservedDisk(Disk disk, long wantedBytes, Randomness randomness) {
     this(disk, wantedBytes, randomness, true);
   }
 
-  /// A disk that never holds anything back.
+  /// Returns a disk that never reserves space.
   public static ReservedDisk withoutReserve(Disk disk, Randomness randomness) {
     return new ReservedDisk(disk, 0, randomness, false);
   }
@@ -41,12 +42,12 @@ public final class ReservedDisk extends ForwardingDisk {
     this.randomness = randomness;
   }
 
-  /// From now on so much is to be held back: the disk has grown. What is held already stays.
+  /// Sets the target size of the reserve, after the disk has grown. The reserve file never shrinks.
   public void want(long bytes) {
     wantedBytes = enabled ? bytes : 0;
   }
 
-  /// How much is held back now.
+  /// Returns the current size of the reserve file.
   synchronized long heldBytes() throws IOException {
     if (!disk.exists(DataLayout.RESERVE)) {
       return 0;
@@ -56,17 +57,19 @@ public final class ReservedDisk extends ForwardingDisk {
     }
   }
 
-  /// What [#grow()] still has to add.
+  /// Returns how far the reserve is below its target size.
   public long missingBytes() throws IOException {
     return Math.max(0, wantedBytes - heldBytes());
   }
 
-  /// Whether so much can be written past this disk and leave the log what is held back for it, or was.
+  /// Whether the free space covers a write that bypasses this class, plus the reserve's target
+  /// size.
   public boolean hasRoomFor(long bytes) throws IOException {
     return freeBytes() >= bytes + wantedBytes;
   }
 
-  /// Holds a little more back, if not all is. Nothing is synced: after a power loss it may be less again.
+  /// Grows the reserve by one step if it is below its target. There is no fsync, so a power loss
+  /// may shrink it again.
   public synchronized void grow() throws IOException {
     long missing = missingBytes();
     if (missing > 0) {
@@ -80,7 +83,7 @@ public final class ReservedDisk extends ForwardingDisk {
     }
   }
 
-  /// Nothing that a file system could pack.
+  /// Returns random bytes, so that the file system cannot compress the reserve.
   private ByteBuffer filling(int bytes) {
     ByteBuffer filling = ByteBuffer.allocate(bytes);
     while (filling.remaining() >= Long.BYTES) {
@@ -89,16 +92,17 @@ public final class ReservedDisk extends ForwardingDisk {
     return filling.rewind();
   }
 
-  /// Gives the room free if nearly nothing else is: a start writes a little past this disk.
+  /// Releases the reserve if the disk is nearly full, because some startup writes bypass this
+  /// class.
   public void makeRoomToStart() throws IOException {
     if (freeBytes() < heldBytes()) {
       letGo();
     }
   }
 
-  /// Gives the room free.
+  /// Deletes the reserve file.
   ///
-  /// @return whether there was any
+  /// @return whether any space was reserved
   synchronized boolean letGo() throws IOException {
     long held = heldBytes();
     if (held > 0) {

@@ -6,10 +6,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// A data directory whose log lies on another disk (`--wal-dir`), seen as one: `member/wal`, the logs that replace it, and the room that is held
-/// back for it are `wal`, `wal.*` and `reserve` there. They are below that directory, which may be a mount point, because logs are renamed as a whole.
+/// Presents a data directory and a separate `--wal-dir` as one disk. `member/wal`, `member/wal.*`
+/// and `member/reserve` map to `wal`, `wal.*` and `reserve` inside `--wal-dir`. The WAL is a
+/// subdirectory because it is renamed as a whole, and `--wal-dir` may be a mount point.
 ///
-/// Invariant: `member` is durable before a log appears, and outlasts it. So a log without it is of a data directory that was lost.
+/// Invariant: `member` is durable before a WAL is created, and is deleted after it. So a WAL
+/// without `member` means that the data directory was lost.
 public final class SplitDisk implements Disk {
   private static final String BELOW_MEMBER = DataLayout.MEMBER + "/";
 
@@ -103,13 +105,13 @@ public final class SplitDisk implements Disk {
     return all;
   }
 
-  /// Of the disk that has less.
+  /// Returns the smaller of the two disks' free space.
   @Override
   public long freeBytes() throws IOException {
     return Math.min(data.freeBytes(), log.freeBytes());
   }
 
-  /// Of the disk that has less free.
+  /// Returns the capacity of the disk with less free space.
   @Override
   public long capacityBytes() throws IOException {
     return (data.freeBytes() <= log.freeBytes() ? data : log).capacityBytes();

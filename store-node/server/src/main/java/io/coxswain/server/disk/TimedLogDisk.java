@@ -6,12 +6,12 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.function.LongConsumer;
 
-/// A disk on which the writes of the log are timed; its syncs are timed by the log itself.
+/// A disk that measures the duration of WAL writes. The WAL writer measures the fsyncs.
 public final class TimedLogDisk extends ForwardingDisk {
   private final Clock clock;
   private final LongConsumer writeNanos;
 
-  /// @param writeNanos told of every write, on the thread that wrote
+  /// @param writeNanos receives the duration of each write, on the writing thread
   public TimedLogDisk(Disk disk, Clock clock, LongConsumer writeNanos) {
     super(disk);
     this.clock = clock;

@@ -8,9 +8,9 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// One key's change at one revision. Immutable; what came before is read only when somebody asks.
+/// The change of one key at one revision. Immutable. The previous value is loaded on demand.
 public final class Change {
-  /// The memory of an unpublished change and its records, beside the key and the values.
+  /// The memory overhead of an unpublished change and its records, excluding key and values.
   static final int OVERHEAD_BYTES = 500;
 
   private final Revision revision;
@@ -43,27 +43,26 @@ public final class Change {
     this.previous = previous;
   }
 
-  /// Its place in the history.
   public Revision revision() {
     return revision;
   }
 
-  /// Whether the key's life ended here.
   public boolean isDelete() {
     return delete;
   }
 
-  /// What `mvccpb.Event.kv` holds: the new state, or for a deletion the key and the revision only.
+  /// Returns the value of `mvccpb.Event.kv`. For a deletion, it has only the key and the revision.
   public KeyValue keyValue() {
     return keyValue;
   }
 
-  /// The lease that held the key until this change; 0 = none, or the change was read from the history.
+  /// Returns the key's previous lease; 0 if it had none or the change was read from the history.
   public long leaseBefore() {
     return before == null ? 0 : before.lease();
   }
 
-  /// The revision that this change replaced; 0 if none, or if it was read from the history.
+  /// Returns the key's previous mod revision; 0 if it had none or the change was read from the
+  /// history.
   public long revisionBefore() {
     return before == null ? 0 : before.modified().main();
   }
@@ -73,20 +72,20 @@ public final class Change {
     return (long) keyValue.getSerializedSize() + previousBytes;
   }
 
-  /// The memory that it takes until it is written.
+  /// Returns the memory that this change uses until it is written.
   public long unwrittenBytes() {
     return OVERHEAD_BYTES + retainedBytes();
   }
 
-  /// The state that this change replaced; empty if the key did not live or that state was compacted.
-  /// May read the state store.
+  /// Returns the previous key-value, or empty if the key did not exist or that revision is
+  /// compacted. May read the state store.
   public Optional<KeyValue> previous() {
     return previous.get();
   }
 
-  /// As watchers see it.
+  /// Converts this change to a watch event.
   ///
-  /// @param withPrevious fill `prev_kv`, which may read the state store
+  /// @param withPrevious whether to set `prev_kv`, which may read the state store
   public Event toEvent(boolean withPrevious) {
     Event.Builder event =
         Event.newBuilder()

@@ -1,13 +1,14 @@
 package io.coxswain.server.mvcc;
 
-/// Walks changes in the order in which they happened. Holds a view of the state store: close it soon. Not
-/// thread-safe.
+/// Iterates over changes in revision order. It holds a view of the state store, so close it
+/// promptly. Not thread-safe.
 public interface ChangeCursor extends AutoCloseable {
 
-  /// Moves to the next change; false when the last revision that was there at opening has been passed.
+  /// Moves to the next change. Returns false past the revision that was current when the cursor was
+  /// opened.
   boolean next();
 
-  /// In place of the first [#next()]: moves to the first change at or after a position.
+  /// Moves to the first change at or after a revision. Call it instead of the first [#next()].
   ///
   /// @param main the revision that the cursor was opened at
   default boolean skipTo(long main, long sub) {
@@ -18,7 +19,7 @@ public interface ChangeCursor extends AutoCloseable {
     return more;
   }
 
-  /// The change the cursor stands on; only after [#next()] answered true.
+  /// Returns the current change. Valid only after [#next()] has returned true.
   Change change();
 
   @Override

@@ -10,21 +10,22 @@ import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
-/// Removes from disk what compaction has given up, walking the history once from one compacted revision to
-/// the next: a record says which older one it replaced, so nothing needs to be searched and keys that did
-/// not change are never touched.
+/// Deletes compacted records from disk. A sweep scans the history once, from the previous compacted
+/// revision to the new one. Each record points to the record that it replaced, so the sweep needs
+/// no search and never touches unchanged keys.
 ///
-/// A deletion goes with what it deleted, except at the compacted revision itself: a watcher may start
-/// there and must still hear of it (etcd #19179). The next sweep therefore begins at that revision again.
+/// A tombstone is deleted together with the record that it replaced, unless it is at the compacted
+/// revision: a watcher may start there and must receive the deletion (etcd #19179). The next sweep
+/// therefore starts at that revision again.
 final class Compaction {
-  /// A step ends early when the keys that it deletes have this size. It is above what a group can
-  /// write, so that the sweep outruns the writes.
+  /// A step ends early once the deleted keys total this many bytes. A group of entries writes less
+  /// than this, so compaction outpaces the writes.
   private static final long KEY_BYTES_MAX = 8 << 20;
 
   private Compaction() {}
 
-  /// @param removed counts the revisions of keys that are removed
-  /// @return the counters with the position moved on
+  /// @param removed incremented for each deleted record
+  /// @return the counters with the new sweep position
   static Counters step(
       StateStore store,
       StateStore.Batch batch,

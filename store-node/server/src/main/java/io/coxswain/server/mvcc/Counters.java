@@ -4,14 +4,15 @@ import io.coxswain.server.mvcc.index.Revision;
 import io.coxswain.server.mvcc.index.Varints;
 import org.jspecify.annotations.Nullable;
 
-/// Counters of the store: one entry of the `META` family, in every batch that changed something.
+/// The revisions and size totals of the MVCC store. They are one record of the `META` family,
+/// written with every batch that changes them.
 ///
-/// @param revision the current one; 1 = nothing was ever written, as in etcd
-/// @param compacted the compacted revision, -1 = never, as in etcd
-/// @param sweptTo where the removal of compacted records continues: everything before it has been swept
-/// @param writtenBytes sum over all records ever written
-/// @param supersededBytes sum over all records ever given up
-/// @param compactedBytes what `supersededBytes` was at the compacted revision
+/// @param revision the current revision; 1 for a new store, as in etcd
+/// @param compacted the compacted revision; -1 if never compacted, as in etcd
+/// @param sweptTo the position at which the deletion of compacted records resumes
+/// @param writtenBytes the total size of all records ever written
+/// @param supersededBytes the total size of all records ever replaced, and of all tombstones
+/// @param compactedBytes the value of `supersededBytes` at the compacted revision
 record Counters(
     long revision,
     long compacted,
@@ -22,7 +23,7 @@ record Counters(
 
   static final Counters FRESH = new Counters(1, -1, Revision.NONE, 0, 0, 0);
 
-  /// Its place in the `META` family.
+  /// The key of the counters in the `META` family.
   private static final byte[] KEY = {'m', 'v', 'c', 'c'};
 
   static byte[] key() {
@@ -41,7 +42,7 @@ record Counters(
         .toBytes();
   }
 
-  /// @param encoded null: the store has none yet
+  /// @param encoded null if the store has no counters yet
   static Counters decode(byte @Nullable [] encoded) {
     if (encoded == null) {
       return FRESH;
@@ -56,20 +57,20 @@ record Counters(
         in.number());
   }
 
-  /// Bytes of the records that a compaction at the compacted revision leaves.
+  /// Returns the size of the records that remain once the last compaction has finished.
   long logicalBytes() {
     return writtenBytes - compactedBytes;
   }
 
-  /// Whether what the last compaction gave up has been removed.
+  /// Whether all compacted records have been deleted.
   boolean isSwept() {
     return sweptTo.main() > compacted;
   }
 
-  /// One record more.
+  /// Returns the counters after one more record is written.
   ///
-  /// @param stored its length in the history, key included
-  /// @param given length of the records that it made superfluous
+  /// @param stored the size of the record, including its history key
+  /// @param given the size of the records that it supersedes
   Counters written(long stored, long given) {
     return new Counters(
         revision,
@@ -85,7 +86,8 @@ record Counters(
         newRevision, compacted, sweptTo, writtenBytes, supersededBytes, compactedBytes);
   }
 
-  /// A sweep that had come to its end begins again where it ended, for the deletions left there.
+  /// Returns the counters after a compaction. If the previous sweep has finished, the next one
+  /// starts at the previous compacted revision, to delete the tombstones that were kept there.
   Counters compactedAt(long newCompacted, long bytesGivenUp) {
     Revision sweepFrom = isSwept() ? new Revision(Math.max(0, compacted), 0) : sweptTo;
     return new Counters(

@@ -17,24 +17,23 @@ final class History {
   private final ValueCache cache;
   private final LongSupplier compacted;
 
-  /// @param compacted the compacted revision as readers know it
+  /// @param compacted supplies the published compacted revision
   History(StateStore store, ValueCache cache, LongSupplier compacted) {
     this.store = store;
     this.cache = cache;
     this.compacted = compacted;
   }
 
-  /// What it remembers takes so many bytes.
   long cachedBytes() {
     return cache.bytes();
   }
 
-  /// Remembers what is in the store from now on.
+  /// Caches a key-value that has been written to the store.
   void wrote(Revision revision, KeyValue keyValue) {
     cache.put(revision, keyValue);
   }
 
-  /// What was written at a revision; null if it was never written or is gone.
+  /// Returns the key-value written at a revision, or null if the store has no such record.
   @Nullable KeyValue find(Revision revision) {
     KeyValue cached = cache.get(revision);
     if (cached != null) {
@@ -47,7 +46,7 @@ final class History {
     }
   }
 
-  /// What was written at a revision that the view must have.
+  /// Returns the key-value written at a revision. The view must contain that record.
   KeyValue in(StateStore.View view, Revision revision) {
     KeyValue found = cache.get(revision);
     try {
@@ -77,14 +76,14 @@ final class History {
     return keyValue;
   }
 
-  /// The state that a change at main revision `main` replaced: read as of the revision before it, hence
-  /// empty where that has been compacted, whether or not its record is still on disk.
+  /// Returns the key-value that a change at revision `main` replaced, as a read at `main - 1`
+  /// would. It is empty if that revision is compacted, even if the record is still on disk.
   Optional<KeyValue> previous(long main, Revision previous) {
     if (previous.equals(Revision.NONE) || main - 1 < compacted.getAsLong()) {
       return Optional.empty();
     }
     if (previous.main() == main) {
-      return previous(main, replacedBy(previous)); // the same transaction had put it
+      return previous(main, replacedBy(previous)); // skip a put of the same transaction
     }
     return Optional.ofNullable(find(previous));
   }

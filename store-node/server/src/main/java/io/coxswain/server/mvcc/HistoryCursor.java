@@ -18,8 +18,8 @@ final class HistoryCursor implements ChangeCursor {
   private final Cursor cursor;
   private @Nullable Change change;
 
-  /// @param view closed with this cursor
-  /// @param to last main revision to show
+  /// @param view closed together with this cursor
+  /// @param to the last main revision to return
   HistoryCursor(History history, StateStore.View view, long from, long to) {
     this.history = history;
     this.view = view;
@@ -48,7 +48,7 @@ final class HistoryCursor implements ChangeCursor {
     }
   }
 
-  /// Moves on to the first record that is a change.
+  /// Skips revision markers and loads the next change. Returns false if there is none.
   private boolean settle(boolean positioned) throws IOException {
     change = null;
     for (boolean more = positioned; more; more = cursor.next()) {

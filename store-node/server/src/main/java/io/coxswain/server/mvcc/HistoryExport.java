@@ -6,9 +6,9 @@ import io.coxswain.server.world.StateStore.Family;
 import java.io.IOException;
 import java.util.Optional;
 
-/// The history in a view, in the terms of etcd's buckets `key` and `meta`.
+/// Exports the MVCC history of a view in the format of etcd's `key` and `meta` buckets.
 public final class HistoryExport {
-  /// Three varints.
+  /// The maximum size of a record header, which is three varints.
   private static final int HEADER_BYTES_MAX = 30;
 
   private final StateStore.View view;
@@ -19,35 +19,37 @@ public final class HistoryExport {
     this.counters = Counters.decode(view.get(Family.META, Counters.key()));
   }
 
-  /// The revision that the view stands at.
+  /// Returns the current revision of the view.
   public long revision() {
     return counters.revision();
   }
 
-  /// The compacted revision as a key; empty: there was no compaction.
+  /// Returns the compacted revision as a revision key, or empty if there was no compaction.
   public Optional<ByteString> scheduledCompaction() {
     return counters.compacted() < 0
         ? Optional.empty()
         : Optional.of(ByteString.copyFrom(HistoryKey.firstOf(counters.compacted())));
   }
 
-  /// The same once its records are removed. Without it etcd compacts again when it starts.
+  /// Returns [#scheduledCompaction()] if all compacted records are deleted, or else empty. Without
+  /// this value, etcd repeats the compaction at startup.
   public Optional<ByteString> finishedCompaction() {
     return scheduledCompaction().filter(_ -> counters.isSwept());
   }
 
-  /// All records under etcd's keys, without those of a transaction that is half written. Their values need [#message].
+  /// Scans the records, excluding those of a partly written transaction. The keys are in etcd's
+  /// format; convert the values with [#message].
   public StateStore.Cursor records() {
     return view.scanUncached(
         Family.HISTORY, HistoryKey.firstOf(0), Optional.of(HistoryKey.firstOf(revision() + 1)));
   }
 
-  /// A record as etcd stores it.
+  /// Converts a history record to the value that etcd stores.
   public static ByteString message(byte[] record) {
     return HistoryRecord.decode(record).message();
   }
 
-  /// The length of that for the record that a cursor stands on, without copying it.
+  /// Returns the size of [#message] for the cursor's current record, without copying the record.
   public static int messageBytes(StateStore.Cursor record) {
     byte[] head = new byte[HEADER_BYTES_MAX];
     int bytes = record.valueInto(head);

@@ -16,10 +16,11 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/// Builds history, key index and counters of an empty store from the records of etcd's bucket `key`. Holds the keys that live in memory, as a member does.
-/// Records that a member could not run on are refused with [IllegalArgumentException].
+/// Builds the history, key index and counters of an empty store from the records of etcd's `key`
+/// bucket. It keeps the live keys in memory, as a member does. Invalid records are rejected with
+/// [IllegalArgumentException].
 public final class HistoryImport {
-  /// Leaves room for any number of writes and bumps.
+  /// The highest accepted revision, low enough that later writes and bumps cannot overflow.
   private static final long REVISION_MAX = 1L << 62;
 
   private static final int SWEPT_AT_ONCE = 2000;
@@ -34,15 +35,15 @@ public final class HistoryImport {
   private Revision last = Revision.NONE;
   private @Nullable KeyMeta marker;
 
-  /// @param compacted the revision that the source was compacted at; -1: never
-  /// @param bump added to the last revision, which is then marked compacted; 0: neither
+  /// @param compacted the compacted revision of the source; -1 if never compacted
+  /// @param bump added to the last revision, which is then marked as compacted; 0 disables both
   public HistoryImport(MemoryPlan memory, long compacted, long bump) {
     this.index = new IndexBytes(memory);
     this.compacted = compacted;
     this.bump = bump;
   }
 
-  /// The main revision in a key of etcd's.
+  /// Returns the main revision of a key in etcd's `key` bucket.
   public static long revisionOf(ByteString key) {
     return decode(key).revision().main();
   }
@@ -59,7 +60,7 @@ public final class HistoryImport {
   public void add(StateStore.Batch batch, ByteString revisionKey, KeyValue stored) {
     HistoryKey at = decode(revisionKey);
     long main = at.revision().main();
-    // etcdutl bumps a store without records from revision 0.
+    // A marker can have revision 1, because etcdutl bumps an empty store from revision 0.
     boolean isMarker = stored.getSerializedSize() == 0 && !at.tombstone() && main <= compacted;
     require(
         at.revision().compareTo(last) > 0 && (isMarker || main > Counters.FRESH.revision()),
@@ -115,7 +116,8 @@ public final class HistoryImport {
         stored.getSerializedSize());
   }
 
-  /// It replaces the marker before it as a key would, but nobody finds it.
+  /// Adds a revision marker. It supersedes the previous marker like a new version of a key, but has
+  /// no key index entry, so reads never return it.
   private void addMarker(StateStore.Batch batch, Revision at) {
     KeyMeta meta = new KeyMeta(at.main(), at, 1, 0, 0);
     counters =
@@ -124,22 +126,23 @@ public final class HistoryImport {
     marker = meta;
   }
 
-  /// The revision so far. The newest records may have been compacted away.
+  /// Returns the revision imported so far. It is at least the compacted revision, because
+  /// compaction may have removed the newest records.
   public long revision() {
     return Math.max(Counters.FRESH.revision(), Math.max(last.main(), compacted));
   }
 
-  /// How many keys live.
+  /// Returns the number of live keys.
   public long keys() {
     return keys.current().size();
   }
 
-  /// The memory that they take in a member, in bytes.
+  /// Returns the bytes of memory that a member needs to index the live keys.
   public long indexBytes() {
     return index.taken();
   }
 
-  /// Shows every key that lives under a lease, with the id of that.
+  /// Passes every live key that has a lease to the visitor, with the lease ID.
   public void visitLeased(ObjLongConsumer<ByteString> visitor) {
     new KeysAt.OfTree(keys.current())
         .visit(
@@ -152,7 +155,8 @@ public final class HistoryImport {
             });
   }
 
-  /// Bumps the revision, removes what is compacted, and writes the counters. All batches must have been written.
+  /// Bumps the revision, deletes the compacted records and writes the counters. The caller must
+  /// have written all its batches.
   public void finish(StateStore store) throws IOException {
     try (StateStore.Batch batch = store.newBatch()) {
       if (bump > 0) {

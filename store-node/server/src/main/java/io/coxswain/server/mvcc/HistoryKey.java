@@ -3,16 +3,17 @@ package io.coxswain.server.mvcc;
 import io.coxswain.server.mvcc.index.Revision;
 import java.nio.ByteBuffer;
 
-/// Key of a record in the `HISTORY` family, in the bytes of etcd's `key` bucket (HashKV runs over them):
-/// main revision, `_`, sub-revision, big-endian; a deletion ends in a `t`.
+/// The key of a record in the `HISTORY` family: the main revision, `_` and the sub-revision, both
+/// big-endian, followed by `t` for a tombstone. It must match the key in etcd's `key` bucket,
+/// because HashKV covers these bytes.
 ///
-/// @param tombstone whether the record says that its key was deleted
+/// @param tombstone whether the record is a deletion
 record HistoryKey(Revision revision, boolean tombstone) {
   static final int LENGTH = 17;
   private static final byte SEPARATOR = '_';
   private static final byte TOMBSTONE_MARK = 't';
 
-  /// Least possible key of a main revision, for scans.
+  /// Returns the smallest key of a main revision, for use as a scan bound.
   static byte[] firstOf(long main) {
     return encode(main, 0, false);
   }
@@ -30,7 +31,6 @@ record HistoryKey(Revision revision, boolean tombstone) {
     return bytes.array();
   }
 
-  /// Whether bytes have the form of such a key.
   static boolean isWellFormed(byte[] encoded) {
     return (encoded.length == LENGTH
             || (encoded.length == LENGTH + 1 && encoded[LENGTH] == TOMBSTONE_MARK))

@@ -16,10 +16,11 @@ import java.util.Arrays;
 import java.util.zip.Checksum;
 import org.jspecify.annotations.Nullable;
 
-/// A record of the `HISTORY` family: what one key became at one revision.
+/// A record of the `HISTORY` family, which holds the state of one key at one revision.
 ///
-/// Stored: main and sub of the revision it replaced, superseded bytes ([Varints] numbers), then the
-/// `KeyValue` message exactly as etcd stores it; HashKV runs over those bytes.
+/// It starts with three [Varints] numbers: the main and sub-revision of the record that it
+/// replaced, and the superseded-bytes counter. The `KeyValue` message follows exactly as etcd
+/// stores it, because HashKV covers those bytes.
 final class HistoryRecord {
   private final Revision previous;
   private final long supersededBytes;
@@ -48,8 +49,8 @@ final class HistoryRecord {
 
   /// Writes a record and its entry in the key index.
   ///
-  /// @param before what it replaces; null: the key did not live
-  /// @return the counters with it
+  /// @param before the key's previous metadata; null if the key did not exist
+  /// @return the updated counters
   static Counters write(
       StateStore.Batch batch,
       Counters counted,
@@ -77,18 +78,19 @@ final class HistoryRecord {
     return new HistoryRecord(previous, supersededBytes, encoded, in.position());
   }
 
-  /// The record that this one replaced or ended; [Revision#NONE] if the key did not live. Compaction and
-  /// `prev_kv` follow it instead of searching.
+  /// Returns the revision of the key's previous record, or [Revision#NONE] if the key did not
+  /// exist. Compaction and `prev_kv` follow this pointer instead of searching.
   Revision previous() {
     return previous;
   }
 
-  /// Sum over all records given up, ever, up to this one: what is gone once the store is compacted here.
+  /// Returns the total size of all records superseded up to this one. That many bytes have been
+  /// freed in total once the store is compacted here.
   long supersededBytes() {
     return supersededBytes;
   }
 
-  /// The message; for a deletion it holds the key only.
+  /// Parses the stored message. That of a tombstone has only the key.
   KeyValue keyValue() {
     try {
       return KeyValue.parser().parseFrom(encoded, messageStart, storedBytes());
@@ -107,7 +109,8 @@ final class HistoryRecord {
     return UnsafeByteOperations.unsafeWrap(encoded, messageStart, storedBytes());
   }
 
-  /// Whether it only holds up the revision after a restore with `--bump-revision`. It has no key; etcd keeps and hashes the last one for ever.
+  /// Whether this is a keyless record that only preserves the revision after a restore with
+  /// `--bump-revision`. etcd never compacts the last such marker, and includes it in the hash.
   boolean isRevisionMarker() {
     return storedBytes() == 0;
   }

@@ -11,7 +11,8 @@ import java.util.NoSuchElementException;
 import java.util.Queue;
 import java.util.function.Function;
 
-/// The keys and values of a range in the order of the keys. A few keys are looked up at a time, and nothing is held open between.
+/// Iterates over the key-values of a range in key order. It fetches keys in small batches, and
+/// keeps no cursor open between batches.
 final class InKeyOrder implements Iterator<KeyValue> {
   private final RangeQuery query;
   private final KeysAt keys;
@@ -21,8 +22,8 @@ final class InKeyOrder implements Iterator<KeyValue> {
   private KeyRange rest;
   private long left;
 
-  /// @param count how many keys pass the filters of the query and its limit
-  /// @param distant as in [Search#distant()]
+  /// @param count the number of keys to return, after the query's filters and limit
+  /// @param distant see [Search#distant()]
   InKeyOrder(
       RangeQuery query,
       KeysAt keys,

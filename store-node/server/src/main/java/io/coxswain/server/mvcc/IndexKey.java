@@ -4,11 +4,12 @@ import io.coxswain.server.mvcc.index.Revision;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
-/// Key of an entry in the `KEY_INDEX` family: all revisions of one key side by side, the newest first, and
-/// keys in their own order.
+/// Encodes the keys of the `KEY_INDEX` family, which sort by user key and then by descending
+/// revision.
 ///
-/// To keep that order a zero byte inside the key is written as `00 FF` and the key ends in `00 01`; then
-/// come the complements of main revision (8 bytes) and sub-revision (4 bytes), big-endian.
+/// To preserve that order, a zero byte in the user key is escaped as `00 FF`, and the key is
+/// terminated by `00 01`. The bitwise complements of the main revision (8 bytes) and the
+/// sub-revision (4 bytes) follow, big-endian.
 final class IndexKey {
   private static final int REVISION_BYTES = Long.BYTES + Integer.BYTES;
   private static final byte ESCAPED_ZERO = (byte) 0xFF;
@@ -28,22 +29,22 @@ final class IndexKey {
     return encoded;
   }
 
-  /// The newest entry that a key can have at a main revision.
+  /// Returns the seek target for a key's newest entry at or before a main revision.
   static byte[] newestAt(byte[] key, long main) {
     return encode(key, new Revision(main, Integer.MAX_VALUE));
   }
 
-  /// Where the entries of a key begin, and, for keys that are not there, where they would.
+  /// Returns the lower bound of a key's entries. The key need not exist.
   static byte[] firstOf(byte[] key) {
     return start(key, END, 0);
   }
 
-  /// Behind all entries of a key and before those of every greater key.
+  /// Returns a bound after all entries of a key and before those of every greater key.
   static byte[] behind(byte[] key) {
     return start(key, (byte) (END + 1), 0);
   }
 
-  /// Whether an encoded entry belongs to the key whose [#firstOf] is given.
+  /// Whether an index entry belongs to a key, where `first` is the result of [#firstOf] for it.
   static boolean belongsTo(byte[] encoded, byte[] first) {
     return encoded.length == first.length + REVISION_BYTES
         && Arrays.equals(encoded, 0, first.length, first, 0, first.length);
@@ -61,7 +62,7 @@ final class IndexKey {
     byte[] key = new byte[length - zeros];
     for (int from = 0, to = 0; to < key.length; from++, to++) {
       key[to] = encoded[from];
-      from += encoded[from] == 0 ? 1 : 0; // the escape
+      from += encoded[from] == 0 ? 1 : 0; // skip the escape byte
     }
     return key;
   }

@@ -16,44 +16,45 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// The keys that lived at one revision.
+/// The set of keys that existed at one revision.
 sealed interface KeysAt {
   int KEYS_AT_ONCE = 200;
   int KEY_BYTES_AT_ONCE = 64 << 10;
 
-  /// So many keys that are not wanted are passed over at once.
+  /// [#next] stops after skipping this many consecutive keys.
   int PASSED_MAX = 1000;
 
-  /// Shows the keys of a span in order, until the looker has seen enough.
+  /// Passes the keys of a range to the callback in order, until it returns false.
   ///
-  /// @return whether it has seen all of them
+  /// @return false if the callback stopped the scan
   boolean look(KeyRange span, Looker looker);
 
-  /// How many keys the span has.
+  /// Returns the number of keys in the range.
   long count(KeyRange span);
 
   /// Whether counting takes no longer than looking up a key.
   boolean countsAtOnce();
 
-  /// What it takes to look at one key, as in [ReadCost#nanos()].
+  /// Returns the estimated cost of scanning one key, in the units of [ReadCost#nanos()].
   long nanosPerKey();
 
-  /// Is shown one key after the other.
+  /// Receives the keys of a scan.
   interface Looker {
-    /// @param meta null: the key did not live then, and is shown because it had to be passed
-    /// @return whether the next one is wanted, too
+    /// @param meta null for a scanned key that did not exist at the revision
+    /// @return whether to continue the scan
     boolean sees(byte[] key, @Nullable KeyMeta meta);
   }
 
-  /// As [#look(KeyRange, Looker)], without those that did not live.
+  /// Like [#look(KeyRange, Looker)], but omits the keys that did not exist at the revision.
   default boolean visit(KeyRange span, Predicate<Row> visitor) {
     return look(span, (key, meta) -> meta == null || visitor.test(new Row(key, meta)));
   }
 
-  /// The next few keys of a span, for whoever goes on later behind the last of them: nothing is held open between.
+  /// Returns the first few matching keys of a range. No cursor stays open; the caller continues
+  /// with a range that starts after the last returned key.
   ///
-  /// @param wanted passes over the others
-  /// @return none if there are no more, or the next one lies more than [#PASSED_MAX] keys behind
+  /// @param wanted selects the keys to return
+  /// @return an empty list if no key matches among the first [#PASSED_MAX] keys
   default List<Row> next(KeyRange span, Predicate<Row> wanted) {
     List<Row> next = new ArrayList<>();
     int[] passed = {0};
@@ -75,7 +76,7 @@ sealed interface KeysAt {
     return next;
   }
 
-  /// One key of the answer.
+  /// A key and its metadata.
   final class Row {
     private final byte[] key;
     private final KeyMeta meta;
@@ -94,7 +95,7 @@ sealed interface KeysAt {
     }
   }
 
-  /// The revision of a tree: O(log n) and the rows.
+  /// The keys of an in-memory tree. A scan costs O(log n) plus the number of rows.
   record OfTree(KeyTree tree) implements KeysAt {
     @Override
     public boolean look(KeyRange span, Looker looker) {
@@ -123,9 +124,10 @@ sealed interface KeysAt {
     }
   }
 
-  /// Any older revision, from the key index on disk: a seek for each key of the span, dead or alive.
+  /// The keys of an older revision, read from the key index on disk. A scan costs a seek for each
+  /// key in the range, including deleted keys.
   record OfIndex(StateStore.View view, long revision) implements KeysAt {
-    /// Neighbouring entries are cheaper to step over than to seek past, up to about here.
+    /// For up to about this many entries, stepping the cursor is cheaper than a seek.
     private static final int STEPS_BEFORE_SEEK = 4;
 
     @Override
@@ -179,7 +181,7 @@ sealed interface KeysAt {
       return meta.isTombstone() ? null : meta;
     }
 
-    /// Moves on to the first entry at or behind `target`, where the cursor may stand already.
+    /// Advances the cursor to the first entry at or after `target`, unless it is already there.
     private static boolean skipTo(Cursor cursor, byte[] target) throws IOException {
       for (int i = 0; i < STEPS_BEFORE_SEEK; i++) {
         if (Arrays.compareUnsigned(cursor.key(), target) >= 0) {

@@ -2,9 +2,10 @@ package io.coxswain.server.mvcc;
 
 import java.util.OptionalLong;
 
-/// The key counts that earlier pages have found, for one range end at one revision.
+/// Caches the key counts from earlier pages of a paginated list, for one range end and revision.
 interface KnownCounts {
-  /// For reads whose cost must not depend on earlier reads, because all members have to agree on it.
+  /// Caches nothing. Use it where all members must compute the same read cost, which therefore must
+  /// not depend on earlier reads.
   KnownCounts NONE =
       new KnownCounts() {
         @Override

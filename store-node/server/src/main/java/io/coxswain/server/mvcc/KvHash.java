@@ -17,13 +17,14 @@ import java.util.zip.CRC32C;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// HashKV as etcd defines it (server/storage/mvcc/hash.go): CRC-32C over the bucket's name `key`, then over
-/// key and stored message of every record up to a revision that compaction keeps.
+/// Computes HashKV as etcd defines it (server/storage/mvcc/hash.go): a CRC-32C of the bucket name
+/// `key`, followed by the history key and stored message of each record up to a revision.
 ///
-/// Of the records at or below the compacted revision those count that live there and still live at the
-/// hashed revision; if no key lives at the hashed revision, all that live at the compacted one (etcd drops
-/// its keep set when it is empty). Deletions at or below the compacted revision never count. So the answer
-/// does not depend on how far the sweep has come.
+/// A record at or below the compacted revision is included only if it is the key's current version
+/// at both the compacted and the hashed revision. If no key exists at the hashed revision, only the
+/// first condition applies, because etcd ignores an empty keep set. Tombstones at or below the
+/// compacted revision are never included. The hash therefore does not depend on how many compacted
+/// records have been deleted.
 final class KvHash {
   private static final Logger LOG = LoggerFactory.getLogger(KvHash.class);
 
@@ -32,7 +33,7 @@ final class KvHash {
   private final long revision;
   private final boolean nothingLives;
 
-  /// @param view not older than `published`, and no record removed from it that `published` can see
+  /// @param view must be at least as new as `published`, and contain every record visible to it
   KvHash(StateStore.View view, Published published, long revision) {
     this.view = view;
     this.published = published;
@@ -75,7 +76,7 @@ final class KvHash {
     byte[] key = record.keyValue().getKey().toByteArray();
     KeyMeta now = published.keys().get(key);
     if (now != null && now.modified().equals(at.revision())) {
-      return true; // lives now, hence all along
+      return true; // still the latest version, so it was current at both revisions
     }
     return livesAt(published.compacted(), key, at.revision())
         && (nothingLives || livesAt(revision, key, at.revision()));

@@ -5,51 +5,53 @@ import io.coxswain.api.mvcc.KeyValue;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// The read side of the store: thread-safe, consistent, never blocks behind writes.
+/// The read interface of the MVCC store. Reads are thread-safe and consistent, and never wait for
+/// writes.
 public interface KvReads {
 
-  /// Answers a range at one revision.
+  /// Reads a range at one revision.
   ///
   /// @throws RevisionCompacted if the revision was compacted
-  /// @throws RevisionInFuture if the revision is not there yet
-  /// @throws AnswerTooLarge if it would take more than `max`
+  /// @throws RevisionInFuture if the revision is above the current one
+  /// @throws AnswerTooLarge if the read would cost more than `max`
   RangeAnswer range(RangeQuery query, ReadCost max);
 
-  /// Begins to read an answer of any size, piece by piece.
+  /// Starts a range read whose result, of any size, is returned incrementally.
   ///
-  /// @param heldBytesMax most that sorting may take meanwhile
+  /// @param heldBytesMax the memory limit for sorting the result
   RangeScan scan(RangeQuery query, long heldBytesMax);
 
-  /// What that answer would take; no value is read, unless it is sorted by.
+  /// Computes the cost of a range read. It reads values only if the query sorts by value.
   ///
-  /// @throws AnswerTooLarge if that is more than `max`
+  /// @throws AnswerTooLarge if the cost exceeds `max`
   ReadCost cost(RangeQuery query, ReadCost max);
 
-  /// Shows the keys of a range one by one, in their order, as long as the visitor wants more. Limit, order and filters of the query
-  /// don't count.
+  /// Passes the key-values of a range to the visitor in key order, until it returns false. The
+  /// query's limit, sort order and filters are ignored.
   ///
-  /// @return whether it has seen all of them
+  /// @return false if the visitor stopped the scan
   boolean visit(RangeQuery query, Predicate<KeyValue> visitor);
 
-  /// How long that takes if the visitor wants all, as in [ReadCost#nanos()]; no value is read.
+  /// Estimates the time of a complete [#visit], as in [ReadCost#nanos()], without reading values.
   ///
-  /// @return some number beyond `nanosMax` if it is longer
+  /// @return the estimate, or any number above `nanosMax` if the estimate exceeds it
   long visitNanos(RangeQuery query, long nanosMax);
 
-  /// Shows the living keys with their sizes, in their order, as long as the visitor wants more; no value is read.
+  /// Passes the live keys and their sizes to the visitor in key order, until it returns false. It
+  /// reads no values.
   ///
-  /// @param behind null: from the first key on
-  /// @return whether it has seen all of them
+  /// @param behind the key to start after; null to start at the first key
+  /// @return false if the visitor stopped the scan
   boolean visitSizes(@Nullable ByteString behind, SizeVisitor visitor);
 
-  /// Is shown one key after the other.
+  /// Receives keys and their sizes.
   interface SizeVisitor {
-    /// @param bytes of key, value and metadata
-    /// @return whether the next one is wanted, too
+    /// @param bytes the total size of key, value and metadata
+    /// @return whether to continue the scan
     boolean sees(ByteString key, int bytes);
   }
 
-  /// Answers a range of any size.
+  /// Reads a range without a cost limit.
   default RangeAnswer range(RangeQuery query) {
     return range(query, ReadCost.ANY);
   }
@@ -57,7 +59,7 @@ public interface KvReads {
   /// Latest applied revision (1 for an empty store, as in etcd).
   long currentRevision();
 
-  /// Everything below is gone; reading at it is allowed. 0 = never compacted.
+  /// Returns the compacted revision, which is the oldest readable one; 0 if never compacted.
   long compactedRevision();
 
   /// Whether there ever was a compaction; one at revision 0 counts, though it removes nothing.
@@ -65,7 +67,7 @@ public interface KvReads {
     return compactedRevision() > 0;
   }
 
-  /// An answer would take more than it may.
+  /// Thrown if a read would exceed its cost limit.
   final class AnswerTooLarge extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -2,9 +2,9 @@ package io.coxswain.server.mvcc;
 
 import io.coxswain.server.world.StateStore;
 
-/// The write side of the store: one thread, the applier's.
+/// The write interface of the MVCC store. Confined to the applier's thread.
 ///
-/// Group apply, in this order and no other:
+/// A group of requests must be applied in this order:
 /// ```java
 /// try (StateStore.Batch batch = stateStore.newBatch()) {
 ///   for (Request request : group) {
@@ -20,31 +20,31 @@ import io.coxswain.server.world.StateStore;
 /// ```
 public interface KvWrites {
 
-  /// The size of the pieces in which a large effect is written.
+  /// The size of the chunks in which a large transaction is written.
   long PIECE_BYTES = 1 << 20;
 
   /// Begins applying one request into a batch.
   WriteTxn begin(StateStore.Batch batch);
 
-  /// Begins applying a request whose effect may have any size.
+  /// Begins a transaction that may change any amount of data, and writes it in chunks if needed.
   WriteTxn beginInPieces(StateStore.Batch batch, PieceWriter pieces);
 
-  /// Forgets everything below a revision, between transactions. Written by the next [#seal], in force for
-  /// readers from the next [#publish()] on; the records themselves go in bounded steps, see [#compactStep].
+  /// Compacts the history below a revision. Call it between transactions. The next [#seal] stores
+  /// the compacted revision, and the next [#publish()] makes it visible. [#compactStep] deletes the
+  /// records later.
   ///
-  /// @throws KvReads.RevisionCompacted if `revision` was compacted before (equal included, as in etcd)
+  /// @throws KvReads.RevisionCompacted if `revision` is at or below the compacted one, as in etcd
   /// @throws KvReads.RevisionInFuture if it is above the current one
   void compact(long revision);
 
-  /// Adds to the revision, and compacts at the new one. Like [#compact], it runs between transactions.
+  /// Bumps the revision by `count` and compacts at the new revision. Call it between transactions.
   void skipRevisions(long count);
 
-  /// Removes records that compaction has given up, at most so many looked at: part of the next batch, in
-  /// idle moments or between groups. What it removes nobody can read any more, so members may be at
-  /// different steps.
+  /// Adds deletions of compacted records to a batch, either while idle or along with a group of
+  /// entries. No reader can see these records, so members need not progress at the same pace.
   ///
-  /// @param recordsMax bound on the work, above 0
-  /// @return whether there is more to do
+  /// @param recordsMax the maximum number of records to scan; must be positive
+  /// @return whether more records remain to be deleted
   boolean compactStep(StateStore.Batch batch, int recordsMax);
 
   /// Whether [#compactStep] has work.
@@ -53,16 +53,16 @@ public interface KvWrites {
   /// The tenants and their usage, which are sealed and published with the keys.
   TenantAccounts tenantAccounts();
 
-  /// Writes revision and counters into the batch. A batch that was written without it is a bug that
-  /// [#publish()] reports.
+  /// Adds the revision and the counters to the batch. Call it before writing the batch; otherwise
+  /// [#publish()] throws.
   void seal(StateStore.Batch batch);
 
-  /// After the batch has been written: shows readers everything so far, at once.
+  /// Atomically makes all changes so far visible to readers. Call it after the batch is written.
   void publish();
 
-  /// Bytes of all records not yet compacted: `dbSize`. The same on all members after the same commands,
-  /// whatever is still to be removed from disk; grows with every put and every deletion, falls with
-  /// compaction. Counts what has been applied but not published too, so that a quota judged here is judged
-  /// alike everywhere, however requests are grouped.
+  /// Returns the size of all uncompacted records, which is reported as `dbSize`. Puts and deletions
+  /// increase it, and compaction decreases it. It includes unpublished changes and excludes
+  /// compacted records that are still on disk. So a quota check gives the same result on all
+  /// members after the same commands, however they were batched.
   long logicalBytes();
 }

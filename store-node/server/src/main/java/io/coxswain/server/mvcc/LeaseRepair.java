@@ -7,10 +7,10 @@ import java.io.IOException;
 /// Attaches a key to its lease again when [MvccStore#open] removes an unfinished change of the key.
 @FunctionalInterface
 public interface LeaseRepair {
-  /// For a store whose leases nobody loads.
+  /// Does nothing. Use it for a store whose leases are never loaded.
   LeaseRepair NONE = (_, _, _, _) -> {};
 
-  /// The key may still be attached.
+  /// Attaches the key to the lease. Must be idempotent, because the key may still be attached.
   void reattach(StateStore.View view, StateStore.Batch batch, long lease, ByteString key)
       throws IOException;
 }

@@ -22,27 +22,29 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Every revision of every key, on a state store.
+/// The multi-version key-value store, built on a state store.
 ///
-/// A key's life, as stored (`MvccStoreLifeTest` lives it). `a` is put at 2, put at 3, deleted at 4 and put
-/// again at 5:
+/// This example, which `MvccStoreLifeTest` runs, shows the records of a key `a` that is put at
+/// revisions 2 and 3, deleted at 4 and put again at 5:
 /// ```
 /// HISTORY    2.0   created 2 version 1             KEY_INDEX  a 5.0   created 5 version 1
 ///            3.0   created 2 version 2, was 2.0               a 4.0   deleted
 ///            4.0t  deleted, was 3.0                           a 3.0   created 2 version 2
 ///            5.0   created 5 version 1                        a 2.0   created 2 version 1
 /// ```
-/// A read now finds `a 5.0` in the tree in memory and its value under `5.0` in the history; a read at 3
-/// seeks `a 3` in the key index. Compacting at 3 gives up 2.0, because 3.0 replaced it; compacting at 4
-/// gives up 3.0 too and leaves the deletion for watchers that start at 4; compacting at 5 leaves 5.0 alone.
+/// A read at the current revision finds `a 5.0` in the in-memory tree, and the value under `5.0` in
+/// the history. A read at 3 seeks `a 3` in the key index. Compacting at 3 removes 2.0, which 3.0
+/// replaced. Compacting at 4 also removes 3.0, but keeps the tombstone for watchers that start at
+/// 4. Compacting at 5 keeps only 5.0.
 ///
-/// What it costs: a put writes two entries and copies one leaf of the tree; a read now of n keys is n
-/// point reads by revision, and counting costs O(log n); a read at an older revision takes back what happened
-/// since, or walks the key index, O(keys in the range, dead ones included); a sweep costs what was written between two
-/// compactions. At start the key index is scanned once.
+/// A put writes two entries and copies one leaf of the tree. Reading n current keys takes n point
+/// reads by revision, and counting costs O(log n). A read at an older revision either undoes the
+/// later changes in a copy of the tree, or scans the key index over the range, including deleted
+/// keys. A compaction scans the records written since the previous one. Startup scans the key index
+/// once.
 ///
-/// Threads: one writer ([KvWrites]); any number of readers, which see the last published state, hold no
-/// lock, and notice by a missing record that a compaction overtook them.
+/// There is one writer thread ([KvWrites]) and any number of readers. Readers see the last
+/// published state and hold no lock. They detect a concurrent compaction by a missing record.
 public final class MvccStore implements KvReads, KvWrites {
   private static final Logger LOG = LoggerFactory.getLogger(MvccStore.class);
 
@@ -74,14 +76,15 @@ public final class MvccStore implements KvReads, KvWrites {
     this.tenantSpace = working.tenants().publish(keys);
   }
 
-  /// Opens what the state store holds; an empty one is a store at revision 1. Reads every key once.
+  /// Opens the MVCC store, reading the whole key index. An empty store starts at revision 1.
   public static MvccStore open(StateStore store) throws IOException {
     return open(store, new StoreStats(), MemoryPlan.DEFAULT, LeaseRepair.NONE);
   }
 
-  /// As [#open(StateStore)]; what is done is counted on in `tally`.
+  /// Like [#open(StateStore)], and adds the store's statistics to `tally`.
   ///
-  /// @param memory that keys and the cache of values take a part of; RocksDB caches blocks beside it
+  /// @param memory the budget for the key index and the value cache; RocksDB's block cache is
+  ///     separate
   public static MvccStore open(
       StateStore store, StoreStats tally, MemoryPlan memory, LeaseRepair leases)
       throws IOException {
@@ -140,27 +143,27 @@ public final class MvccStore implements KvReads, KvWrites {
     return published.compacted() >= 0;
   }
 
-  /// How many keys live now.
+  /// Returns the number of live keys.
   public long keys() {
     return published.keys().size();
   }
 
-  /// What the keys that live take in memory, roughly. Any thread.
+  /// Returns the approximate memory used by the index of live keys. Thread-safe.
   public long indexBytes() {
     return working.index().taken();
   }
 
-  /// What is cached of keys and values. Any thread.
+  /// Returns the size of the key-value cache. Thread-safe.
   public long cachedBytes() {
     return history.cachedBytes();
   }
 
-  /// Like [#logicalBytes()] as of the last publish, for any thread: `dbSize` for whoever asks.
+  /// Returns [#logicalBytes()] as of the last publish, which is reported as `dbSize`. Thread-safe.
   public long publishedBytes() {
     return published.logicalBytes();
   }
 
-  /// Whether all that compaction has given up is removed. Any thread.
+  /// Whether all compacted records have been deleted. Thread-safe.
   public boolean isSwept() {
     return published.swept();
   }
@@ -181,7 +184,7 @@ public final class MvccStore implements KvReads, KvWrites {
         if (published.compacted() <= now.revision()) {
           return scans.add(scan(query, heldBytesMax, now, view));
         }
-        view.close(); // a compaction went past the state that we held: the next one is newer
+        view.close(); // this state was compacted in the meantime, so retry with the newer one
       } catch (RuntimeException failed) {
         view.close();
         throw failed;
@@ -211,7 +214,7 @@ public final class MvccStore implements KvReads, KvWrites {
     return read(query, (reader, keys, _) -> reader.visitNanos(query, keys, nanosMax));
   }
 
-  /// What is done with the keys of one moment.
+  /// A read operation on the keys of one revision.
   private interface Reading<T> {
     /// @param now the store's current revision
     T read(RangeReader reader, KeysAt keys, long now);
@@ -226,8 +229,8 @@ public final class MvccStore implements KvReads, KvWrites {
             ? reading.read(valuesNow, new KeysAt.OfTree(now.keys()), now.revision())
             : readBack(query, now, reading);
       } catch (Overtaken e) {
-        // The state we held was compacted while we read it; the next one is newer than the
-        // compaction.
+        // If this state was compacted during the read, retry with the newer one. Otherwise the
+        // missing record means that the store is corrupt.
         if (published.compacted() <= now.revision()) {
           throw StateDamage.fault(
               "a history record at or before revision %d is missing".formatted(now.revision()));
@@ -238,8 +241,8 @@ public final class MvccStore implements KvReads, KvWrites {
 
   private <T> T readBack(RangeQuery query, Published now, Reading<T> reading) {
     try (StateStore.View view = store.view()) {
-      // Nothing is removed before readers can know; what we do not see compacted now is in the
-      // view.
+      // A compaction is published before its records are deleted. So if this check passes, the view
+      // contains the revision.
       refuseCompacted(query.revision(), published);
       RangeReader inView = new RangeReader(revision -> history.in(view, revision), pages);
       return reading.read(inView, keysThen(view, query, now), now.revision());
@@ -253,14 +256,14 @@ public final class MvccStore implements KvReads, KvWrites {
     return then == null ? new KeysAt.OfIndex(view, query.revision()) : new KeysAt.OfTree(then);
   }
 
-  /// Begins a scan of everything that is stored.
+  /// Starts a scan of the whole state store.
   ///
-  /// @param reader takes over the view, and must not throw
+  /// @param reader takes ownership of the view, and must not throw
   public <S extends Scan> S scanStore(Function<StateStore.View, S> reader) {
     return scans.add(reader.apply(store.view()));
   }
 
-  /// Ends every scan, so that the state store can be closed.
+  /// Closes every scan, so that the state store can be closed.
   public void endScans() {
     scans.end();
   }
@@ -286,10 +289,10 @@ public final class MvccStore implements KvReads, KvWrites {
     }
   }
 
-  /// All changes from a revision on, up to the current one: what a watcher that starts there has missed.
+  /// Returns the changes from a revision up to the current one, for a watcher that is catching up.
   ///
-  /// @param fromRevision at or above the compacted revision; above the current one = nothing yet
-  /// @throws RevisionCompacted below the compacted revision
+  /// @param fromRevision the first revision; the cursor is empty if it is above the current one
+  /// @throws RevisionCompacted if it is below the compacted revision
   public ChangeCursor history(long fromRevision) {
     Published now = published;
     StateStore.View view = store.view();
@@ -302,17 +305,17 @@ public final class MvccStore implements KvReads, KvWrites {
     }
   }
 
-  /// A fingerprint of everything up to a revision; reads all of it.
+  /// Computes HashKV by reading the whole history up to a revision.
   ///
-  /// @param revision 0 = the current one
-  /// @throws RevisionCompacted below the compacted revision
-  /// @throws RevisionInFuture above the current revision
+  /// @param revision the last revision to hash; 0 for the current one
+  /// @throws RevisionCompacted if it is below the compacted revision
+  /// @throws RevisionInFuture if it is above the current revision
   public HashAnswer hash(long revision) {
     while (true) {
       Published now = published;
       try (StateStore.View view = store.view()) {
         if (published.compacted() != now.compacted()) {
-          continue; // the view may lack what `now` can see
+          continue; // a concurrent compaction may have removed records that the hash needs
         }
         if (revision > now.revision()) {
           throw new RevisionInFuture(revision, now.revision());
@@ -372,7 +375,7 @@ public final class MvccStore implements KvReads, KvWrites {
     return working.tenants();
   }
 
-  /// The tenants and their usage as of the last publish. Any thread.
+  /// Returns the tenants and their usage as of the last publish. Thread-safe.
   public TenantSpace tenantSpace() {
     return tenantSpace;
   }
@@ -382,7 +385,8 @@ public final class MvccStore implements KvReads, KvWrites {
     return working.counters().logicalBytes();
   }
 
-  /// A record that a reader's state refers to has been removed. No stack trace: it is an answer.
+  /// Signals that compaction deleted a record during a read. It is used for control flow, so it has
+  /// no stack trace.
   private static final class Overtaken extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -3,13 +3,13 @@ package io.coxswain.server.mvcc;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The scans that clients read at their own pace. A store can't close while one of them holds on to it, and must not wait for clients.
-/// Thread-safe.
+/// Tracks the scans that clients read at their own pace, so that they can be closed by force. An
+/// open scan prevents the store from closing, and closing must not wait for clients. Thread-safe.
 final class OpenScans {
   private final List<Scan> open = new ArrayList<>();
   private boolean ended;
 
-  /// @throws RangeScan.StateReplaced if they have been ended; the scan is closed then
+  /// @throws RangeScan.StateReplaced after [#end()]; the scan is then closed
   synchronized <S extends Scan> S add(S scan) {
     if (ended) {
       scan.close();
@@ -20,7 +20,7 @@ final class OpenScans {
     return scan;
   }
 
-  /// Ends all there are and will be.
+  /// Closes all open scans and rejects new ones.
   synchronized void end() {
     ended = true;
     open.forEach(Scan::close);

@@ -15,7 +15,7 @@ final class PageCounts {
 
   private record Rest(long revision, ByteString from, ByteString rangeEnd) {}
 
-  /// @param current the revision that the query reads if it names none
+  /// @param current the revision to use if the query specifies none
   KnownCounts of(RangeQuery query, long current) {
     long revision = query.revision() > 0 ? query.revision() : current;
     return new KnownCounts() {
@@ -38,7 +38,7 @@ final class PageCounts {
 
   private synchronized void put(long revision, byte[] from, ByteString rangeEnd, long count) {
     if (from.length + rangeEnd.size() <= KEY_BYTES_MAX) {
-      // The copy keeps no request buffer alive.
+      // Copy the key, so that the cache does not retain the request buffer.
       ByteString end = ByteString.copyFrom(rangeEnd.asReadOnlyByteBuffer());
       counts.putLast(new Rest(revision, ByteString.copyFrom(from), end), count);
       if (counts.size() > PAGES_MAX) {

@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/// Changes applied since the last publish: not yet (or not surely) in the state store, so the applier
-/// reads it from here. One thread; bounded by the size of a batch.
+/// The changes applied since the last publish. They may not be in the state store yet, so the
+/// applier reads them from here. The batch size bounds their memory. Not thread-safe.
 final class Pending {
 
   /// One change.
@@ -23,7 +23,7 @@ final class Pending {
     private final @Nullable KeyMeta before;
     private final long supersededBytes;
 
-    /// @param before the key's metadata until this change, null = it did not live
+    /// @param before the key's previous metadata; null if the key did not exist
     /// @param supersededBytes the counter after this change
     Entry(Revision revision, byte[] key, @Nullable KeyMeta before, long supersededBytes) {
       this.revision = revision;
@@ -45,7 +45,7 @@ final class Pending {
     return values.get(revision);
   }
 
-  /// The superseded-bytes counter at the end of a revision; empty if that end is not pending.
+  /// Returns the superseded-bytes counter after a revision; empty if it has no pending change.
   OptionalLong supersededBytesAt(long main) {
     for (Entry entry : entries.reversed()) {
       if (entry.revision.main() == main) {
@@ -55,7 +55,7 @@ final class Pending {
     return OptionalLong.empty();
   }
 
-  /// The tree as it was at a revision after which all changes are pending.
+  /// Returns the tree at an earlier revision. All changes after that revision must be pending.
   KeyTree rewound(KeyTree current, long revision) {
     KeyTreeEditor editor = new KeyTreeEditor(current);
     for (Entry entry : entries.reversed()) {
@@ -71,9 +71,9 @@ final class Pending {
     return editor.tree();
   }
 
-  /// Forgets everything: it is in the state store.
+  /// Clears the pending changes, after they have been written to the state store.
   ///
-  /// @param history remembers the values, which are likely to be asked for
+  /// @param history caches the values, which are likely to be read soon
   void passTo(History history) {
     for (Entry entry : entries) {
       KeyValue value = values.get(entry.revision);

@@ -2,11 +2,11 @@ package io.coxswain.server.mvcc;
 
 import io.coxswain.server.mvcc.index.KeyTree;
 
-/// The state that readers see, all of one moment.
+/// The immutable snapshot of the MVCC state that readers see.
 ///
-/// @param compacted -1 = never
+/// @param compacted the compacted revision; -1 if never compacted
 /// @param logicalBytes see [Counters#logicalBytes()]
-/// @param swept whether what was compacted has been removed
+/// @param swept whether all compacted records have been deleted
 record Published(KeyTree keys, long revision, long compacted, long logicalBytes, boolean swept) {
 
   static Published of(KeyTree keys, Counters counters) {

@@ -3,12 +3,12 @@ package io.coxswain.server.mvcc;
 import io.coxswain.api.mvcc.KeyValue;
 import java.util.List;
 
-/// Result of a range read.
+/// The result of a range read.
 ///
-/// @param revision the store's current revision when it was read (goes into the header)
-/// @param keyValues after sort and limit
-/// @param more true if the limit cut something off
-/// @param count all keys in the range at that revision, whatever limit and filters say
+/// @param revision the store's current revision, for the response header
+/// @param keyValues the key-values after sorting and limiting
+/// @param more whether the limit truncated the result
+/// @param count the number of keys in the range, ignoring the limit and the filters
 public record RangeAnswer(long revision, List<KeyValue> keyValues, boolean more, long count) {
   public RangeAnswer {
     keyValues = List.copyOf(keyValues);

@@ -25,7 +25,7 @@ public record RangeQuery(
     DESCENDING
   }
 
-  /// What is sorted by.
+  /// The field to sort by.
   public enum Target {
     KEY,
     VERSION,

@@ -8,7 +8,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// Answers one query, touching as few values as it can.
+/// Executes range queries, reading as few values as possible.
 final class RangeReader {
   private final Function<Revision, KeyValue> values;
   private final @Nullable PageCounts pages;
@@ -18,15 +18,16 @@ final class RangeReader {
     this(values, null);
   }
 
-  /// @param pages only for reads of published revisions outside of the applier, where members may differ in their costs
+  /// @param pages the cache of page counts. It makes the cost of a read differ between members, so
+  ///     it must be null in the applier and for unpublished revisions
   RangeReader(Function<Revision, KeyValue> values, @Nullable PageCounts pages) {
     this.pages = pages;
     this.values = values;
   }
 
   /// @param revision the store's current revision, for the header
-  /// @param max most that it may take
-  /// @throws KvReads.AnswerTooLarge if it would take more; told before values are read, unless they are sorted by
+  /// @throws KvReads.AnswerTooLarge if the cost exceeds `max`. This is detected before any value is
+  ///     read, unless the query sorts by value
   RangeAnswer read(RangeQuery query, KeysAt keys, long revision, ReadCost max) {
     Selection selection = new Selection(query, max.bytes(), values);
     Search search = search(query, keys, selection, counts(query, revision));
@@ -36,10 +37,10 @@ final class RangeReader {
     return new RangeAnswer(revision, selection.answer(), selection.more(), search.count());
   }
 
-  /// Begins to read an answer of any size.
+  /// Starts an incremental read of a result of any size.
   ///
-  /// @param heldBytesMax most that sorting may take
-  /// @param view closed with the scan; the values are read from it
+  /// @param heldBytesMax the memory limit for sorting
+  /// @param view the source of the values; closed together with the scan
   RangeScan scan(
       RangeQuery query, KeysAt keys, long revision, long heldBytesMax, StateStore.View view) {
     Selection selection = Selection.inPieces(query, heldBytesMax, values);
@@ -55,7 +56,7 @@ final class RangeReader {
         view::close);
   }
 
-  /// What that answer would take.
+  /// Computes the cost of a query without building its result.
   ReadCost cost(RangeQuery query, KeysAt keys, ReadCost max) {
     Selection selection = new Selection(query, max.bytes(), values);
     Search search = search(query, keys, selection, KnownCounts.NONE);
@@ -74,18 +75,18 @@ final class RangeReader {
     return new Search(query, keys, query.countOnly() ? null : selection, counts);
   }
 
-  /// Shows every key of the range, with its value unless only keys were asked for.
+  /// Passes every key of the range to the visitor, with its value unless the query is keys-only.
   ///
-  /// @return whether the visitor has seen all of them
+  /// @return false if the visitor stopped the scan
   boolean visit(RangeQuery query, KeysAt keys, Predicate<KeyValue> visitor) {
     return keys.visit(
         KeyRange.of(query.key(), query.rangeEnd()),
         row -> visitor.test(Selection.read(row, query.keysOnly(), values)));
   }
 
-  /// What it takes to show them all.
+  /// Estimates the time of a complete [#visit].
   ///
-  /// @return some number beyond `nanosMax` if it is more than that
+  /// @return the estimate, or any number above `nanosMax` if the estimate exceeds it
   long visitNanos(RangeQuery query, KeysAt keys, long nanosMax) {
     KeyRange span = KeyRange.of(query.key(), query.rangeEnd());
     if (query.keysOnly() && keys.countsAtOnce()) {

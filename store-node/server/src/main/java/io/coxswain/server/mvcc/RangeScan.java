@@ -6,39 +6,41 @@ import java.util.Iterator;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// A range of any size at one revision, read as slowly as its reader likes: first [#prepare()] until it is true, then value by value. It
-/// holds on to that moment of the store, so it has to be closed; the store may do so, too, when its state is replaced. Thread-safe.
+/// Reads a range of any size at one revision, at the caller's pace. Call [#prepare()] until it
+/// returns true, then read the key-values one at a time. The scan pins a view of the store, so it
+/// must be closed. The store also closes it when a snapshot replaces the state. Thread-safe.
 public final class RangeScan implements Scan {
   private final Supplier<@Nullable Found> search;
   private @Nullable Found found;
   private final Runnable letGo;
   private boolean closed;
 
-  /// What is known before the first value is read.
+  /// The parts of the response that are known before any value is read.
   ///
-  /// @param revision the store's current revision when it was begun (goes into the header)
-  /// @param count all keys in the range, whatever limit and filters say
-  /// @param more whether the limit cuts something off
-  /// @param messageBytes length of all keys and values as the repeated field of a serialized `RangeResponse`
+  /// @param revision the store's revision when the scan started, for the response header
+  /// @param count the number of keys in the range, ignoring the limit and the filters
+  /// @param more whether the limit truncates the result
+  /// @param messageBytes the serialized size of the `kvs` field of the `RangeResponse`
   public record Summary(long revision, long count, boolean more, long messageBytes) {}
 
-  /// What belongs to the answer.
+  /// The result of a completed search.
   ///
-  /// @param keyValues reads each when it is asked for
+  /// @param keyValues loads each key-value on demand
   public record Found(Summary summary, Iterator<KeyValue> keyValues) {}
 
-  /// @param search goes on with looking for it, for as long as a thread that serves others has time; null = not yet
-  /// @param letGo called once, when it is closed
+  /// @param search runs one step of the search, short enough for a shared thread; returns null
+  ///     until the search is complete
+  /// @param letGo called once, when the scan is closed
   public RangeScan(Supplier<@Nullable Found> search, Runnable letGo) {
     this.search = search;
     this.letGo = letGo;
   }
 
-  /// Looks for what belongs to the answer, for some milliseconds at most.
+  /// Searches for the keys of the result, for at most a few milliseconds.
   ///
-  /// @return whether it is known; if not, this has to be called again
-  /// @throws KvReads.AnswerTooLarge if sorting takes more memory than it may
-  /// @throws StateReplaced if it has been closed
+  /// @return whether the search is complete; if not, call this method again
+  /// @throws KvReads.AnswerTooLarge if sorting exceeds its memory limit
+  /// @throws StateReplaced if the scan is closed
   public synchronized boolean prepare() {
     if (closed) {
       throw new StateReplaced();
@@ -49,7 +51,7 @@ public final class RangeScan implements Scan {
     return found != null;
   }
 
-  /// There once it is prepared.
+  /// Returns the summary. Valid only after [#prepare()] has returned true.
   public synchronized Summary summary() {
     return found().summary();
   }
@@ -87,7 +89,8 @@ public final class RangeScan implements Scan {
     return closed;
   }
 
-  /// The store has ended the scan: the member has taken a leader's snapshot, or stops. Asking again helps.
+  /// Thrown if the store closed the scan, because the member installed a snapshot or is shutting
+  /// down. The read can be retried.
   public static final class StateReplaced extends IllegalStateException {
     private static final long serialVersionUID = 1L;
 

@@ -1,18 +1,18 @@
 package io.coxswain.server.mvcc;
 
-/// Cost of a read, known before it is done.
+/// The estimated cost of a read, computed before it runs.
 ///
-/// @param bytes on the heap, while the answer is built and held
-/// @param nanos time on one core to find what belongs to the answer: a rough figure, by which the same read costs the same on all
-/// machines
+/// @param bytes the heap memory needed to build and hold the response
+/// @param nanos the CPU time to find the matching keys. It is computed from constants, so a read
+///     has the same cost on every machine
 public record ReadCost(long bytes, long nanos) {
-  /// More than any read takes.
+  /// A limit that no read exceeds.
   public static final ReadCost ANY = new ReadCost(Long.MAX_VALUE, Long.MAX_VALUE);
 
-  /// For as long as this a thread that serves others may be kept from them.
+  /// The longest that one step of a read may occupy a thread shared with other requests.
   public static final long STEP_NANOS = 2_000_000;
 
-  /// For as long as this the reads of one transaction may keep a member from applying the next.
+  /// The longest that the reads of one transaction may block the applier.
   public static final long TXN_NANOS = 200_000_000;
 
   static final long KEY_IN_MEMORY_NANOS = 100;
@@ -20,12 +20,11 @@ public record ReadCost(long bytes, long nanos) {
   private static final long VALUE_NANOS = 5_000;
   private static final long VALUE_BYTE_NANOS = 1;
 
-  /// To fetch one value.
+  /// Returns the estimated time to read one value.
   static long nanosOfValue(long storedBytes) {
     return VALUE_NANOS + VALUE_BYTE_NANOS * storedBytes;
   }
 
-  /// What is left of this when the other one has been spent.
   public ReadCost minus(ReadCost spent) {
     return new ReadCost(bytes - spent.bytes, nanos - spent.nanos);
   }

@@ -18,28 +18,29 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// The tree as it was a short while ago, made by taking back what happened since. Whoever pages through a
-/// long list at the revision of its first page asks for the same tree again and again: the last one made is
-/// kept. Thread-safe.
+/// Reconstructs the key tree of a recent revision by undoing the later changes. It caches the last
+/// such tree, because every page of a paginated list reads at the revision of the first page.
+/// Thread-safe.
 final class RecentTrees {
-  /// Taking back costs a few microseconds per revision, and a tree that is kept holds on to about one leaf
-  /// (2 KB) per revision that it is older.
+  /// The maximum number of revisions to undo. Each costs a few microseconds, and makes the cached
+  /// tree retain about one more leaf (2 KB).
   static final int REVISIONS_BACK_MAX = 10_000;
 
-  /// The same for revisions that changed many keys, or long ones.
+  /// The memory limit of the cached tree, for revisions that changed many keys or long keys.
   private static final long BYTES_BACK_MAX = 24L << 20;
 
-  /// As in [ReadCost#nanos()]: large values, or many changes in one revision, would keep the reader's thread for seconds.
+  /// The time limit for a reconstruction, as in [ReadCost#nanos()]. Without it, large values or
+  /// many changes in one revision could block the reader's thread for seconds.
   private static final long NANOS_MAX = 150_000_000;
 
   private final History history;
   private final IndexBytes index;
   private volatile @Nullable Kept kept;
 
-  /// @param replacedMax it holds on to too much when [IndexBytes#replaced()] has come so far
+  /// @param replacedMax the tree is evicted when [IndexBytes#replaced()] exceeds this value
   private record Kept(long revision, KeyTree keys, long replacedMax) {}
 
-  /// From here back there is too much to read.
+  /// The newest revision whose reconstruction exceeded a limit. No older revision is tried.
   private volatile long tooFar;
 
   RecentTrees(History history, IndexBytes index) {
@@ -47,8 +48,7 @@ final class RecentTrees {
     this.index = index;
   }
 
-  /// Whether taking back is the cheaper way to read a span at an older revision: the other one visits every
-  /// key of the span.
+  /// Whether reconstructing the tree is cheaper than scanning the range in the key index on disk.
   boolean suits(KeyRange span, long revision, Published now) {
     Kept last = kept;
     long back = now.revision() - revision;
@@ -57,9 +57,9 @@ final class RecentTrees {
         && (now.keys().count(span) > back || (last != null && last.revision == revision));
   }
 
-  /// The tree of an older revision; null if so much has changed since that it would take too much memory or time.
+  /// Returns the tree of an older revision, or null if that would exceed the memory or time limit.
   ///
-  /// @param view holds everything from `revision` up to that of `now`
+  /// @param view must contain the history from `revision` to the revision of `now`
   @Nullable KeyTree at(StateStore.View view, long revision, Published now) {
     Kept last = kept;
     if (last != null && last.revision == revision) {
@@ -74,7 +74,7 @@ final class RecentTrees {
     return made.keys;
   }
 
-  /// Lets go of a tree that is too old to be asked for.
+  /// Evicts the cached tree if it is too old or retains too much memory.
   void published(long revision) {
     Kept last = kept;
     if (last != null
@@ -100,7 +100,7 @@ final class RecentTrees {
           return null;
         }
         nanos += ReadCost.nanosOfValue(record.keyValue().getSerializedSize());
-        if (seen.add(key)) { // the first change since then tells what was there before
+        if (seen.add(key)) { // a key's first later change points to its old record
           nanos += restore(editor, view, key.toByteArray(), record.previous());
         }
         if (nanos > NANOS_MAX) {
@@ -113,7 +113,7 @@ final class RecentTrees {
     return new Kept(revision, editor.tree(), replacedBefore + bytesLeft);
   }
 
-  /// @return what it took, as in [ReadCost#nanos()]
+  /// @return the estimated time spent, as in [ReadCost#nanos()]
   private long restore(KeyTreeEditor editor, StateStore.View view, byte[] key, Revision previous) {
     if (previous.equals(Revision.NONE)) {
       editor.remove(key);

@@ -1,11 +1,12 @@
 package io.coxswain.server.mvcc;
 
-/// A read that holds a view of the state store for as long as its client likes. It is closed, from another thread, when the store has to.
+/// A read that holds a view of the state store while a client consumes it. When the store closes,
+/// it closes the scan from another thread.
 public interface Scan extends AutoCloseable {
   /// Whether it has released its view.
   boolean isClosed();
 
-  /// Releases the view; a second time nothing happens.
+  /// Releases the view. Idempotent.
   @Override
   void close();
 }

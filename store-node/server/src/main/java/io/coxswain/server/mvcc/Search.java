@@ -8,15 +8,15 @@ import java.util.OptionalLong;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
-/// Looks through the keys of a range for those that belong to the answer, as many at a time as its caller has time for.
+/// Finds and counts the keys of a range query, in steps of bounded time.
 final class Search {
   private final RangeQuery query;
   private final KeysAt keys;
 
-  /// Null: they are only counted.
+  /// Null for a count-only query.
   private final @Nullable Selection selection;
 
-  /// Chosen keys that lie far behind the chosen one before them.
+  /// The matching keys that follow a long run of skipped keys; see [#distant()].
   private final Queue<byte[]> distant = new ArrayDeque<>();
 
   private KeyRange rest;
@@ -44,10 +44,10 @@ final class Search {
     this.rest = KeyRange.of(query.key(), query.rangeEnd());
   }
 
-  /// Goes on for a while.
+  /// Runs one step of the search.
   ///
-  /// @param nanosMax as in [ReadCost#nanos()]
-  /// @return whether it is over
+  /// @param nanosMax the time budget, as in [ReadCost#nanos()]
+  /// @return whether the search is complete
   boolean step(long nanosMax) {
     long before = spent;
     if (!over && isLooking()) {
@@ -105,17 +105,18 @@ final class Search {
     }
   }
 
-  /// How many keys the range has; once it is over.
+  /// Returns the number of keys in the range. Valid once the search is complete.
   long count() {
     return count;
   }
 
-  /// What it has taken so far, as in [ReadCost#nanos()].
+  /// Returns the estimated time spent so far, as in [ReadCost#nanos()].
   long spent() {
     return spent;
   }
 
-  /// Where [KeysAt#next] has to go on when it finds nothing near; once it is over.
+  /// Returns the keys at which to resume when [KeysAt#next] stops in a long run of skipped keys.
+  /// Valid once the search is complete.
   Queue<byte[]> distant() {
     return distant;
   }

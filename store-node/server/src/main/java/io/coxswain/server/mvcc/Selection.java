@@ -22,12 +22,14 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Chooses from the keys of a range, shown in their own order, those that the answer will hold; keeps no more than that.
+/// Applies a query's filters, sort order and limit to the keys of a range, which it receives in key
+/// order. It retains only the keys of the result.
 ///
-/// By etcd's rules (server/etcdserver/txn/range.go) the limit cuts before sorting only when the keys' own order was asked for; `NONE`
-/// counts as that, even with another target, and then sorts, ascending, what the limit left plus one. Filters see everything.
+/// As in etcd (server/etcdserver/txn/range.go), the limit is applied before sorting only for
+/// ascending key order, or for the order `NONE` without filters. With `NONE` and a target other
+/// than the key, the first limit + 1 keys are sorted ascending. Filters apply before the limit.
 final class Selection {
-  /// A chosen key on the heap, beside its bytes.
+  /// The heap overhead of a selected row, excluding its key and value.
   private static final int ROW_BYTES = 100;
 
   private final RangeQuery query;
@@ -38,7 +40,7 @@ final class Selection {
   private final long limit;
   private final List<Chosen> inOrder = new ArrayList<>();
 
-  /// The last of those that are chosen so far comes first; null while the keys' own order is the answer's.
+  /// The selected rows, with the one that sorts last at the head. Null for ascending key order.
   private final @Nullable PriorityQueue<Chosen> worstFirst;
 
   private final Comparator<Chosen> order;
@@ -46,17 +48,18 @@ final class Selection {
   private long bytes;
   private long peakBytes;
 
-  /// Whether values are read later, one after the other: then only what sorting needs is held, and the answer's length is counted.
+  /// Whether the values are read later, one at a time. If so, only the data needed for sorting is
+  /// retained, and the serialized size of the result is computed.
   private final boolean inPieces;
 
   private long messageBytes;
 
-  /// @param value read only if it is sorted by
+  /// @param value null unless the query sorts by value
   private record Chosen(long position, Row row, @Nullable KeyValue value) {}
 
-  /// For an answer that is built whole.
+  /// Creates a selection for a result that is built entirely in memory.
   ///
-  /// @param bytesMax most that the answer may take
+  /// @param bytesMax the memory limit for the result
   /// @param values reads the key and value that were written at a revision
   Selection(RangeQuery query, long bytesMax, Function<Revision, KeyValue> values) {
     this(query, bytesMax, values, false);
@@ -77,17 +80,17 @@ final class Selection {
     this.worstFirst = keyOrder ? null : new PriorityQueue<>(order.reversed());
   }
 
-  /// For an answer that is read piece by piece.
+  /// Creates a selection for a result that is streamed.
   ///
-  /// @param bytesMax most that sorting may take
+  /// @param bytesMax the memory limit for sorting
   static Selection inPieces(RangeQuery query, long bytesMax, Function<Revision, KeyValue> values) {
     return new Selection(query, bytesMax, values, true);
   }
 
-  /// Takes the next key of the range.
+  /// Considers the next key of the range.
   ///
-  /// @return whether the ones behind it matter
-  /// @throws AnswerTooLarge if what is chosen exceeds the bound
+  /// @return whether later keys can still affect the result
+  /// @throws AnswerTooLarge if the selected rows exceed the memory limit
   boolean offer(Row row) {
     if (!passes(query.filters(), row.meta())) {
       return true;
@@ -131,13 +134,14 @@ final class Selection {
     }
   }
 
-  /// What it takes on the heap while it is chosen; values are read only if they go into the answer or decide about the order.
+  /// Returns the heap size of a selected row. Its value counts only if it is needed for sorting or
+  /// for a result that is built in memory.
   private long sizeOf(Row row) {
     boolean withValue = byValue || !(query.keysOnly() || inPieces);
     return (long) ROW_BYTES + row.key().length + (withValue ? row.meta().storedBytes() : 0);
   }
 
-  /// What it takes in a serialized answer.
+  /// Returns the size of a row in the serialized response.
   private long fieldBytes(Chosen chosen) {
     int length =
         query.keysOnly() ? keyValue(chosen).getSerializedSize() : chosen.row.meta().storedBytes();
@@ -146,7 +150,7 @@ final class Selection {
         + (long) length;
   }
 
-  /// Length of all that was chosen, as a repeated field of a serialized answer; only for one in pieces.
+  /// Returns the serialized size of the response's `kvs` field. Valid only for a streamed result.
   long messageBytes() {
     return messageBytes;
   }
@@ -156,30 +160,29 @@ final class Selection {
     return matching;
   }
 
-  /// Whether it has to fetch a value to choose.
   boolean readsToChoose() {
     return byValue;
   }
 
-  /// The most that the chosen ones took at a time.
+  /// Returns the peak memory of the selected rows.
   long peakBytes() {
     return peakBytes;
   }
 
-  /// Whether the limit cut something off.
+  /// Whether the limit truncated the result.
   boolean more() {
     return matching > limit;
   }
 
-  /// What was chosen, in the order that was asked for.
+  /// Returns the selected key-values in the requested order.
   List<KeyValue> answer() {
     return chosen().map(this::keyValue).toList();
   }
 
-  /// The same, each read when it is asked for.
+  /// Like [#answer()], but loads each key-value on demand.
   ///
-  /// @param keys where it was chosen from
-  /// @param distant as in [Search#distant()]
+  /// @param keys the keys that were searched
+  /// @param distant see [Search#distant()]
   Iterator<KeyValue> pieces(KeysAt keys, Queue<byte[]> distant) {
     return worstFirst == null
         ? new InKeyOrder(query, keys, Math.min(matching, limit), distant, values)
@@ -202,12 +205,12 @@ final class Selection {
     return read(chosen.row, query.keysOnly(), values);
   }
 
-  /// One key of an answer.
   static KeyValue read(Row row, boolean keyOnly, Function<Revision, KeyValue> values) {
     return keyOnly ? keyOnly(row) : values.apply(row.meta().modified());
   }
 
-  /// Without values nothing needs to be fetched. The lease is told as up to etcd 3.6: Vitess knows its locks by it, and hangs on 3.7, which leaves it out.
+  /// Builds a keys-only result without reading the store. It includes the lease, as etcd does up to
+  /// 3.6: Vitess identifies its locks by lease, and hangs on etcd 3.7, which omits it.
   private static KeyValue keyOnly(Row row) {
     return KeyValue.newBuilder()
         .setKey(UnsafeByteOperations.unsafeWrap(row.key()))
@@ -228,7 +231,7 @@ final class Selection {
     return (min == 0 || revision >= min) && (max == 0 || revision <= max);
   }
 
-  /// Equal ones stay in the order of their keys.
+  /// Returns the query's sort order, with ties broken by key order.
   private static Comparator<Chosen> order(RangeQuery query) {
     Comparator<Chosen> ascending =
         switch (query.target()) {

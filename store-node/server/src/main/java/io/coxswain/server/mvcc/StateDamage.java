@@ -3,7 +3,7 @@ package io.coxswain.server.mvcc;
 import io.coxswain.server.fault.FaultCode;
 import io.coxswain.server.fault.StoreFault;
 
-/// The state on disk contradicts itself: nothing that follows may be trusted.
+/// Creates the fatal error for an inconsistent state store, whose data cannot be trusted.
 final class StateDamage {
   private StateDamage() {}
 

@@ -2,10 +2,10 @@ package io.coxswain.server.mvcc;
 
 import java.util.concurrent.atomic.LongAdder;
 
-/// Statistics of a store since it was opened; nothing depends on them.
+/// Counters since the store was opened. They are only reported and affect no behaviour.
 ///
-/// @param compactedKeys revisions of keys that compaction removed
-/// @param putBytes bytes of keys and values put
+/// @param compactedKeys the number of key revisions that compaction deleted
+/// @param putBytes the total size of the keys and values that were put
 public record StoreStats(LongAdder compactedKeys, LongAdder putBytes) {
   public StoreStats() {
     this(new LongAdder(), new LongAdder());

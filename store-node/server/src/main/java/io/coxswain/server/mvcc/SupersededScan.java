@@ -9,13 +9,14 @@ import java.util.Optional;
 
 /// Reads from the history how many bytes each change superseded, in steps of bounded size.
 ///
-/// It reads only revisions above the compacted one. No sweep touches those, so a step covers the same records on every member.
+/// It reads only revisions above the compacted one. Compaction never deletes those, so a step
+/// covers the same records on every member.
 final class SupersededScan {
   /// A step ends with the revision in which it exceeds this cost. Both constants decide the effect of a log entry, so a change to them
   /// needs a feature level.
   private static final long STEP_COST = 8 << 20;
 
-  /// Added to the bytes of each record.
+  /// The fixed cost of a record, which is added to its size.
   private static final long RECORD_COST = 1024;
 
   interface Visitor {
@@ -26,9 +27,9 @@ final class SupersededScan {
 
   /// Visits the changes of the next revisions.
   ///
-  /// @param counters as in the store
-  /// @param after the last revision that needs no visit
-  /// @return the last revision that it has covered
+  /// @param counters the counters of `store`
+  /// @param after the revision to start after
+  /// @return the last revision that this step covered
   static long step(StateStore store, Counters counters, long after, Visitor visitor) {
     long reached = Math.max(after, counters.compacted());
     long total = counters.compactedBytes();

@@ -13,12 +13,14 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// The counters of one tenant. Only [#published()] may be called by other threads than the applier.
+/// The usage counters of one tenant. Confined to the applier, except for [#published()].
 ///
-/// A record is superseded by the revision that replaces or deletes its key, and a tombstone by its own revision. The history of a tenant
-/// is the running total of its superseded bytes minus that total at the compacted revision.
+/// A record is superseded by the revision that replaces or deletes its key, and a tombstone by its
+/// own revision. The size of a tenant's history is the running total of its superseded bytes, minus
+/// that total at the compacted revision.
 final class TenantAccount {
-  /// The value of `countedTo` once the history is counted, and every change adds to it directly.
+  /// The value of `countedTo` once the existing history has been counted. From then on, every
+  /// change updates the total directly.
   private static final long UP_TO_DATE = Long.MAX_VALUE;
 
   /// Totals by revision that are not in the state store yet.

@@ -23,10 +23,11 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The replicated tenants, and the bytes and keys that each of them uses (decision 056). Only the applier may use it.
+/// The replicated tenants, and the bytes and keys that each of them uses (decision 056). Confined
+/// to the applier.
 ///
-/// Usage is a function of the stored tenants, the history and the compacted revision. It does not depend on how entries were grouped,
-/// or on how far the sweep of compacted records has come.
+/// Usage is a function of the stored tenants, the history and the compacted revision. It does not
+/// depend on how entries were grouped, or on how many compacted records have been deleted.
 public final class TenantAccounts {
   private final StateStore store;
   private final KeyTreeEditor keys;
@@ -35,7 +36,7 @@ public final class TenantAccounts {
   /// The accounts that changed since the last publish.
   private final Set<TenantAccount> changed = new LinkedHashSet<>();
 
-  /// By name. Readers keep the map, so a change replaces it.
+  /// The accounts by tenant name. The map is copy-on-write, because readers retain it.
   private Map<String, TenantAccount> accounts = Map.of();
 
   private Tenants tenants = Tenants.NONE;
@@ -57,7 +58,8 @@ public final class TenantAccounts {
     changed.addAll(accounts.values());
   }
 
-  /// Writes the tenants of a snapshot into a store that holds its history, and counts that history as far as the source had.
+  /// Writes a snapshot's tenants into a store that already holds the snapshot's history. Counts
+  /// each tenant's history up to the revision that the source cluster had counted.
   public static void restore(StateStore store, List<StoredTenant> tenants) throws IOException {
     if (tenants.isEmpty()) {
       return;
@@ -136,7 +138,7 @@ public final class TenantAccounts {
     }
   }
 
-  /// @param lacks whether an account's total lacks a revision
+  /// @param lacks whether a revision still has to be added to an account's total
   private long scan(long after, BiPredicate<TenantAccount, Long> lacks) {
     return SupersededScan.step(
         store,

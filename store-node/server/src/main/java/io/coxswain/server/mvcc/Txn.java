@@ -14,20 +14,20 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// The one open [WriteTxn].
+/// The implementation of [WriteTxn]. At most one is open at a time.
 final class Txn implements WriteTxn {
   private final Working working;
   private final @Nullable PieceWriter pieces;
   private final long begun;
 
-  /// Those that are not written yet.
+  /// The changes that have not been written in a chunk.
   private final List<Change> changes = new ArrayList<>(2);
 
   private StateStore.Batch batch;
   private long changesWritten;
   private boolean ended;
 
-  /// @param pieces null: it is held whole
+  /// @param pieces null to keep the whole transaction in memory
   Txn(Working working, StateStore.Batch batch, @Nullable PieceWriter pieces) {
     this.working = working;
     this.batch = batch;
@@ -159,7 +159,7 @@ final class Txn implements WriteTxn {
     add(change(revision, true, seen, row.meta(), previous));
   }
 
-  /// Runs before a change and not after it, so that a single change never needs a piece.
+  /// Runs before each change rather than after it, so that a single change is never chunked.
   private void makeRoom() {
     if (pieces != null && pieces.isFull()) {
       batch = pieces.write(List.copyOf(changes));

@@ -11,14 +11,14 @@ import io.coxswain.server.world.StateStore.Family;
 import java.io.IOException;
 import java.util.Optional;
 
-/// Undoes the pieces that a [PieceWriter] wrote before a crash: all records above the store's
-/// revision, and the detachment of their keys from leases.
+/// Undoes the chunks that a [PieceWriter] wrote before a crash. It deletes all records above the
+/// store's revision, and reattaches their keys to their leases.
 final class UnfinishedTxn {
   private UnfinishedTxn() {}
 
-  /// Works in batches of bounded size. After another crash, the next start continues.
+  /// Deletes the records in batches of bounded size. After another crash, the next start continues.
   ///
-  /// @param revision the store's
+  /// @param revision the revision in the store's counters
   static void remove(StateStore store, long revision, LeaseRepair leases) throws IOException {
     try (StateStore.View view = store.view();
         Cursor cursor =

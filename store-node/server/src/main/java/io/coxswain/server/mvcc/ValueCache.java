@@ -7,16 +7,17 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
-/// Keys and values by revision, as many as fit a number of bytes: what was written or read lately. What a
-/// revision holds never changes, so nothing in here is ever wrong; who may see it is decided elsewhere.
+/// A size-bounded, lock-free cache of recently read or written key-values, by revision. The record
+/// of a revision never changes, so entries need no invalidation. Callers must check that the
+/// revision is visible.
 ///
-/// A revision has one possible slot; a newcomer takes it, and when the bytes run out a hand that goes round
-/// empties slots. Lock-free.
+/// The cache is direct-mapped: a new entry replaces the one in its slot. Above the size limit, a
+/// clock hand evicts slots in turn.
 final class ValueCache {
-  /// Larger ones would push out hundreds of others.
+  /// Larger entries are not cached, because each would evict many others.
   private static final int ENTRY_BYTES_MAX = 16 << 10;
 
-  /// Objects around key and value.
+  /// The heap overhead of an entry, excluding its key and value.
   private static final int ENTRY_BYTES_OVERHEAD = 200;
 
   private final long bytesMax;
@@ -57,8 +58,8 @@ final class ValueCache {
     bytes.addAndGet((entry == null ? 0 : entry.bytes) - (before == null ? 0L : before.bytes));
   }
 
-  /// Neighbouring revisions take neighbouring slots, so that a run of puts pushes out an older run and not
-  /// itself.
+  /// Maps consecutive revisions to consecutive slots, so that a series of puts evicts older entries
+  /// rather than its own.
   private int slotOf(Revision revision) {
     return (int) (revision.main() + revision.sub() * 0x9E3779B9L) & (slots.length() - 1);
   }

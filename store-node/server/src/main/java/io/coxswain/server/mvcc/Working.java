@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The applier's state: everything published, and what has been applied since. One thread.
+/// The mutable MVCC state: the published state plus the changes applied since. Confined to the
+/// applier's thread.
 final class Working {
   private static final Logger LOG = LoggerFactory.getLogger(Working.class);
 
@@ -37,7 +38,7 @@ final class Working {
   /// itself may be divided between them.
   private long writtenTo;
 
-  /// @param index has counted the keys
+  /// @param index the memory estimate, which must already include `keys`
   Working(
       StateStore store,
       History history,
@@ -102,12 +103,11 @@ final class Working {
     return tally;
   }
 
-  /// A record was written, and counted.
   void wrote(Counters counted) {
     counters = counted;
   }
 
-  /// What was written at a revision that lives or was published lately.
+  /// Returns the key-value written at a revision, from the pending changes or from the history.
   KeyValue value(Revision revision) {
     KeyValue value = pending.value(revision);
     if (value == null) {
@@ -122,8 +122,8 @@ final class Working {
 
   /// Reads the keys as they were at a revision.
   ///
-  /// @param revision 0 or less = now
-  /// @param now the revision that the open transaction stands at, own changes included
+  /// @param revision 0 or less for the current revision
+  /// @param now the revision of the open transaction, including its own changes
   <T> T read(long revision, long now, BiFunction<RangeReader, KeysAt, T> reading) {
     long asked = revision <= 0 ? now : revision;
     if (asked == now) {
@@ -137,7 +137,7 @@ final class Working {
     }
   }
 
-  /// All records so far have been written, the last of them at `revision`.
+  /// Notes that all records so far have been written in a chunk, the last of them at `revision`.
   void wroteAhead(long revision) {
     writtenTo = revision;
     pending.passTo(history);
@@ -182,7 +182,7 @@ final class Working {
         if (StateStore.Damaged.in(failure).isEmpty()) {
           throw failure;
         }
-        // Only disk space depends on the sweep, so entries are still applied.
+        // Stop compacting but keep applying entries: the deletions only free disk space.
         sweepMetDamage = true;
       }
       if (!sweepPending()) {

@@ -6,65 +6,68 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/// One request being applied: all its changes share one new revision, and reads inside see them.
+/// The write transaction of one request. All its changes share one new revision, and its reads see
+/// them. It is confined to the applier's thread, and at most one is open at a time.
 ///
-/// There is no way back: whoever begins one has validated everything before ([#checkReadable(long)]
-/// included), because etcd's members once panicked on a range that failed in mid-apply (etcd #18667).
-/// A key that was put may be deleted again: etcd's check of overlaps lets "delete everything from a key on"
-/// through. Both are changes of their own; what came before either is the state before the transaction.
-/// One thread, the applier's; at most one is open at a time.
+/// There is no rollback, so the caller must validate the whole request before the first change,
+/// including with [#checkReadable(long)]. etcd members have panicked on a range that failed in the
+/// middle of a transaction (etcd #18667).
+///
+/// A transaction may delete a key that it has put, because etcd's overlap check misses a deletion
+/// with an open-ended range. The put and the deletion are separate changes, and the previous value
+/// of both is the one before the transaction.
 public interface WriteTxn {
 
-  /// The revision a response header carries now: the one it began at, one more once anything changed.
+  /// Returns the revision for a response header: the starting revision, plus one after any change.
   long revision();
 
-  /// Refuses a range's revision up front, before anything changed.
+  /// Checks that a revision can be read. Call it before the first change.
   ///
-  /// @param revision 0 = the current one. A negative one is compared like any other, as in etcd's transactions, whose log an import replays
-  /// @throws KvReads.RevisionCompacted below the compacted revision
-  /// @throws KvReads.RevisionInFuture above [#revision()]
+  /// @param revision 0 for the current one. A negative revision gets no special treatment, as in
+  ///     etcd's transactions, because an import replays etcd's log
+  /// @throws KvReads.RevisionCompacted if it is below the compacted revision
+  /// @throws KvReads.RevisionInFuture if it is above [#revision()]
   void checkReadable(long revision);
 
-  /// The key as it is now, own changes included.
+  /// Reads a key, including this transaction's changes.
   Optional<KeyValue> get(ByteString key);
 
-  /// Ranges as they are now, own changes included; the answer's revision is [#revision()].
+  /// Reads a range, including this transaction's changes. The result's revision is [#revision()].
   RangeAnswer range(RangeQuery query);
 
-  /// What that answer would take.
+  /// Computes the cost of a range read.
   ///
-  /// @throws KvReads.AnswerTooLarge if that is more than `max`
+  /// @throws KvReads.AnswerTooLarge if the cost exceeds `max`
   ReadCost cost(RangeQuery query, ReadCost max);
 
-  /// Shows the keys of a range one by one, in their order, as long as the visitor wants more. Limit, order and filters of the query
-  /// don't count.
+  /// Passes the key-values of a range to the visitor in key order, until it returns false. The
+  /// query's limit, sort order and filters are ignored.
   ///
-  /// @return whether it has seen all of them
+  /// @return false if the visitor stopped the scan
   boolean visit(RangeQuery query, Predicate<KeyValue> visitor);
 
-  /// Sets a key. The lease must exist: the store writes down what it is told.
+  /// Sets a key. The caller must have checked that the lease exists.
   ///
-  /// @param lease 0 = none
-  /// @param wantPrevious false skips reading what was there
-  /// @return what was there, if it was wanted and the key lived
+  /// @param lease the lease ID, or 0 for none
+  /// @param wantPrevious whether to read the previous key-value
+  /// @return the previous key-value, if it was requested and the key existed
   Optional<KeyValue> put(ByteString key, ByteString value, long lease, boolean wantPrevious);
 
-  /// Ends the life of all keys in the range; nothing happens, and no revision is used up, if there are
-  /// none.
+  /// Deletes all keys in a range. If there are none, the revision does not advance.
   ///
   /// @param rangeEnd as in [RangeQuery#rangeEnd()]
-  /// @param wantPrevious false skips reading what was there
+  /// @param wantPrevious whether to read the previous key-values
   Deleted deleteRange(ByteString key, ByteString rangeEnd, boolean wantPrevious);
 
-  /// Ends it.
+  /// Ends the transaction.
   ///
-  /// @return its changes in order; empty if nothing changed
+  /// @return its changes in order, except those already passed to the [PieceWriter]
   List<Change> end();
 
-  /// What a deletion did.
+  /// The result of a deletion.
   ///
-  /// @param count keys whose life it ended
-  /// @param previous what they were, in key order, if that was wanted; else empty
+  /// @param count the number of deleted keys
+  /// @param previous the deleted key-values in key order if they were requested, or else empty
   record Deleted(long count, List<KeyValue> previous) {
     public Deleted {
       previous = List.copyOf(previous);

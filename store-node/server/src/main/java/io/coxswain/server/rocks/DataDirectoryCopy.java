@@ -51,7 +51,7 @@ public final class DataDirectoryCopy {
               .formatted(dataDir, DataLayout.STATE));
     }
     Path parent = walDir.orElse(dataDir.resolve(DataLayout.MEMBER));
-    // An interrupted quorum recovery leaves the current WAL under the first name.
+    // After an interrupted quorum recovery, WAL_RECOVERED is the current WAL.
     return Stream.of(DataLayout.WAL_RECOVERED, DataLayout.WAL)
         .map(name -> parent.resolve(Path.of(name).getFileName()))
         .filter(Files::isDirectory)

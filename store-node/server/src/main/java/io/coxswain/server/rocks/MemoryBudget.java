@@ -1,15 +1,15 @@
 package io.coxswain.server.rocks;
 
-/// Native memory of all open state stores together.
+/// The native memory budget that all open state stores share.
 ///
-/// @param blockCacheBytes blocks, indexes and filters read from files
-/// @param memtableBytes written but not flushed; a flush starts at about half of it
+/// @param blockCacheBytes the cache for data, index and filter blocks
+/// @param memtableBytes the limit for all memtables; a flush starts at about half of it
 public record MemoryBudget(long blockCacheBytes, long memtableBytes) {
 
   /// 96 MiB together, as in the default pod.
   public static final MemoryBudget DEFAULT = of(96L << 20);
 
-  /// With more of it written but not flushed, a flush takes longer and saves nothing.
+  /// Larger memtables would only make flushes slower.
   private static final long MEMTABLES_MAX = 32L << 20;
 
   public MemoryBudget {
@@ -19,7 +19,7 @@ public record MemoryBudget(long blockCacheBytes, long memtableBytes) {
     }
   }
 
-  /// Divides a number of bytes, at least 3 MiB.
+  /// Splits a budget of at least 3 MiB between the block cache and the memtables.
   public static MemoryBudget of(long bytes) {
     long memtables = Math.min(bytes / 3, MEMTABLES_MAX);
     return new MemoryBudget(bytes - memtables, memtables);

@@ -13,11 +13,11 @@ import java.nio.file.Path;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.Status;
 
-/// Classifies a failure to open a state directory. Only corruption and missing files are damage,
-/// for which the operator deletes the volume. The system's messages are translated, so RocksDB's
-/// status code and the files themselves decide.
+/// Classifies a failure to open a state directory. Only corruption and missing files count as
+/// damage, for which the operator deletes the volume. Operating system messages are localized, so
+/// this class relies on RocksDB's status code and on inspecting the files.
 final class OpenFailures {
-  /// RocksDB's own text. It has no status code for this.
+  /// RocksDB's message for unknown column families, which have no status code of their own.
   private static final String NEWER_FORMAT = "Column families not opened";
 
   private OpenFailures() {}
@@ -27,9 +27,9 @@ final class OpenFailures {
     T run() throws RocksDBException;
   }
 
-  /// Runs the attempt, and once more if it meets corruption.
+  /// Runs the attempt, and retries it once if it reports corruption.
   ///
-  /// @param what completes "the state store cannot"
+  /// @param what the operation, as it follows "the state store cannot" in the error message
   /// @throws StateStore.Damaged if the corruption repeats, or a file is missing
   /// @throws StoreFault `FORMAT_TOO_NEW`
   static <T> T attempt(String what, Path directory, Attempt<T> attempt) throws IOException {
@@ -86,7 +86,8 @@ final class OpenFailures {
     }
   }
 
-  /// RocksDB reports this as an I/O error, whose subcode its Java API does not have.
+  /// Whether the MANIFEST file is missing. RocksDB reports that as an I/O error, with a subcode
+  /// that its Java API does not expose.
   private static boolean lacksManifest(Path directory) throws IOException {
     Path current = directory.resolve("CURRENT");
     return Files.isRegularFile(current)

@@ -5,7 +5,7 @@ import io.coxswain.server.world.StateStore.Family;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 
-/// Collects writes on the native side.
+/// A batch that is backed by a native RocksDB `WriteBatch`.
 final class RocksBatch implements Batch {
   private final RocksStateStore store;
   private final WriteBatch batch = new WriteBatch();
@@ -30,7 +30,7 @@ final class RocksBatch implements Batch {
     change(() -> batch.deleteRange(store.handle(family), from, to));
   }
 
-  /// Hands the writes over, once.
+  /// Returns the native batch for writing. May be called only once.
   WriteBatch take() {
     if (written) {
       throw new IllegalStateException("the batch has been written");

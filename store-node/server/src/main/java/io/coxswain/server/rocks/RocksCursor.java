@@ -17,7 +17,7 @@ final class RocksCursor implements Cursor {
   private final RocksIterator iterator;
   private final RocksStateStore store;
 
-  /// The position: so many steps after the last seek. A failed iterator has lost its own.
+  /// The target of the last seek. With `steps`, it restores the position after an iterator error.
   private byte[] from;
 
   private long steps;
@@ -100,7 +100,7 @@ final class RocksCursor implements Cursor {
     return iterator.value(head);
   }
 
-  /// The native side would not check.
+  /// Guards access to the current entry, because RocksDB's native code does not check validity.
   private void requireValid() {
     if (!valid) {
       throw new IllegalStateException("the cursor stands on no entry");

@@ -30,7 +30,8 @@ import org.rocksdb.WriteOptions;
 
 /// A state directory: one RocksDB with a column family per [Family].
 final class RocksStateStore implements StateStore {
-  /// Some files of one level and those of the next that they overlap.
+  /// The estimated maximum size of one RocksDB compaction: a few files of one level, plus the
+  /// overlapping files of the next.
   static final long LARGEST_COMPACTION = 256L << 20;
 
   private final Path root;
@@ -41,7 +42,7 @@ final class RocksStateStore implements StateStore {
   private final WriteOptions writes = new WriteOptions().setDisableWAL(true);
   private final UserCount users = new UserCount();
 
-  /// Also carries the word that the store is being closed.
+  /// The options of a manual compaction. [#close()] also uses them to cancel a running one.
   private final CompactRangeOptions wholeCompaction =
       new CompactRangeOptions()
           .setExclusiveManualCompaction(false)
@@ -112,7 +113,7 @@ final class RocksStateStore implements StateStore {
       try {
         db.verifyChecksum();
       } finally {
-        closeAll(List.copyOf(opened)); // before the database
+        closeAll(List.copyOf(opened)); // handles must be closed before the database
       }
     } finally {
       closeAll(owned);
@@ -205,7 +206,7 @@ final class RocksStateStore implements StateStore {
     try (Checkpoint checkpoint = Checkpoint.create(db)) {
       Path target = root.resolve(directory);
       checkpoint.createCheckpoint(target.toString());
-      RocksStateStores.syncParent(target); // RocksDB syncs what is inside
+      RocksStateStores.syncParent(target); // RocksDB fsyncs only the directory's contents
     } catch (RocksDBException e) {
       throw failedToWrite("make a checkpoint in " + directory, e);
     } finally {
@@ -240,8 +241,10 @@ final class RocksStateStore implements StateStore {
     }
   }
 
-  /// A compaction that runs out of room makes the next flush fail, because families are flushed together, and then no write succeeds any
-  /// more. `SstFileManager` could judge each compaction by its size, but one that it has refused is never tried again.
+  /// Enables automatic compactions only while the largest one fits into `bytes`. A compaction that
+  /// fills the disk fails the next flush, because all column families flush together, and then
+  /// every write fails. `SstFileManager` could check each compaction's size, but RocksDB never
+  /// retries a compaction that it has rejected.
   @Override
   public synchronized void allowCompactions(long bytes) throws IOException {
     boolean fits =
@@ -264,7 +267,7 @@ final class RocksStateStore implements StateStore {
     }
   }
 
-  /// @param property a number that each family has
+  /// @param property a numeric RocksDB property, which is summed over the column families
   private long sumOf(String property) {
     users.enter();
     try {
@@ -284,7 +287,8 @@ final class RocksStateStore implements StateStore {
     if (!users.close()) {
       return;
     }
-    closeAll(owned.subList(0, handles.size() + 1)); // handles before the database, options after it
+    // Close the handles before the database, and the options after it.
+    closeAll(owned.subList(0, handles.size() + 1));
     try {
       db.closeE();
     } catch (RocksDBException e) {
@@ -312,9 +316,9 @@ final class RocksStateStore implements StateStore {
     T run() throws RocksDBException;
   }
 
-  /// Repeats a read that has met corruption, which may have been in memory or on the bus.
+  /// Retries a read that reported corruption, which may have been a transient memory or bus error.
   ///
-  /// @throws Damaged if it meets corruption again
+  /// @throws Damaged if the retry also reports corruption
   <T extends @Nullable Object> T readAgain(String what, RocksDBException first, Read<T> read)
       throws IOException {
     if (!OpenFailures.isCorruption(first)) {
@@ -333,7 +337,8 @@ final class RocksStateStore implements StateStore {
     }
   }
 
-  /// After a compaction has met corruption, RocksDB fails every write with that status.
+  /// Converts a write failure, and verifies the files if it reports corruption. Once a compaction
+  /// has found corruption, RocksDB fails every write with that status.
   private IOException failedToWrite(String what, RocksDBException failure) {
     if (OpenFailures.isCorruption(failure)) {
       checkFiles();
@@ -345,7 +350,7 @@ final class RocksStateStore implements StateStore {
     return failed(what, failure);
   }
 
-  /// Reads all files, as the second read for corruption that was met elsewhere.
+  /// Verifies the checksums of all files, to confirm corruption that another operation reported.
   void checkFiles() {
     users.enter();
     try {
@@ -361,7 +366,7 @@ final class RocksStateStore implements StateStore {
     }
   }
 
-  /// A damaged store compacts no more, so that it can still be written.
+  /// Marks the store as damaged. This disables compactions, whose failure would block all writes.
   void markDamaged(Damaged found) {
     damage = found;
   }

@@ -16,8 +16,8 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.SstFileManager;
 import org.rocksdb.WriteBufferManager;
 
-/// Opens state directories under a data directory; all of them share one memory budget, so that the old and
-/// the new state fit side by side while a snapshot is put in place.
+/// Opens the state directories under a data directory. They share one memory budget, so that the
+/// old and the new state can both be open while a snapshot is installed.
 public final class RocksStateStores implements StateStore.Opener, AutoCloseable {
   private final Path root;
   private final LRUCache cache;
@@ -25,7 +25,7 @@ public final class RocksStateStores implements StateStore.Opener, AutoCloseable 
   private final SstFileManager files;
   private final MemoryBudget budget;
 
-  /// The result of [#recheck(String)], for the store that opens that directory.
+  /// The damage that [#recheck(String)] found, which is passed to the store when it is opened.
   private final Map<String, StateStore.Damaged> damagedDirectories = new ConcurrentHashMap<>();
 
   private volatile @Nullable RocksStateStore newest;
@@ -35,7 +35,7 @@ public final class RocksStateStores implements StateStore.Opener, AutoCloseable 
     RocksDB.loadLibrary();
     this.root = root;
     this.budget = budget;
-    // The manager books memtables in the cache: one limit holds for both.
+    // The write buffer manager charges memtables to the cache, so one limit covers both.
     this.cache = new LRUCache(budget.blockCacheBytes() + budget.memtableBytes());
     this.memtables = new WriteBufferManager(budget.memtableBytes(), cache);
     try {
@@ -50,7 +50,7 @@ public final class RocksStateStores implements StateStore.Opener, AutoCloseable 
     Path path = root.resolve(directory);
     if (!Files.exists(path)) {
       Files.createDirectories(path);
-      syncParent(path); // RocksDB syncs what is inside
+      syncParent(path); // RocksDB fsyncs only the directory's contents
     }
     StateStore.Damaged damage = damagedDirectories.get(directory);
     RocksStateStore store =
@@ -62,9 +62,10 @@ public final class RocksStateStores implements StateStore.Opener, AutoCloseable 
     return store;
   }
 
-  /// Reads all of a directory that no store has open. If it is damaged, it will open as such.
+  /// Verifies all checksums of a directory that is not open. If it is damaged, the store that later
+  /// opens it is marked as damaged.
   ///
-  /// @return whether it is damaged
+  /// @return whether the directory is damaged
   public boolean recheck(String directory) throws IOException {
     try {
       verify(directory);
@@ -75,12 +76,13 @@ public final class RocksStateStores implements StateStore.Opener, AutoCloseable 
     }
   }
 
-  /// The damage that is known of the store that was opened last. Any thread.
+  /// Returns the known damage of the most recently opened store. Thread-safe.
   public Optional<StateStore.Damaged> damage() {
     return Optional.ofNullable(newest).flatMap(RocksStateStore::damage);
   }
 
-  /// Verifies a checkpoint of the store that was opened last, and the store too if that is damaged.
+  /// Verifies a checkpoint of the most recently opened store. If the checkpoint is damaged, it also
+  /// verifies the store.
   public void verifyCheckpoint(String directory) throws IOException {
     try {
       verify(directory);
@@ -95,7 +97,7 @@ public final class RocksStateStores implements StateStore.Opener, AutoCloseable 
     RocksStateStore.verify(root.resolve(directory), tuning(false));
   }
 
-  /// What all open stores take now of the [MemoryBudget]. Not after [#close()].
+  /// Returns how much of the [MemoryBudget] is in use. Must not be called after [#close()].
   public long memoryBytes() {
     return cache.getUsage();
   }
@@ -104,19 +106,20 @@ public final class RocksStateStores implements StateStore.Opener, AutoCloseable 
     return new Tuning(cache, memtables, files, budget, compacts);
   }
 
-  /// Spares ordinary disks the change, which holds up writes.
+  /// Whether the store can open with compactions enabled. On most disks this avoids enabling them
+  /// later, which stalls writes.
   private static boolean hasRoomForAnyCompaction(Path directory) throws IOException {
     return Files.getFileStore(directory).getUsableSpace() > 2 * RocksStateStore.LARGEST_COMPACTION;
   }
 
-  /// Makes the name of a directory durable.
+  /// Fsyncs the parent directory, so that the directory entry of `path` is durable.
   static void syncParent(Path path) throws IOException {
     try (FileChannel parent = FileChannel.open(path.resolveSibling("."))) {
       parent.force(true);
     }
   }
 
-  /// After the last store it opened has been closed.
+  /// Frees the shared native objects. All stores must be closed first.
   @Override
   public void close() {
     files.close();

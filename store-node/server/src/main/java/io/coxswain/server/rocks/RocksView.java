@@ -39,8 +39,9 @@ final class RocksView implements View {
     return new RocksCursor(store, family, new ReadOptions(reads), from, to);
   }
 
-  /// Besides evicting hot blocks, a thread that refills the whole cache can double its resident size, probably because glibc keeps the
-  /// freed blocks in the arena of the thread that read them.
+  /// Scans without filling the block cache. Refilling the whole cache evicts hot blocks and can
+  /// double its resident size, probably because glibc keeps freed blocks in the arena of the thread
+  /// that read them.
   @Override
   public Cursor scanUncached(Family family, byte[] from, Optional<byte[]> to) {
     return new RocksCursor(store, family, new ReadOptions(reads).setFillCache(false), from, to);

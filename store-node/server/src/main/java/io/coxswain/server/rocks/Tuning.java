@@ -12,7 +12,7 @@ import org.rocksdb.InfoLogLevel;
 import org.rocksdb.SstFileManager;
 import org.rocksdb.WriteBufferManager;
 
-/// RocksDB's options, each with its reason.
+/// Builds the RocksDB database and column family options.
 final class Tuning {
   private static final int KIB = 1 << 10;
   private static final int MIB = 1 << 20;
@@ -24,7 +24,7 @@ final class Tuning {
   private final MemoryBudget budget;
   private final boolean compacts;
 
-  /// @param compacts whether files are written anew from the start
+  /// @param compacts whether automatic compactions are enabled when the store opens
   Tuning(
       Cache cache,
       WriteBufferManager memtables,
@@ -46,20 +46,20 @@ final class Tuning {
     return new DBOptions()
         .setCreateIfMissing(true)
         .setCreateMissingColumnFamilies(true)
-        // Without a log of its own, this is what makes a crash leave one moment in all families.
+        // RocksDB's WAL is off, so only this keeps the column families consistent after a crash.
         .setAtomicFlush(true)
         .setWriteBufferManager(memtables)
-        // With it, a compaction that found no room is tried again when there is some; without it,
-        // no flush would succeed any more before the next start.
+        // Retries a compaction that ran out of disk space once space is free. Otherwise every flush
+        // would fail until the next restart.
         .setSstFileManager(files)
-        // One flush and one compaction at a time: the cores belong to consensus and clients.
+        // One flush and one compaction at a time, to leave the CPUs to consensus and clients.
         .setMaxBackgroundJobs(2)
         .setMaxSubcompactions(1)
-        // One thread writes; nothing to coordinate.
+        // There is only one writer thread.
         .setAllowConcurrentMemtableWrite(false)
-        // Spread writeback out, so that a flush does not stand in the way of the log's fdatasync.
+        // Sync incrementally, so that a flush does not delay the WAL's fdatasync.
         .setBytesPerSync(512L * KIB)
-        // Whoever closes decides whether to flush; a stopping member has 1.5 s.
+        // The caller decides whether to flush, because a member must stop within 1.5 s.
         .setAvoidFlushDuringShutdown(true)
         .setMaxOpenFiles(openFilesMax())
         .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
@@ -69,8 +69,9 @@ final class Tuning {
         .setStatsPersistPeriodSec(0);
   }
 
-  /// A read from a file that is not open must load its metadata first, and 20 GB are 1200 files. Clients may take half of the file
-  /// descriptors, and two stores are open while a snapshot is installed.
+  /// Returns the limit on open table files. A high limit helps, because reading a closed file must
+  /// load its metadata first, and 20 GB of data are about 1200 files. But clients may use half of
+  /// the file descriptors, and two stores are open while a snapshot is installed.
   private int openFilesMax() {
     long byMemory = budget.blockCacheBytes() / (256L * KIB);
     return byMemory > OPEN_FILES_MIN
@@ -86,7 +87,7 @@ final class Tuning {
             .setBlockCache(cache)
             .setBlockSize(8L * KIB)
             .setFormatVersion(5)
-            // Inside the budget, not beside it.
+            // Counts index and filter blocks toward the memory budget.
             .setCacheIndexAndFilterBlocks(true)
             .setPinL0FilterAndIndexBlocksInCache(true);
     ColumnFamilyOptions options =
@@ -103,8 +104,8 @@ final class Tuning {
           case KEY_INDEX -> budget.memtableBytes() / 4;
           case META, LEASE, AUTH, ALARM -> Math.max(64L * KIB, budget.memtableBytes() / 16);
         };
-    // A batch costs one arena block in every family it touches; small blocks keep an idle member
-    // small.
+    // A write allocates at least one arena block in each column family that it touches, so small
+    // blocks reduce an idle member's memory.
     return options.setWriteBufferSize(memtable).setArenaBlockSize(Math.min(MIB, memtable / 8));
   }
 }

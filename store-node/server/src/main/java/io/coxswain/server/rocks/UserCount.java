@@ -3,8 +3,8 @@ package io.coxswain.server.rocks;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/// Counts who is inside the native library, so that it is closed after the last one left. Entering a closed
-/// one is refused; native memory that was freed is never touched.
+/// A reference count for the native database. Closing waits for all current users and rejects new
+/// ones, so that freed native memory is never accessed.
 final class UserCount {
   /// Added when closing begins: the sum stays negative for any number of users.
   private static final int CLOSING = Integer.MIN_VALUE / 2;
@@ -25,9 +25,9 @@ final class UserCount {
     }
   }
 
-  /// Refuses new users and waits for those inside.
+  /// Rejects new users and waits for the current ones to finish.
   ///
-  /// @return false if it was closed before
+  /// @return false if it was already closed
   boolean close() {
     int inside = users.getAndUpdate(count -> count < 0 ? count : count + CLOSING);
     if (inside < 0) {
@@ -41,7 +41,8 @@ final class UserCount {
       try {
         empty.await();
       } catch (InterruptedException e) {
-        interrupted = true; // readers leave soon; freeing memory under them would end the process
+        // Keep waiting. Readers finish soon, and freeing their memory would crash the process.
+        interrupted = true;
       }
     }
     if (interrupted) {

@@ -3,19 +3,19 @@ package io.coxswain.server.wal;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Offsets of the log's entries on disk, so that one from the middle can be read back alone.
+/// Maps each log index to the location of its WAL record, so that entries can be read individually.
 ///
-/// Some 40 bytes an entry. Entries leave it when they are replaced or released.
+/// It uses about 40 bytes per entry. An entry is removed when it is overwritten or released.
 final class EntryPlaces {
-  /// @param sequence segment that holds the record
-  /// @param offset where its frame begins
-  /// @param crcBefore checksum of everything before it, without which its own can't be verified
+  /// @param sequence the sequence number of the record's segment
+  /// @param offset the offset of the record's frame
+  /// @param crcBefore the rolling CRC before the record, which is needed to verify its CRC
   record Place(long sequence, long offset, int crcBefore) {}
 
   private final List<Place> places = new ArrayList<>();
   private long baseIndex;
 
-  /// The index before the first entry whose place is known.
+  /// Returns the index just before the first tracked entry.
   long baseIndex() {
     return baseIndex;
   }
@@ -28,7 +28,7 @@ final class EntryPlaces {
     return places.get(Math.toIntExact(index - baseIndex - 1));
   }
 
-  /// The entry at `index` was written; it replaces all at or after its index.
+  /// Records the location of a new entry, which replaces all entries at or after its index.
   void put(long index, Place place) {
     if (index <= baseIndex || index > lastIndex() + 1) {
       restart(index - 1);
@@ -37,7 +37,7 @@ final class EntryPlaces {
     places.add(place);
   }
 
-  /// Entries up to and including `index` are not needed any more.
+  /// Removes the entries up to and including `index`.
   void dropThrough(long index) {
     if (index >= lastIndex()) {
       restart(index);
@@ -47,7 +47,7 @@ final class EntryPlaces {
     }
   }
 
-  /// A snapshot at `index` took the place of the log.
+  /// Removes all entries and continues after `index`, as when a snapshot replaces the log.
   void restart(long index) {
     places.clear();
     baseIndex = index;

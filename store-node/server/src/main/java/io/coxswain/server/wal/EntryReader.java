@@ -25,7 +25,7 @@ final class EntryReader implements Closeable {
     this.segments = segments;
   }
 
-  /// Entries from `from` on, as many as fit into `bytesMax`, but always the first.
+  /// Reads entries starting at index `from`, up to `bytesMax` in total but at least one.
   List<Entry> read(EntryPlaces places, long from, long bytesMax) throws IOException {
     List<Entry> entries = new ArrayList<>();
     long bytes = 0;

@@ -5,9 +5,9 @@ sealed interface FrameStep {
   /// A whole frame that holds a record; its checksum is not checked yet.
   record Framed(LogRecord record) implements FrameStep {}
 
-  /// Nothing: a zero length, or the end of the file.
+  /// There is no frame: the length field is zero, or the file ends.
   record Nothing() implements FrameStep {}
 
-  /// A frame that ends behind the file, or holds no record.
+  /// A frame that extends past the end of the file or does not contain a valid record.
   record Broken(String why) implements FrameStep {}
 }

@@ -8,15 +8,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// A command to the log writer; carried out in order.
+/// A command for the WAL writer, which executes commands in order.
 public sealed interface LogCommand {
 
-  /// The batch of one `Ready` of the core.
+  /// Persists one `Ready` of the Raft core.
   ///
-  /// @param sequence its number; reported back when it is on disk
-  /// @param entries new entries, the first of which replaces all at or after its index
-  /// @param hardState the new one, if it changed
-  /// @param mustSync whether somebody waits for it; else it may ride along with the next that must
+  /// @param sequence the number of this write, which is reported once it is durable
+  /// @param entries the new entries; the first replaces all entries at or after its index
+  /// @param hardState the new hard state, if it changed
+  /// @param mustSync whether an fsync is needed at once; if not, the write can share a later fsync
   record Write(long sequence, List<Entry> entries, Optional<HardState> hardState, boolean mustSync)
       implements LogCommand {
     public Write {
@@ -25,17 +25,18 @@ public sealed interface LogCommand {
     }
   }
 
-  /// Read entries back, as [WriteAheadLog#read(long, long)] does, once all writes before are on disk.
+  /// Reads entries, as [WriteAheadLog#read(long, long)] does, once earlier writes are durable.
   record Read(long from, long bytesMax) implements LogCommand {}
 
-  /// The same for a backup, which takes the entries on the log lane.
+  /// Reads entries for a backup, and passes them to the consumer on the WAL writer lane.
   record Copy(long from, long bytesMax, Consumer<List<Entry>> taker) implements LogCommand {}
 
-  /// The state machine is on disk up to `snapshot` by itself: note it in the log and delete the segments
-  /// that nothing needs any more.
+  /// Writes a snapshot record after the state store has been flushed up to `snapshot`, and deletes
+  /// obsolete segments.
   ///
-  /// @param catchUpEntries so many before the snapshot stay for followers that are behind, if they aren't too large
-  /// @param heldAfter all entries after this index stay, whatever their size
+  /// @param catchUpEntries the number of entries before the snapshot to keep for lagging followers,
+  ///     subject to a size limit
+  /// @param heldAfter all entries after this index are kept, regardless of their size
   record Release(LogSnapshot snapshot, long catchUpEntries, long heldAfter) implements LogCommand {
     public Release(LogSnapshot snapshot, long catchUpEntries) {
       this(snapshot, catchUpEntries, Long.MAX_VALUE);
@@ -46,8 +47,8 @@ public sealed interface LogCommand {
     }
   }
 
-  /// A snapshot takes the place of the state: note it, so that the log goes on after it, and say when that
-  /// is on disk.
+  /// Writes the record of a snapshot that replaces the state, so that the log continues after it.
+  /// Runs `onDisk` once the record is durable.
   record Install(LogSnapshot snapshot, Runnable onDisk) implements LogCommand {
     public Install {
       requireNonNull(snapshot, "snapshot is null");

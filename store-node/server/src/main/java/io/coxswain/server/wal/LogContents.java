@@ -13,8 +13,9 @@ import io.coxswain.server.wire.UnreadableEntry;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Replays records into what the log says, and refuses what no sequence of our writes can have said. That
-/// also catches a changed record type, which the checksum doesn't cover.
+/// Rebuilds the Raft log and hard state from WAL records, and rejects any sequence of records that
+/// the writer cannot produce. This also detects a corrupt record type, which the CRC does not
+/// cover.
 final class LogContents {
   /// The records contradict each other.
   static final class Contradiction extends Exception {
@@ -29,7 +30,8 @@ final class LogContents {
     }
   }
 
-  /// Entries that stay in memory while the log is read; the core reads the others back when it needs them.
+  /// The size of the newest entries that recovery keeps in memory. The Raft core reads older
+  /// entries from the WAL on demand.
   private static final long TAIL_BYTES_MAX = 8 << 20;
 
   private final long catchUpEntries;
@@ -43,7 +45,7 @@ final class LogContents {
   private long snapshotSequence;
   private int recordsInSegment;
 
-  /// @param catchUpEntries so many before a snapshot are kept, if they are there
+  /// @param catchUpEntries the maximum number of entries to keep before the last snapshot
   LogContents(long catchUpEntries) {
     this.catchUpEntries = catchUpEntries;
   }
@@ -61,12 +63,11 @@ final class LogContents {
     return snapshotSequence;
   }
 
-  /// Whether the records that stand at the head of every segment have been taken.
+  /// Whether the current segment's header (its CRC and metadata records) has been read.
   boolean headComplete() {
     return recordsInSegment >= 2;
   }
 
-  /// Where the entries stand.
   EntryPlaces places() {
     return places;
   }
@@ -91,13 +92,13 @@ final class LogContents {
     } catch (InvalidProtocolBufferException malformed) {
       throw new Contradiction("its data is not a valid " + record.type(), malformed);
     } catch (IllegalArgumentException impossible) {
-      // Whole and well-formed, with numbers that no log can hold.
+      // The record is well-formed, but its values are out of range.
       throw new Contradiction(
           "its %s is invalid: %s".formatted(record.type(), impossible.getMessage()), impossible);
     }
   }
 
-  /// What all records together say.
+  /// Validates the result after the last record, and returns the recovered log.
   RecoveredLog finish(Optional<TornTail> tornTail) throws Contradiction {
     if (identity == null || snapshot == null) {
       throw new Contradiction("the start of the WAL is missing");
@@ -114,8 +115,8 @@ final class LogContents {
     return new RecoveredLog(identity, hardStateAt(commit, snapshot), snapshot, entries, tornTail);
   }
 
-  /// A follower is only sent entries whose predecessor has a known term. That of the first one on disk was released, so
-  /// this one serves as a predecessor itself.
+  /// Ensures that the term before the first entry is known, because an append to a follower needs
+  /// it. If that predecessor was released, the first entry is dropped and serves as the base.
   private void settleBase(LogSnapshot base) {
     long before = entries.baseIndex();
     if (before == base.index()) {
@@ -126,9 +127,9 @@ final class LogContents {
     }
   }
 
-  /// The hard state comes last in its batch: a power loss may have left entries or a snapshot of a newer term
-  /// without it. They prove that the term has begun; a vote in it would have been synced before anybody heard
-  /// of it, and with it the term.
+  /// Returns the hard state, with its term raised to that of the last entry or snapshot if needed.
+  /// The hard state is written last in a batch, so a power loss can keep the entries of a new term
+  /// and lose the term. No vote is lost: a vote is fsynced with its term before it is sent.
   private HardState hardStateAt(long commit, LogSnapshot base) {
     long last = entries.lastIndex();
     long proven = last == base.index() ? base.term() : entries.termAt(last);
@@ -155,10 +156,10 @@ final class LogContents {
     hardState = new HardState(state.getTerm(), state.getVote(), state.getCommit());
   }
 
-  /// The entry in the data of a record.
+  /// Decodes the data of an entry record.
   static Entry entryOf(byte[] data) throws Contradiction, InvalidProtocolBufferException {
     io.coxswain.api.raftpb.Entry raw = io.coxswain.api.raftpb.Entry.parseFrom(data);
-    // The type may be left out; an unknown one lands in the unknown fields.
+    // The type field is optional. Protobuf stores an unknown type among the unknown fields.
     boolean known = raw.getUnknownFields().asMap().isEmpty();
     require(known && raw.hasTerm() && raw.hasIndex(), "it is not an entry");
     return decode(raw.getTerm(), raw.getIndex(), raw.getType(), raw.getData().toByteArray());
@@ -170,7 +171,7 @@ final class LogContents {
     require(afterSnapshot, "entry %d follows a snapshot that already covers it", index);
     require(index > hardState.commit(), "entry %d was already committed", index);
     if (index <= entries.baseIndex()) {
-      // The first segment kept may begin with entries that replace older, released ones.
+      // The oldest remaining segment may overwrite entries of a released segment.
       entries = new EntryBuffer(index - 1, 0);
     }
     require(
@@ -205,7 +206,7 @@ final class LogContents {
     snapshot = next;
     snapshotSequence = segmentSequence;
     if (next.index() < entries.baseIndex()) {
-      return; // the log has been released beyond it since; a newer one will follow
+      return; // the log was released past this snapshot, so a newer one follows
     }
     if (next.index() == entries.baseIndex()) {
       entries.setBaseTerm(next.term());
@@ -220,7 +221,7 @@ final class LogContents {
     places.dropThrough(entries.baseIndex());
   }
 
-  @SuppressWarnings("AnnotateFormatMethod") // the formats are all here
+  @SuppressWarnings("AnnotateFormatMethod") // all format strings are in this class
   private static void require(boolean holds, String otherwise, Object... details)
       throws Contradiction {
     if (!holds) {

@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import org.jspecify.annotations.Nullable;
 
-/// Words for a log that can't be trusted.
+/// Creates the fatal errors for a corrupt or unreadable WAL.
 final class LogDamage {
   private static final String REMEDY =
       "Nothing was changed. Keep the directory for analysis, remove this member from"
@@ -21,7 +21,8 @@ final class LogDamage {
     T run() throws IOException;
   }
 
-  /// Reads once more if the first read finds damage: only an error that repeats is on the disk.
+  /// Runs a read, and retries it once if it finds corruption. Only an error that repeats shows that
+  /// the data on disk is corrupt.
   static <T> T confirming(Read<T> read) throws IOException {
     try {
       return read.run();
@@ -51,7 +52,8 @@ final class LogDamage {
         FaultCode.LOG_DAMAGED, "The WAL in %s cannot be used".formatted(directory), why, REMEDY);
   }
 
-  /// Only a missing segment is damage. Any other I/O error says nothing about the data.
+  /// Converts an I/O error to a fault. Only a missing segment counts as corruption, because other
+  /// errors do not show that data was lost.
   static StoreFault unreadable(String directory, IOException failure) {
     boolean missing = failure instanceof NoSuchFileException;
     return new StoreFault(

@@ -5,23 +5,22 @@ import io.coxswain.api.etcd.Metadata;
 import io.coxswain.server.world.Disk;
 import java.io.IOException;
 
-/// Whose log it is; stands at the head of every segment.
+/// The IDs of the member and cluster that own a WAL. They are stored in every segment's header.
 ///
-/// @param memberId uint64
-/// @param clusterId uint64
+/// @param memberId an unsigned 64-bit ID
+/// @param clusterId an unsigned 64-bit ID
 public record LogIdentity(long memberId, long clusterId) {
-  /// As it stands in a record.
+  /// Returns the data of a metadata record.
   byte[] encode() {
     return Metadata.newBuilder().setNodeID(memberId).setClusterID(clusterId).build().toByteArray();
   }
 
-  /// What [#encode()] has made.
   static LogIdentity decode(byte[] data) throws InvalidProtocolBufferException {
     Metadata metadata = Metadata.parseFrom(data);
     return new LogIdentity(metadata.getNodeID(), metadata.getClusterID());
   }
 
-  /// What the head of a segment says.
+  /// Reads the identity from a segment's header.
   static LogIdentity found(Disk disk, String path) throws IOException {
     long offset = 0;
     try (Disk.File file = disk.open(path)) {

@@ -7,11 +7,11 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
-/// Reads a log from its first segment to its last record.
+/// Reads a WAL from its first segment to its last record, without modifying it.
 ///
-/// In every segment but the last, all records must be whole: the next segment was begun only when they were
-/// synced. In the last one an unfinished write batch may follow the last whole record; [TornBatch] judges
-/// whether what is found there is one. Anything else is damage, and nothing is changed.
+/// Every segment except the last must have only complete records, because it was fsynced before the
+/// next one was created. The last segment may end in a torn write batch, which [TornBatch]
+/// verifies. Any other invalid data is corruption.
 final class LogReader {
   private final Disk disk;
   private final String directory;
@@ -20,7 +20,7 @@ final class LogReader {
   private final LogContents contents;
   private boolean first = true;
 
-  /// Where the last two hard states of the segment end, 0 if there aren't as many.
+  /// The end offsets of the segment's last two hard state records; 0 if there is no such record.
   private long lastState;
 
   private long stateBefore;
@@ -33,13 +33,13 @@ final class LogReader {
     this.contents = new LogContents(catchUpEntries);
   }
 
-  /// Where the log ends and what it holds.
+  /// The contents of the WAL and the position of its end.
   ///
-  /// @param lastBatch at or before where the last write batch begins in the last segment
-  /// @param offset end of the last whole record in the last segment
-  /// @param crc checksum of everything up to there
-  /// @param snapshotSequence segment that holds the last snapshot record
-  /// @param places where the entries stand
+  /// @param lastBatch an offset in the last segment, at or before the start of the last batch
+  /// @param offset the end of the last valid record in the last segment
+  /// @param crc the rolling CRC at `offset`
+  /// @param snapshotSequence the segment that holds the last snapshot record
+  /// @param places the locations of the entries
   record End(
       RecoveredLog recovered,
       long lastBatch,
@@ -78,7 +78,7 @@ final class LogReader {
     }
   }
 
-  /// Takes records as long as they are whole; answers the offset behind the last one.
+  /// Replays a segment up to its first invalid record, and returns the end of the last valid one.
   private long readRecords(String path, long sequence, SegmentInput input) throws IOException {
     long offset = 0;
     stateBefore = 0;

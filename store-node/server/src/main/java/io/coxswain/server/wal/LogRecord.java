@@ -2,8 +2,8 @@ package io.coxswain.server.wal;
 
 import io.coxswain.raft.Bytes;
 
-/// One record as it stands on disk.
+/// One record of a WAL segment.
 ///
-/// @param crc rolling checksum it carries
-/// @param end offset in the segment just behind it
+/// @param crc the rolling CRC stored in the record
+/// @param end the offset in the segment just after the record
 record LogRecord(RecordType type, int crc, Bytes data, long end) {}

@@ -4,14 +4,15 @@ import io.coxswain.api.raftpb.ConfState;
 import io.coxswain.api.walpb.Snapshot;
 import java.util.List;
 
-/// "The state machine is on disk up to here without the log."
+/// A WAL snapshot record. It marks the index up to which the state store is durable without the
+/// WAL.
 ///
-/// @param index last entry it holds, 0 for the empty state at the beginning
-/// @param term term of that entry
-/// @param voters members that count in quorums at that index
-/// @param learners members that don't
+/// @param index the last entry that the state includes; 0 for the initial, empty state
+/// @param term the term of that entry
+/// @param voters the voting members at that index
+/// @param learners the learners at that index
 public record LogSnapshot(long index, long term, List<Long> voters, List<Long> learners) {
-  /// The state every log begins with.
+  /// The empty snapshot that every WAL starts with.
   public static final LogSnapshot BIRTH = new LogSnapshot(0, 0, List.of(), List.of());
 
   public LogSnapshot {
@@ -23,7 +24,7 @@ public record LogSnapshot(long index, long term, List<Long> voters, List<Long> l
     learners = List.copyOf(learners);
   }
 
-  /// As it stands in a record.
+  /// Returns the data of a snapshot record.
   byte[] encode() {
     Snapshot.Builder record = Snapshot.newBuilder().setIndex(index).setTerm(term);
     if (!equals(BIRTH)) {

@@ -7,15 +7,17 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The log lane: writes what waits, makes it durable with one sync (group commit) and says how far it got.
-/// While one sync runs, the next batch gathers in the mailbox. One of the two lanes that may block.
+/// The WAL writer lane. It appends all queued writes, makes them durable with one fsync (group
+/// commit) and reports its progress. The next batch accumulates in the mailbox during the fsync.
+/// This lane is allowed to block on I/O.
 public final class LogWriter implements Lane<LogCommand> {
-  /// How soon a report is repeated that the consensus lane's full mailbox refused.
+  /// The delay before a report is retried when the consensus lane's mailbox is full.
   private static final long REPORT_AGAIN_NANOS = 1_000_000;
 
-  /// How long a commit index alone waits for a batch to ride along with. Without a limit, a member of an idle
-  /// cluster that is killed would not know its last commits, and `--force-new-cluster` would cut them. etcd's
-  /// state, which tells it as much, is written as often (`--backend-batch-interval`).
+  /// How long a new commit index may wait to share the fsync of a later batch. Without this limit,
+  /// a killed member of an idle cluster would forget its last commits, and `--force-new-cluster`
+  /// would discard them. etcd records its progress in its backend at the same interval
+  /// (`--backend-batch-interval`).
   static final long RIDE_NANOS_MAX = 100_000_000;
 
   private final WriteAheadLog log;
@@ -23,10 +25,10 @@ public final class LogWriter implements Lane<LogCommand> {
   private final Reports reports;
   private final SyncObserver observer;
 
-  /// Bounded by the core, which has a few reads under way at most.
+  /// Pending reads. The queue is bounded because the Raft core issues only a few at a time.
   private final ArrayDeque<LogCommand.Read> reads = new ArrayDeque<>();
 
-  /// Bounded by those who ask.
+  /// Pending reads for backups. The callers limit their number.
   private final List<LogCommand.Copy> copies = new ArrayList<>();
 
   private boolean mustSync;
@@ -36,23 +38,23 @@ public final class LogWriter implements Lane<LogCommand> {
   private long reportAtNanos = Long.MAX_VALUE;
   private long syncAtNanos = Long.MAX_VALUE;
 
-  /// Told of every sync, on the log lane.
+  /// Observes every fsync, on the WAL writer lane.
   @FunctionalInterface
   public interface SyncObserver {
-    /// @param nanos how long writing out and syncing the batch took
-    /// @param bytes length of the batch in the log
+    /// @param nanos the time taken to write and fsync the batch
+    /// @param bytes the size of the batch in the WAL
     void synced(long nanos, long bytes);
   }
 
-  /// Takes what this lane has to say; each answers false if it can't be delivered now.
+  /// Receives the WAL writer's reports. Each method returns false if it cannot accept one yet.
   public interface Reports {
-    /// Every batch up to and including `sequence` is on disk.
+    /// Reports that every write up to and including `sequence` is durable.
     boolean persisted(long sequence);
 
-    /// Entries up to and including `index` leave the log.
+    /// Reports that the entries up to and including `index` are about to be deleted.
     boolean released(long index);
 
-    /// The answer to [LogCommand.Read].
+    /// Delivers the result of a [LogCommand.Read].
     boolean read(long from, List<Entry> entries);
   }
 
@@ -77,9 +79,8 @@ public final class LogWriter implements Lane<LogCommand> {
       case LogCommand.Release(LogSnapshot snapshot, long catchUpEntries, long heldAfter) -> {
         note(snapshot);
         long released = Math.min(heldAfter, log.releasable(catchUpEntries));
-        // Who reads the log hears of it first, so that nobody asks for what is gone. If it can't be
-        // told now,
-        // the next flush releases more.
+        // Report the release first, so that the Raft core does not request deleted entries. If the
+        // report is rejected, the entries are released after the next flush.
         if (released > 0 && reports.released(released)) {
           log.release(released);
         }
@@ -107,7 +108,7 @@ public final class LogWriter implements Lane<LogCommand> {
 
   @Override
   public long nextDeadlineNanos() {
-    // Compared by difference, as times are; one that is not set is never the earlier.
+    // Monotonic times are compared by subtraction. Long.MAX_VALUE means that no deadline is set.
     boolean reportFirst =
         syncAtNanos == Long.MAX_VALUE
             || (reportAtNanos != Long.MAX_VALUE && reportAtNanos - syncAtNanos < 0);
@@ -120,7 +121,7 @@ public final class LogWriter implements Lane<LogCommand> {
     if (syncAtNanos != Long.MAX_VALUE && now - syncAtNanos >= 0) {
       sync();
     }
-    reportAtNanos = Long.MAX_VALUE; // the end of the turn reports
+    reportAtNanos = Long.MAX_VALUE; // endOfTurn() retries the report
   }
 
   private void note(LogSnapshot snapshot) {
@@ -135,7 +136,8 @@ public final class LogWriter implements Lane<LogCommand> {
       long bytes = log.sync();
       observer.synced(clock.nanoTime() - start, bytes);
     }
-    // The commit index of these entries follows. With a deadline set, it need not wake this lane.
+    // A commit index for these entries will arrive soon. Setting its fsync deadline in advance
+    // means that it need not wake this lane.
     syncAtNanos = mustSync ? clock.nanoTime() + RIDE_NANOS_MAX : Long.MAX_VALUE;
     mustSync = false;
     syncedSequence = writtenSequence;
@@ -152,7 +154,7 @@ public final class LogWriter implements Lane<LogCommand> {
     }
   }
 
-  /// After the sync, for which others wait.
+  /// Serves the pending reads. It runs after the fsync, so that reads do not delay commits.
   private void readBack() {
     while (!reads.isEmpty()) {
       LogCommand.Read next = reads.getFirst();

@@ -6,25 +6,26 @@ import io.coxswain.raft.HardState;
 import java.util.List;
 import java.util.Optional;
 
-/// Contents of a log when it was opened.
+/// The contents of a WAL at the time it was opened.
 ///
-/// @param identity whose log it is
-/// @param hardState the last one, its commit index raised to the snapshot's
+/// @param identity the member and cluster that own the WAL
+/// @param hardState the last hard state, with a commit index of at least the snapshot's index
 /// @param snapshot the last snapshot record
-/// @param entries all entries after `snapshot`, and some before it if [WriteAheadLog#reopen] was asked for them; of a
-///     long log only the newest are in memory, the others are read back with [WriteAheadLog#read]
-/// @param tornTail what was cut off the end, if the last write batch was incomplete
+/// @param entries all entries after `snapshot`, plus the catch-up entries requested from
+///     [WriteAheadLog#reopen]. Only the newest are in memory; read the others with
+///     [WriteAheadLog#read]
+/// @param tornTail the point of truncation, if the last write batch was incomplete
 public record RecoveredLog(
     LogIdentity identity,
     HardState hardState,
     LogSnapshot snapshot,
     EntryBuffer entries,
     Optional<TornTail> tornTail) {
-  /// Where an unfinished, never acknowledged batch was cut off.
+  /// The position at which an incomplete, unacknowledged batch was truncated.
   ///
-  /// @param file segment, relative to the disk's root
-  /// @param offset where the first unusable record begins
-  /// @param why what is wrong with that record
+  /// @param file the segment's path, relative to the disk's root
+  /// @param offset the offset of the first invalid record
+  /// @param why the defect of that record
   public record TornTail(String file, long offset, String why) {}
 
   /// Membership changes after the snapshot.

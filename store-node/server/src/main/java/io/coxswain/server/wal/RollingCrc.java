@@ -2,10 +2,11 @@ package io.coxswain.server.wal;
 
 import java.util.zip.CRC32C;
 
-/// CRC-32C (Castagnoli) over everything the log has ever held, continued from a stored value.
+/// The rolling CRC-32C (Castagnoli) of all data ever written to the WAL.
 ///
-/// The JDK's intrinsic checksum can't be started in the middle. But any checksum is that of some four
-/// bytes: to continue from a value, a fresh one is fed the four bytes that lead to it.
+/// The JDK's intrinsic `CRC32C` cannot resume from a stored value. But every CRC value is the
+/// checksum of some four bytes, so this class resumes by computing those bytes and feeding them to
+/// a reset checksum.
 final class RollingCrc {
   /// Castagnoli's polynomial, bits reversed.
   private static final int POLYNOMIAL = 0x82F63B78;

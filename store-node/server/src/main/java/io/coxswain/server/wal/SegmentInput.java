@@ -9,7 +9,7 @@ import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.Optional;
 
-/// Reads the frames of one segment at any offset, through a window on the file.
+/// Reads the frames of one segment at arbitrary offsets, through a read buffer.
 final class SegmentInput {
   /// A disk writes a sector as a whole or not at all (etcd assumes the same).
   static final int SECTOR_BYTES = 512;
@@ -25,10 +25,11 @@ final class SegmentInput {
   private static final int CRC_TAG = 2 << 3;
   private static final int DATA_TAG = 3 << 3 | 2;
 
-  /// Type, checksum and the length of the data.
+  /// The maximum size of a record's type, CRC and data length fields.
   private static final int RECORD_HEAD_BYTES_MAX = 32;
 
-  /// Every start checks the unused part of the last segment, which is faster in blocks than byte by byte.
+  /// For comparing whole blocks with zero. Every start checks the unused part of the last segment,
+  /// which would be slow byte by byte.
   private static final byte[] ZEROS = new byte[4096];
 
   private final Disk.File file;
@@ -49,7 +50,7 @@ final class SegmentInput {
     return size;
   }
 
-  /// What stands at `offset`, a multiple of 8.
+  /// Reads the frame at `offset`, which must be a multiple of 8.
   FrameStep at(long offset) throws IOException {
     if (offset >= size) {
       return new FrameStep.Nothing();
@@ -75,7 +76,7 @@ final class SegmentInput {
           "a record of %d bytes extends beyond the end of the file".formatted(recordBytes));
     }
     long start = offset + FRAME_BYTES;
-    // Looked at first: whoever tries every offset must not copy what only seems to be a record.
+    // Check the first tag before copying the record, because TornBatch probes every offset.
     Optional<LogRecord> record =
         bytes(start, 1)[0] == TYPE_TAG
             ? parse(bytes(start, (int) recordBytes), start + bodyBytes)
@@ -86,8 +87,8 @@ final class SegmentInput {
     return new FrameStep.Framed(record.get());
   }
 
-  /// The record whose frame should begin at `offset`, found by its own inner lengths: the length field
-  /// before it isn't looked at.
+  /// Parses the record of the frame at `offset` from its protobuf encoding alone, ignoring the
+  /// frame's length field.
   Optional<LogRecord> withoutLengthField(long offset) throws IOException {
     long start = offset + FRAME_BYTES;
     if (start >= size) {
@@ -117,8 +118,8 @@ final class SegmentInput {
     }
   }
 
-  /// Whether a sector, or the part of it that belongs to the record at `offset`, holds only zeros: it was
-  /// never written. For a record that reaches beyond the file, the rest of the file is looked at.
+  /// Whether the record at `offset` is all zeros within some sector, which suggests that the sector
+  /// was never written. The check stops at the end of the file.
   boolean hasZeroSector(long offset) throws IOException {
     long recordBytes = recordBytes(offset);
     long start = offset + FRAME_BYTES;
@@ -134,7 +135,7 @@ final class SegmentInput {
     return false;
   }
 
-  /// Whether the frame at `offset` goes on behind the end of the file.
+  /// Whether the frame at `offset` extends past the end of the file.
   boolean endsInside(long offset) throws IOException {
     if (size - offset < FRAME_BYTES) {
       return true;
@@ -143,12 +144,12 @@ final class SegmentInput {
     return bodyBytes > size - offset - FRAME_BYTES;
   }
 
-  /// What the length field at `offset` says.
+  /// Returns the record length from the length field at `offset`.
   long recordBytes(long offset) throws IOException {
     return longAt(offset) & LENGTH_MASK;
   }
 
-  /// The first offset from `offset` on that holds a byte other than zero, or the size.
+  /// Returns the offset of the first non-zero byte at or after `offset`, or else the file size.
   long firstNonZero(long offset) throws IOException {
     long at = offset;
     while (at < size) {
@@ -164,7 +165,7 @@ final class SegmentInput {
     return size;
   }
 
-  /// A record written by us or by etcd has its fields in this order and no others.
+  /// Parses a record strictly: Coxswain and etcd write only these fields, in this order.
   private static Optional<LogRecord> parse(byte[] bytes, long end) {
     try {
       CodedInputStream in = CodedInputStream.newInstance(bytes);

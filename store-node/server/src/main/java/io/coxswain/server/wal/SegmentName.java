@@ -8,10 +8,10 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Name of a segment file.
+/// The name of a segment file.
 ///
-/// @param sequence place in the log, from 0
-/// @param firstIndex one more than the last entry written before the segment was begun
+/// @param sequence the segment's sequence number, from 0
+/// @param firstIndex the index after the last entry written before the segment was created
 record SegmentName(long sequence, long firstIndex) implements Comparable<SegmentName> {
   private static final Pattern FORM = Pattern.compile("([0-9a-f]{16})-([0-9a-f]{16})\\.wal");
 

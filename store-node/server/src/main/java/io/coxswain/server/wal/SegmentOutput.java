@@ -9,17 +9,17 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
-/// Encodes records into the segment at hand. One direct buffer and one scratch array serve all records, and
-/// the bytes of an entry go from their array straight into that buffer.
+/// Encodes records into the current segment. All records share one direct buffer and one scratch
+/// array, and an entry's payload is copied straight into that buffer.
 ///
-/// Before a sync the file is filled with zeros some way ahead, so that most syncs find the length of the
-/// file unchanged and need no journal commit of the file system; reserving space without writing it
-/// (`fallocate`) would not do, because turning reserved blocks into written ones is a journal commit too.
+/// The file is preallocated by writing zeros past the last record. Most fsyncs then leave the file
+/// size unchanged and need no file system journal commit. `fallocate` would not help, because the
+/// first write to a reserved block also needs a journal commit.
 final class SegmentOutput {
-  /// Larger batches are written in pieces of this size.
+  /// Larger batches are written in chunks of this size.
   static final int BUFFER_BYTES = 1 << 20;
 
-  /// A slow disk (50 MB/s) writes this much in 5 ms: what one sync in hundreds may take longer.
+  /// The size of one preallocation. On a slow disk (50 MB/s) it adds 5 ms to one fsync in hundreds.
   static final int FILL_AHEAD_BYTES = 256 << 10;
 
   /// Frame length, record tags and lengths, entry tags and numbers: at most 8 + 19 + 38.
@@ -35,13 +35,13 @@ final class SegmentOutput {
   private final RollingCrc crc = new RollingCrc();
   private Disk.File file;
 
-  /// Where the first byte of the buffer belongs in the file.
+  /// The file offset at which the buffer will be written.
   private long position;
 
-  /// Everything from here on is not in the file yet; in between there are zeros.
+  /// The end of the preallocated zeros.
   private long filledTo;
 
-  /// Continues `file` at `position`; the bytes behind it are zeros or absent.
+  /// Appends to `file` at `position`. Any bytes after that position must be zeros.
   SegmentOutput(Disk.File file, long position, int crcSoFar) throws IOException {
     this.file = file;
     this.position = position;
@@ -49,24 +49,24 @@ final class SegmentOutput {
     crc.continueFrom(crcSoFar);
   }
 
-  /// Goes on in a fresh, empty file; everything before must have been synced.
+  /// Continues in a new, empty file. All earlier records must have been fsynced.
   void switchTo(Disk.File next) {
     file = next;
     position = 0;
     filledTo = 0;
   }
 
-  /// Length of the segment with everything put so far.
+  /// Returns the length of the segment, including buffered records.
   long offset() {
     return position + buffer.position();
   }
 
-  /// Checksum of everything put so far.
+  /// Returns the rolling CRC, including buffered records.
   int crc() {
     return crc.value();
   }
 
-  /// The first record of a segment: the checksum of everything before it.
+  /// Writes the first record of a segment, which holds the rolling CRC of the earlier segments.
   void crcRecord() throws IOException {
     record(RecordType.CRC, 0, new byte[0]);
   }
@@ -109,8 +109,8 @@ final class SegmentOutput {
     file.sync();
   }
 
-  /// Where they don't fit, nor into what the disk holds back, as many as do: they make later syncs cheaper,
-  /// nothing more.
+  /// Preallocates space by writing zeros. Running out of disk space, including the reserve, is
+  /// ignored, because preallocation only makes later fsyncs cheaper.
   private void fillAhead() throws IOException {
     filledTo = position + FILL_AHEAD_BYTES;
     try {
@@ -132,7 +132,7 @@ final class SegmentOutput {
     }
   }
 
-  /// Writes the bytes from `from` up to but not including `to` once more, as they are read.
+  /// Reads the bytes from `from` to `to` (exclusive) and writes them back unchanged.
   static void writeAgain(Disk.File file, long from, long to) throws IOException {
     ByteBuffer piece = ByteBuffer.allocate((int) Math.min(BUFFER_BYTES, to - from));
     long at = from;
@@ -144,7 +144,7 @@ final class SegmentOutput {
     }
   }
 
-  /// A record whose data is the first `headBytes` of the scratch array followed by `tail`.
+  /// Writes a record whose data is the first `headBytes` of the scratch array followed by `tail`.
   private void record(RecordType type, int headBytes, byte[] tail) throws IOException {
     int dataBytes = headBytes + tail.length;
     int checksum = crc.value();

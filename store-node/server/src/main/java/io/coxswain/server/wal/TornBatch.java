@@ -4,14 +4,18 @@ import io.coxswain.server.fault.StoreFault;
 import java.io.IOException;
 import java.util.Optional;
 
-/// Judges the end of the last segment: was a write batch cut short by a crash, or has the disk lost or
-/// changed something that was promised?
+/// Decides whether invalid data at the end of the last segment is a write torn by a crash, or
+/// corruption of fsynced data.
 ///
-/// Only one batch is ever on its way to the disk, into sectors that held zeros or didn't exist, and each
-/// sector arrives whole or not at all. So a torn batch has a zero length, a sector of zeros, or ends with
-/// the file, and nothing of a later batch stands behind it. etcd's rule (server/storage/wal/decoder.go,
-/// isTornEntry) is the first half; the second half, and looking past a changed length field, are ours:
-/// without them the loss of one sector in the middle would silently forget acknowledged entries.
+/// Only one batch is in flight at a time. It is written to sectors that were zero or past the end
+/// of the file, and sector writes are atomic. So a torn batch meets two conditions:
+///
+/// - It has a zero length field or a sector of zeros, or it is cut off by the end of the file.
+/// - No later batch follows it.
+///
+/// etcd checks only the first (server/storage/wal/decoder.go, isTornEntry). This class checks both,
+/// and also detects a corrupt length field. Otherwise, one lost sector in the middle of the segment
+/// would silently drop acknowledged entries.
 final class TornBatch {
   private final String path;
   private final SegmentInput input;
@@ -27,9 +31,9 @@ final class TornBatch {
     this.crcBefore = crcBefore;
   }
 
-  /// Says why the batch is unfinished.
+  /// Checks that the batch is torn, and returns a description of its defect.
   ///
-  /// @throws StoreFault if it isn't a torn batch
+  /// @throws StoreFault if the data is corrupt rather than torn
   String requireTorn() throws IOException {
     if (wholeBesideItsFrame()) {
       throw LogDamage.at(
@@ -52,9 +56,9 @@ final class TornBatch {
     return why;
   }
 
-  /// Whether the record itself is fine, so that only a change of its length field or padding can have made
-  /// it unusable. Not so if the length field stands in the sector before and was never written, or if the
-  /// file ends inside the padding.
+  /// Whether the record is intact but its length field or padding is corrupt. Two cases are torn
+  /// writes instead: the length field is in the previous sector and was never written, or the file
+  /// ends inside the padding.
   private boolean wholeBesideItsFrame() throws IOException {
     Optional<LogRecord> record = input.withoutLengthField(offset);
     if (record.isEmpty() || !continues(crcBefore, record.get())) {
@@ -71,8 +75,8 @@ final class TornBatch {
     return input.endsInside(offset) || input.hasZeroSector(offset);
   }
 
-  /// Looks for proof that another batch was written after this one: whole records whose checksums continue
-  /// each other, across a hard state, which ends a batch. Answers its offset, or -1.
+  /// Returns the offset of a later batch, or -1 if there is none. A later batch is recognized by a
+  /// record that continues the CRC of a hard state record, because a hard state ends each batch.
   private long laterBatch() throws IOException {
     long at = offset + Long.BYTES;
     while (at < input.size()) {

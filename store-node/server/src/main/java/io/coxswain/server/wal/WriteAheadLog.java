@@ -10,19 +10,19 @@ import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.List;
 
-/// The log of one member, open for appending. Not thread safe: the log writer is its only user.
+/// A member's WAL, open for appending. Not thread-safe: only the WAL writer uses it.
 ///
-/// A batch is everything appended between two syncs. Nothing of it is promised before [#sync()] returns;
-/// after a crash any part of it may be there.
+/// A batch is everything appended between two fsyncs. It is durable only once [#sync()] returns; an
+/// earlier crash may keep any part of it.
 ///
-/// Any failure to write or sync is a `LOG_WRITE_FAILED` fault: what is on disk is unknown from there on
-/// (the kernel may have dropped the dirty pages and report success the next time), so the process must end
-/// and recover by reading.
+/// Any failed write or fsync is a `LOG_WRITE_FAILED` fault. The contents of the file are then
+/// unknown, because the kernel may drop the dirty pages and report success for the next fsync. The
+/// process must exit and recover by reading the WAL.
 public final class WriteAheadLog implements Closeable {
-  /// Length at which a segment is closed; a batch may reach beyond it.
+  /// The size at which a new segment is started. The last batch of a segment may exceed it.
   public static final long SEGMENT_BYTES = 64L << 20;
 
-  /// Segments that may stay for followers to catch up from, the one at hand among them.
+  /// The maximum number of segments kept for lagging followers, including the current segment.
   private static final int CATCH_UP_SEGMENTS = 3;
 
   private static final String UNFINISHED = ".tmp";
@@ -43,13 +43,13 @@ public final class WriteAheadLog implements Closeable {
 
   private boolean unsynced;
 
-  /// Length of the segment when the batch was begun.
+  /// The offset in the current segment at which the current batch starts.
   private long batchStart;
 
-  /// Segment that holds the last snapshot record: without it the log has no beginning.
+  /// The segment with the last snapshot record. It must be kept, because recovery starts there.
   private long snapshotSequence;
 
-  /// Index of that record. Invariant: it never falls, or the log would refuse to be opened.
+  /// The index of the last snapshot record. It must never decrease, or recovery rejects the WAL.
   private long snapshotIndex;
 
   private WriteAheadLog(Place place, List<SegmentName> segments, Disk.File tail, LogReader.End end)
@@ -71,7 +71,7 @@ public final class WriteAheadLog implements Closeable {
 
   private record Place(Disk disk, String directory, long segmentBytes) {}
 
-  /// A log and what it held when it was opened.
+  /// An open WAL and its recovered contents.
   public record Opened(WriteAheadLog log, RecoveredLog recovered) {}
 
   /// Whether a log was ever created in `directory`.
@@ -79,15 +79,15 @@ public final class WriteAheadLog implements Closeable {
     return disk.exists(directory);
   }
 
-  /// Whose log it is. Reads the head of its first segment alone.
+  /// Reads the member and cluster IDs from the header of the first segment.
   ///
-  /// @throws StoreFault `LOG_DAMAGED` if that is not to be found there
+  /// @throws StoreFault `LOG_DAMAGED` if the header does not contain them
   public static LogIdentity identity(Disk disk, String directory) throws IOException {
     return LogIdentity.found(
         disk, directory + "/" + SegmentName.allIn(disk, directory).getFirst().fileName());
   }
 
-  /// Creates a log whose directory must not exist; it appears as a whole or not at all.
+  /// Creates a WAL atomically. The directory must not exist.
   public static WriteAheadLog create(Disk disk, String directory, LogIdentity identity)
       throws IOException {
     return create(disk, directory, identity, SEGMENT_BYTES);
@@ -111,18 +111,19 @@ public final class WriteAheadLog implements Closeable {
     return open(disk, directory, segmentBytes).log();
   }
 
-  /// Reads the log, cuts off a write batch that a crash left unfinished, makes all that was read durable, and
-  /// opens the log for appending.
+  /// Reads the WAL, truncates a torn last batch, fsyncs the recovered data and opens the WAL for
+  /// appending.
   ///
-  /// @throws StoreFault `LOG_DAMAGED` if it holds what no crash can have left behind; nothing is changed
+  /// @throws StoreFault `LOG_DAMAGED` if it has damage that a crash cannot cause; no file is
+  ///     changed
   public static Opened open(Disk disk, String directory) throws IOException {
     return reopen(disk, directory, 0);
   }
 
-  /// Like [#open(Disk, String)] for a member that will serve others.
+  /// Like [#open(Disk, String)], but also recovers entries that lagging followers may need.
   ///
-  /// @param catchUpEntries so many entries before the last snapshot record are found as well, as far as they are
-  ///     still on disk: followers that are behind catch up from them
+  /// @param catchUpEntries the number of entries to recover before the last snapshot record, if
+  ///     they are still on disk
   public static Opened reopen(Disk disk, String directory, long catchUpEntries) throws IOException {
     return open(disk, directory, SEGMENT_BYTES, catchUpEntries);
   }
@@ -144,9 +145,9 @@ public final class WriteAheadLog implements Closeable {
     return new Opened(log, end.recovered());
   }
 
-  /// Makes durable what was read: it may stand in the cache only, if the process before this one was killed
-  /// before a sync, or stopped because one failed. After a failed sync the kernel takes the bytes for
-  /// written, so they are written once more.
+  /// Makes the recovered data durable. It may exist only in the page cache, if the previous process
+  /// was killed before an fsync or exited after a failed one. A failed fsync marks the pages as
+  /// clean, so the last batch is written again.
   private void secure(LogReader.End end) throws IOException {
     SegmentOutput.writeAgain(tail, end.lastBatch(), end.offset());
     if (end.recovered().tornTail().isPresent()) {
@@ -154,14 +155,13 @@ public final class WriteAheadLog implements Closeable {
     }
     tail.sync();
     disk.syncDirectory(directory);
-    // The directories above may be as new as the log: a name that isn't durable takes along all
-    // below it.
+    // The parent directories may also be new, and losing one of them would lose the WAL.
     for (String below = directory; !below.isEmpty(); below = parent(below)) {
       disk.syncDirectory(parent(below));
     }
   }
 
-  /// Adds entries to the batch. The first replaces everything that stands at or after its index.
+  /// Adds entries to the batch. The first replaces all entries at or after its index.
   public void append(List<Entry> entries) {
     for (Entry entry : entries) {
       places.put(
@@ -173,15 +173,16 @@ public final class WriteAheadLog implements Closeable {
     }
   }
 
-  /// The hard state that the batch ends with; a later one replaces it.
+  /// Sets the hard state that is written at the end of the batch.
   public void hardState(HardState next) {
     unsynced |= !next.equals(hardState);
     hardState = next;
   }
 
-  /// Says that the state machine is on disk up to `snapshot` by itself. One beyond the last entry, or of
-  /// another term than the entry there, replaces the whole log. One older than the newest says nothing new
-  /// and is left out: a slow flush may end after a snapshot was installed.
+  /// Appends a record that the state store is durable up to `snapshot`. If the snapshot is past the
+  /// last entry, or its term differs from that of the entry at its index, it replaces the whole
+  /// log. A snapshot older than the last one is ignored, because a slow flush can finish after a
+  /// leader's snapshot was installed.
   public void snapshot(LogSnapshot snapshot) {
     if (snapshot.index() < snapshotIndex) {
       return;
@@ -193,9 +194,9 @@ public final class WriteAheadLog implements Closeable {
     unsynced = true;
   }
 
-  /// Ends the batch with the hard state and makes it durable. Does nothing if there is none.
+  /// Ends the batch with the hard state and fsyncs it. Does nothing if the batch is empty.
   ///
-  /// @return length of the batch in the log, 0 if there was none
+  /// @return the size of the batch in the WAL; 0 if it was empty
   public long sync() {
     if (!unsynced) {
       return 0;
@@ -217,15 +218,17 @@ public final class WriteAheadLog implements Closeable {
     return bytes;
   }
 
-  /// Deletes segments that hold nothing after `index`, oldest first, each for good before the next. Only
-  /// after [#snapshot(LogSnapshot)] with an index at least as high, and a sync.
+  /// Deletes the segments that have no entry after `index`, oldest first. Each deletion is durable
+  /// before the next starts. The caller must first fsync a [#snapshot(LogSnapshot)] at or above
+  /// `index`.
   public void release(long index) {
     places.dropThrough(index);
     guarded("Releasing segments of", () -> releaseThrough(index));
   }
 
-  /// How far the log may be released now that it was noted that the state is on disk up to `snapshotIndex`: followers
-  /// that are behind can catch up from what stays, `catchUpEntries` and [#CATCH_UP_SEGMENTS] at most.
+  /// Returns the index up to which entries may be released, at most that of the last snapshot. For
+  /// lagging followers it keeps up to `catchUpEntries` earlier entries, within the last
+  /// [#CATCH_UP_SEGMENTS] segments.
   long releasable(long catchUpEntries) {
     int dispensable = Math.max(0, segments.size() - CATCH_UP_SEGMENTS);
     SegmentName oldestKept = segments.stream().skip(dispensable).findFirst().orElseThrow();
@@ -233,10 +236,10 @@ public final class WriteAheadLog implements Closeable {
     return Math.min(snapshotIndex, released);
   }
 
-  /// Reads synced entries from `from` on, as many as fit into `bytesMax`, but always the first. None if that one was
-  /// released, or cut off by a conflict.
+  /// Reads fsynced entries starting at `from`, up to `bytesMax` in total but at least one. Returns
+  /// an empty list if the entry at `from` was released, or truncated after a conflict.
   ///
-  /// @throws StoreFault `LOG_DAMAGED` if they are not what was written
+  /// @throws StoreFault `LOG_DAMAGED` if an entry is corrupt
   public List<Entry> read(long from, long bytesMax) {
     if (from <= places.baseIndex() || from > places.lastIndex()) {
       return List.of();
@@ -257,7 +260,6 @@ public final class WriteAheadLog implements Closeable {
     return unsynced;
   }
 
-  /// Segments on disk.
   int segmentCount() {
     return segments.size();
   }

@@ -3,37 +3,37 @@ package io.coxswain.server.mvcc.index;
 import io.coxswain.server.memory.MemoryPlan;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// Estimates the memory of the key index: each itself, its metadata, and its part of the [KeyTree]'s nodes. Changed by the
-/// applier, read by any thread.
+/// Estimates the memory of the key index: each key, its metadata, and its share of the [KeyTree]'s
+/// nodes. Only the applier updates it; any thread may read it.
 public final class IndexBytes {
-  /// The bytes of a key beside the key itself.
+  /// The memory overhead per key, in bytes.
   public static final long OVERHEAD = 40;
 
-  /// A change copies one leaf, which is about so large unless the key is long.
+  /// The typical size of the leaf that a change copies, unless the key is long.
   private static final long LEAF_BYTES = 2048;
 
   private final MemoryPlan memory;
   private final AtomicLong taken = new AtomicLong();
   private final AtomicLong replaced = new AtomicLong();
 
-  /// @param memory that they take a part of
+  /// @param memory computes the heap size of a key
   public IndexBytes(MemoryPlan memory) {
     this.memory = memory;
   }
 
-  /// A key came to life.
+  /// Accounts for a created key.
   public void add(byte[] key) {
     taken.addAndGet(of(key.length));
     change(key);
   }
 
-  /// Its life ended.
+  /// Accounts for a deleted key.
   public void remove(byte[] key) {
     taken.addAndGet(-of(key.length));
     change(key);
   }
 
-  /// Its metadata changed.
+  /// Accounts for the leaf that is copied when a key changes.
   public void change(byte[] key) {
     replaced.addAndGet(ofChange(key.length));
   }
@@ -42,17 +42,18 @@ public final class IndexBytes {
     return taken.get();
   }
 
-  /// What trees were given up by all changes since the start. Whoever keeps an old tree keeps what was given up since then.
+  /// Returns the total size of the tree nodes replaced since startup. An old tree retains up to the
+  /// amount by which this total has grown since that tree was current.
   public long replaced() {
     return replaced.get();
   }
 
-  /// What one change gives up.
+  /// Returns the size of the tree nodes that one change replaces.
   public long ofChange(int keyLength) {
     return LEAF_BYTES + memory.onHeap(keyLength);
   }
 
-  /// A long key has a leaf, and so an array, of its own.
+  /// Returns the memory of one key. It is sized as an array, because a long key has its own leaf.
   private long of(int keyLength) {
     return memory.onHeap(keyLength) + OVERHEAD;
   }

@@ -2,15 +2,16 @@ package io.coxswain.server.mvcc.index;
 
 import java.util.Arrays;
 
-/// An inner node of the [KeyTree]. Only the [KeyTreeEditor] that made it may change it, and only until that
-/// editor has handed out a tree that holds it.
+/// An inner node of the [KeyTree]. Only the [KeyTreeEditor] that created it may modify it, and only
+/// until the editor returns an immutable tree that contains it.
 final class Inner implements KeyNode {
   static final int CHILDREN_MAX = 64;
 
-  /// In place of one that is not needed, or so long that the least key below the child is compared instead.
+  /// A placeholder for a separator that is unused or too long to store. Lookups then compare with
+  /// the smallest key in the child's subtree.
   static final byte[] NO_SEPARATOR = {};
 
-  /// Tells whose a node is: one of another mark is copied before it is changed.
+  /// An ownership token. An editor copies a node with a different token before modifying it.
   static final class Mark {}
 
   private final Mark owner;
@@ -63,7 +64,7 @@ final class Inner implements KeyNode {
     return separators[position];
   }
 
-  /// The child in whose span the key lies.
+  /// Returns the position of the child whose key range contains `key`.
   int childFor(byte[] key) {
     int low = 1;
     int high = size - 1;
@@ -90,7 +91,7 @@ final class Inner implements KeyNode {
     return children[0].compareLeast(key);
   }
 
-  /// Keys below the children left of `child`.
+  /// Returns the number of keys in the subtrees to the left of `child`.
   int keysBefore(int child) {
     int sum = 0;
     for (int i = 0; i < child; i++) {
@@ -125,7 +126,7 @@ final class Inner implements KeyNode {
     keys += child.keys();
   }
 
-  /// Puts a changed child in its place, or the same one after it was changed inside.
+  /// Sets a child and updates the key counts. Also call it after modifying a child in place.
   void replace(int position, KeyNode child) {
     keys += child.keys() - counts[position];
     children[position] = child;
@@ -139,7 +140,7 @@ final class Inner implements KeyNode {
     System.arraycopy(separators, position + 1, separators, position, moved);
     System.arraycopy(counts, position + 1, counts, position, moved);
     size--;
-    children[size] = Leaf.EMPTY; // let go of the node
+    children[size] = Leaf.EMPTY; // let the node be garbage-collected
   }
 
   /// Moves the upper half into a new node of the same owner.
@@ -155,7 +156,7 @@ final class Inner implements KeyNode {
     return right;
   }
 
-  /// Appends all of `right`, whose least key `separator` bounds from below.
+  /// Appends all children of `right`. `separator` is a lower bound for their keys.
   void append(byte[] separator, Inner right) {
     append(separator, right.children[0]);
     for (int i = 1; i < right.size; i++) {

@@ -1,12 +1,12 @@
 package io.coxswain.server.mvcc.index;
 
-/// Metadata of a key at one revision.
+/// The metadata of a key at one revision.
 ///
-/// @param created revision at which this life of the key began; 0 = the key was deleted here
+/// @param created the create revision; 0 for a tombstone
 /// @param modified the revision of this change
-/// @param version changes in this life, from 1; 0 = the key was deleted here
-/// @param lease the lease that holds the key, 0 = none
-/// @param storedBytes length of the stored `KeyValue` message
+/// @param version the number of puts since the key was created, from 1; 0 for a tombstone
+/// @param lease the lease ID, or 0 for none
+/// @param storedBytes the size of the stored `KeyValue` message
 public record KeyMeta(long created, Revision modified, long version, long lease, int storedBytes) {
 
   public KeyMeta {

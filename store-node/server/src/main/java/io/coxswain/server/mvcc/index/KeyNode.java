@@ -2,9 +2,9 @@ package io.coxswain.server.mvcc.index;
 
 /// A node of the [KeyTree].
 sealed interface KeyNode permits Leaf, Inner {
-  /// Keys in and below the node.
+  /// Returns the number of keys in this subtree.
   int keys();
 
-  /// Compares the least key in or below the node, which has one, with `key`.
+  /// Compares the smallest key in this subtree with `key`. The subtree must not be empty.
   int compareLeast(byte[] key);
 }

@@ -4,14 +4,15 @@ import io.coxswain.server.keys.KeyRange;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/// The keys that live now, in order, with their metadata: an immutable B+ tree that knows how many keys
-/// each of its parts holds.
+/// The in-memory index of the live keys and their metadata: an immutable B+ tree that stores the
+/// key count of each subtree.
 ///
-/// Looking up a key, its rank, and the number of keys in a range cost O(log n). A [KeyTreeEditor] makes
-/// changed trees that share all untouched nodes with this one; a reader that holds a tree holds a
-/// consistent state, without locks, for as long as it likes.
+/// Looking up a key or its rank, and counting the keys in a range, cost O(log n). A [KeyTreeEditor]
+/// creates new trees that share all unchanged nodes with this one, so a reader can keep a tree as a
+/// consistent snapshot without locks.
 ///
-/// Memory: see [Leaf]; a put copies one leaf (about 2 KB) and, once per batch, the inner nodes above it.
+/// A put copies one leaf (about 2 KB) and, once per batch, the inner nodes above it. See [Leaf] for
+/// the memory per key.
 public final class KeyTree {
   static final int LEAF_KEYS_MAX = 32;
 
@@ -74,7 +75,7 @@ public final class KeyTree {
     return new Walk(root, span);
   }
 
-  /// Stands on one key after the other.
+  /// A cursor over the keys of a range.
   public static final class Walk {
     private final byte @Nullable [] to;
     private final Inner[] path;

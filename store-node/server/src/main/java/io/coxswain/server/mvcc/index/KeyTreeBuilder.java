@@ -3,9 +3,9 @@ package io.coxswain.server.mvcc.index;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Builds a [KeyTree] from keys that come in order: no node is touched twice.
+/// Bulk-loads a [KeyTree] from sorted keys, building each node once.
 public final class KeyTreeBuilder {
-  /// Leaves and inner nodes are left with room, so that the first puts do not split every one of them.
+  /// Nodes are not filled completely, so that the first puts do not split every node.
   private static final int LEAF_KEYS = KeyTree.LEAF_KEYS_MAX * 7 / 8;
 
   private static final int CHILDREN = Inner.CHILDREN_MAX * 7 / 8;

@@ -3,17 +3,18 @@ package io.coxswain.server.mvcc.index;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/// Changes a [KeyTree] without disturbing anyone who reads it: nodes are copied before their first change
-/// and changed in place after, until [#tree()] hands them out. One thread.
+/// Edits a [KeyTree] by copy-on-write, so that readers are unaffected. An inner node is copied on
+/// its first change, and is then modified in place until the next [#tree()]. Not thread-safe.
 public final class KeyTreeEditor {
-  /// A leaf or inner node below a quarter of its capacity is joined with a neighbour if both fit easily.
+  /// A node below a quarter of its capacity is merged with a sibling, if the result is at most
+  /// three quarters full.
   private static final int LEAF_KEYS_LOW = KeyTree.LEAF_KEYS_MAX / 4;
 
   private static final int LEAF_KEYS_JOINED = KeyTree.LEAF_KEYS_MAX * 3 / 4;
   private static final int CHILDREN_LOW = Inner.CHILDREN_MAX / 4;
   private static final int CHILDREN_JOINED = Inner.CHILDREN_MAX * 3 / 4;
 
-  /// Longer ones would take as much as the keys themselves.
+  /// Longer separators are not stored, because they would use as much memory as the keys.
   private static final int SEPARATOR_BYTES_MAX = 512;
 
   private KeyNode root;
@@ -23,13 +24,13 @@ public final class KeyTreeEditor {
     root = tree.root();
   }
 
-  /// The tree as it is now; later edits do not change it.
+  /// Returns an immutable snapshot of the tree.
   public KeyTree tree() {
     owner = new Inner.Mark();
     return new KeyTree(root);
   }
 
-  /// The tree as it is now, valid until the next edit only: for reads in between.
+  /// Returns a view of the tree that is valid only until the next edit.
   public KeyTree current() {
     return new KeyTree(root);
   }
@@ -96,7 +97,8 @@ public final class KeyTreeEditor {
     if (fits) {
       return new Changed(grown);
     }
-    // Keys that arrive in order would leave half-empty leaves behind: let the full one be.
+    // On an append, keep the left leaf full. Otherwise ascending keys would leave every leaf half
+    // empty.
     int middle = position == leaf.keys() ? leaf.keys() : grown.keys() / 2;
     Leaf left = grown.slice(0, middle);
     Leaf right = grown.slice(middle, grown.keys());
@@ -163,13 +165,14 @@ public final class KeyTreeEditor {
     throw new IllegalStateException("neighbours in the key tree differ in height");
   }
 
-  /// The shortest key that is greater than `left` and not greater than `right`, unless that is long.
+  /// Returns the shortest key that is greater than `left` and not greater than `right`, or
+  /// [Inner#NO_SEPARATOR] if that key is too long.
   static byte[] between(byte[] left, byte[] right) {
     int length = Arrays.mismatch(left, right) + 1;
     return length > SEPARATOR_BYTES_MAX ? Inner.NO_SEPARATOR : Arrays.copyOf(right, length);
   }
 
-  /// A node after a change, and the node that was split off to its right, if it was.
+  /// A modified node and, if it was split, its new right sibling.
   private static final class Changed {
     private static final byte[] NOT_SPLIT = {};
     final KeyNode node;

@@ -2,11 +2,11 @@ package io.coxswain.server.mvcc.index;
 
 import java.util.Arrays;
 
-/// A run of neighbouring keys with their metadata, packed into one byte array. Immutable.
+/// An immutable leaf of the key tree: consecutive keys and their metadata, packed into one array.
 ///
-/// `bytes` holds the prefix that all keys share, then per key: length of the rest of the key, the rest,
-/// [KeyMeta]. `starts` has where each key's part begins, and one more element for the end. With 64-byte
-/// keys that have nothing in common a key costs about 90 bytes, everything included.
+/// `bytes` holds the common prefix of the keys and then, for each key, the suffix length, the
+/// suffix and the [KeyMeta]. `starts` holds the offset of each key's entry, followed by the end
+/// offset. A 64-byte key without a common prefix costs about 90 bytes in total.
 final class Leaf implements KeyNode {
   static final Leaf EMPTY = new Leaf(new byte[0], new int[] {0}, 0);
 
@@ -29,7 +29,7 @@ final class Leaf implements KeyNode {
     return bytes.length;
   }
 
-  /// Position of `key`, or `-(position where it belongs) - 1`.
+  /// Returns the position of `key`, or `-(insertion point) - 1` if it is absent.
   int find(byte[] key) {
     int shared = Math.min(prefixLength, key.length);
     int order = Arrays.compareUnsigned(key, 0, shared, bytes, 0, prefixLength);
@@ -60,7 +60,7 @@ final class Leaf implements KeyNode {
     return order == 0 ? compareRest(0, key) : order;
   }
 
-  /// Compares the key at `position` with one that has the shared prefix.
+  /// Compares the key at `position` with `key`, which must start with the common prefix.
   private int compareRest(int position, byte[] key) {
     Varints.Reader in = new Varints.Reader(bytes, starts[position]);
     int length = (int) in.number();
@@ -116,12 +116,12 @@ final class Leaf implements KeyNode {
     return leftStarts.length == 1 ? EMPTY : new Leaf(left, leftStarts, prefixLength);
   }
 
-  /// The keys from one position up to another; the shared prefix is found anew.
+  /// Returns a leaf with the keys from `from` to `to` (exclusive), recomputing the common prefix.
   Leaf slice(int from, int to) {
     return new Packer(key(from), key(to - 1)).copy(this, from, to).pack();
   }
 
-  /// This leaf's keys followed by those of `right`, all greater.
+  /// Returns a leaf with these keys followed by those of `right`, which must all be greater.
   Leaf joined(Leaf right) {
     return new Packer(key(0), right.key(right.keys() - 1))
         .copy(this, 0, keys())
@@ -151,15 +151,15 @@ final class Leaf implements KeyNode {
     return new Leaf(all.toBytes(), newStarts, prefixLength);
   }
 
-  /// Packs keys, given in order, behind the prefix that the first and the last of them share.
+  /// Builds a leaf from sorted keys, using the common prefix of the first and the last key.
   static final class Packer {
     private final byte[] prefix;
     private final Varints out = new Varints(1024);
     private int[] starts = new int[KeyTree.LEAF_KEYS_MAX + 2];
     private int count;
 
-    /// @param first smallest key to come
-    /// @param last greatest key to come
+    /// @param first the smallest key that will be added
+    /// @param last the greatest key that will be added
     Packer(byte[] first, byte[] last) {
       int mismatch = Arrays.mismatch(first, last);
       prefix = mismatch < 0 ? first : Arrays.copyOf(first, mismatch);

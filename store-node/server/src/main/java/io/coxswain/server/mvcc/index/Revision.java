@@ -1,12 +1,13 @@
 package io.coxswain.server.mvcc.index;
 
-/// The point in the store's life at which one key changed.
+/// The position of one key change in the MVCC history.
 ///
-/// @param main counts transactions that changed something; what clients call the revision, from 2 on
-/// @param sub orders the changes inside one transaction, from 0
+/// @param main the revision that clients see; each transaction that changes a key increments it,
+///     and the first has 2
+/// @param sub the position of the change in its transaction, from 0
 public record Revision(long main, long sub) implements Comparable<Revision> {
 
-  /// Before everything: the predecessor of a key's first change.
+  /// Sorts before every real revision. It is the previous revision of a newly created key.
   public static final Revision NONE = new Revision(0, 0);
 
   public Revision {

@@ -2,8 +2,8 @@ package io.coxswain.server.mvcc.index;
 
 import java.util.Arrays;
 
-/// A growing byte array that numbers are written to in as few bytes as they need (LEB128, seven bits a
-/// byte, low bits first). Negative numbers take ten bytes.
+/// A growable buffer of varints (LEB128: seven bits per byte, low bits first). A negative number
+/// takes ten bytes.
 public final class Varints {
   private byte[] bytes;
   private int size;
@@ -44,7 +44,7 @@ public final class Varints {
     }
   }
 
-  /// Reads back what a [Varints] holds.
+  /// Decodes the numbers that a [Varints] wrote.
   public static final class Reader {
     private final byte[] bytes;
     private int position;
