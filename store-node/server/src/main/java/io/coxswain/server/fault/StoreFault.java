@@ -4,8 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import org.jspecify.annotations.Nullable;
 
-/// Something this member can't go on with: what happened, why, and what to do about it. Whoever catches
-/// it at the top prints the message and ends the process with exit code 1.
+/// A fatal error of a member. Its message says what happened, why, and what to do. The top-level
+/// handler prints the message and exits with code 1.
 public final class StoreFault extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
@@ -32,7 +32,7 @@ public final class StoreFault extends RuntimeException {
     return code;
   }
 
-  /// The cause alone, for a caller that has another remedy.
+  /// Returns only the reason, for a caller that builds a message with a different remedy.
   public String because() {
     return because;
   }

@@ -5,8 +5,8 @@ import static java.util.stream.Collectors.joining;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 
-/// Type of a metric family; histograms differ by their buckets, in the unit that the family's name ends in. The buckets are
-/// etcd's.
+/// The type of a metric family. Each histogram type has its own buckets, which match etcd's and use
+/// the unit at the end of the family's name.
 public enum MetricType {
   GAUGE,
   COUNTER,
@@ -38,7 +38,7 @@ public enum MetricType {
     this(DoubleStream.iterate(smallestBound, bound -> bound * FACTOR).limit(count).toArray());
   }
 
-  /// Upper bounds of the buckets, ascending, without infinity; none: it is no histogram.
+  /// Returns the ascending bucket bounds, without infinity; empty if this is not a histogram.
   public double[] upperBounds() {
     return isHistogram()
         ? Stream.of(bounds.split(",", -1)).mapToDouble(Double::parseDouble).toArray()

@@ -23,10 +23,11 @@ import java.util.function.DoubleConsumer;
 import java.util.function.DoubleSupplier;
 import java.util.function.Supplier;
 
-/// The registry of one member. Binding is for start-up; counting is thread-safe and cheap at any time.
+/// The metric registry of one member. Register metrics at startup; updating them is cheap and
+/// thread-safe.
 ///
-/// etcd's names go to the Prometheus client directly, because Micrometer would rename them; Micrometer adds the JVM's figures to
-/// the same registry.
+/// Metrics with etcd's names use the Prometheus client directly, because Micrometer would rename
+/// them. Micrometer adds the JVM metrics to the same registry.
 public final class Metrics implements AutoCloseable {
 
   /// The content type of [#writeText(OutputStream)].
@@ -40,12 +41,12 @@ public final class Metrics implements AutoCloseable {
   private final Map<MetricFamily, Histogram> histograms = new HashMap<>();
   private final List<Runnable> whenClosed = new CopyOnWriteArrayList<>();
 
-  /// Values asked for at scrape.
+  /// A source of values that is evaluated at each scrape.
   private interface Sample {
     void tell(BiConsumer<Double, String[]> scrape);
   }
 
-  /// Something that only grows.
+  /// A monotonic counter.
   public interface Count {
     void add(long amount);
 
@@ -54,7 +55,7 @@ public final class Metrics implements AutoCloseable {
     }
   }
 
-  /// A counter that is fed event by event.
+  /// Returns the counter for these label values, which the caller increments.
   public synchronized Count count(MetricFamily metric, String... labelValues) {
     checkLabels(metric, labelValues);
     return switch (metric.type()) {
@@ -68,7 +69,7 @@ public final class Metrics implements AutoCloseable {
     };
   }
 
-  /// The sum over all label values of a counter that [#count] has made.
+  /// Returns the sum, over all label values, of a counter created by [#count].
   public synchronized long total(MetricFamily metric) {
     Counter counter = counters.get(metric);
     return counter == null
@@ -78,15 +79,16 @@ public final class Metrics implements AutoCloseable {
             .sum();
   }
 
-  /// A gauge, or a counter kept elsewhere, that is asked for at every scrape. Called again for another set of label values, it
-  /// adds a sample to the family.
+  /// Registers a callback that supplies a gauge or counter value at each scrape. Call it once for
+  /// each set of label values.
   public synchronized void compute(MetricFamily metric, DoubleSupplier now, String... labelValues) {
     checkLabels(metric, labelValues);
     List<String> labels = List.of(labelValues);
     computeEach(metric, () -> Map.of(labels, now.getAsDouble()));
   }
 
-  /// As [#compute], for a family whose label values come and go: all its samples, by their label values.
+  /// Like [#compute], for label values that change over time. The callback returns all samples,
+  /// keyed by their label values.
   public synchronized void computeEach(
       MetricFamily metric, Supplier<Map<List<String>, Double>> now) {
     if (metric.type() == MetricType.COUNTER_WITHOUT_SUFFIX) {
@@ -100,7 +102,7 @@ public final class Metrics implements AutoCloseable {
                 (labelValues, value) -> scrape.accept(value, labelValues.toArray(String[]::new))));
   }
 
-  /// A histogram; the consumer takes the unit that the family's name ends in.
+  /// Returns a histogram's observer, which takes values in the unit at the end of the metric name.
   public synchronized DoubleConsumer observe(MetricFamily metric, String... labelValues) {
     checkLabels(metric, labelValues);
     if (!metric.type().isHistogram()) {
@@ -111,8 +113,8 @@ public final class Metrics implements AutoCloseable {
     return point::observe;
   }
 
-  /// Adds what the JVM and the operating system say about this process. Costs some tens of milliseconds: call it off the path to
-  /// readiness.
+  /// Registers the JVM and process metrics. This takes tens of milliseconds, so call it where it
+  /// does not delay readiness.
   public synchronized void bindProcess() {
     new ProcessFigures().bindTo(this);
     var meters = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT, registry, Clock.SYSTEM);

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.OptionalDouble;
 import java.util.function.Supplier;
 
-/// The `process_*` and `os_fd_*` figures that every Prometheus client of etcd's family shows; read from the JVM and, on Linux, from
-/// `/proc/self`. A figure the system does not tell is not bound.
+/// Exports the `process_*` and `os_fd_*` metrics that etcd has, from the JVM and, on Linux, from
+/// `/proc/self`. A metric that the system does not provide is omitted.
 final class ProcessFigures {
   private static final Path STATUS = Path.of("/proc/self/status");
   private static final Path LIMITS = Path.of("/proc/self/limits");
@@ -48,7 +48,7 @@ final class ProcessFigures {
     }
   }
 
-  /// The soft limit; without one, as many bytes as a 64 bit number can say, as the Go client shows it.
+  /// Returns the soft limit on the address space. As in the Go client, "unlimited" is 2^64.
   private static OptionalDouble addressSpaceMax() {
     try (var lines = Files.lines(LIMITS)) {
       return lines
@@ -61,7 +61,7 @@ final class ProcessFigures {
     }
   }
 
-  /// A column of the `IpExt` lines: the first names them, the second holds the values.
+  /// Reads a column of the two `IpExt` lines, which hold the column names and the values.
   private static OptionalDouble octets(String column) {
     try (var lines = Files.lines(NETWORK)) {
       List<List<String>> table =

@@ -2,7 +2,8 @@
 ///
 /// Holds the registry and the list of metric names, and renders `/metrics`.
 ///
-/// A metric name appears only in `Metric`. Gauges are computed at scrape time, not incremented. A metric family without a source is not exported.
+/// Metric names are declared only in `Metric`, `HealthMetric` and `LimitMetric`. Gauges are
+/// computed at scrape time, not incremented. A metric family without a source is not exported.
 ///
 /// Start reading at `Metric`, then `Metrics`.
 @NullMarked

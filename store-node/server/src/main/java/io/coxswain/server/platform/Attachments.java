@@ -88,7 +88,7 @@ final class Attachments extends SimpleFileVisitor<Path> {
     return FileVisitResult.CONTINUE;
   }
 
-  /// A running member deletes files, and a mount point may belong to another user.
+  /// Tolerates errors: a running member deletes files, and another user may own a mount point.
   @Override
   public FileVisitResult visitFileFailed(Path file, IOException failure) {
     if (isMountPoint(file)) {

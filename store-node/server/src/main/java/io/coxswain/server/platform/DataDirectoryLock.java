@@ -17,8 +17,8 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import org.jspecify.annotations.Nullable;
 
-/// Says that this process owns a data directory, or a `--wal-dir`. The kernel lets go of the lock when the process ends,
-/// however it ends; the file `LOCK` stays.
+/// A file lock that gives this process ownership of a data directory or `--wal-dir`. The kernel
+/// releases it when the process exits or crashes. The `LOCK` file is not deleted.
 public final class DataDirectoryLock implements Closeable {
   private static final String FILE_NAME = "LOCK";
 
@@ -28,10 +28,10 @@ public final class DataDirectoryLock implements Closeable {
     this.channel = channel;
   }
 
-  /// Creates the directory if it is absent (mode 0700), its name durable, and takes its lock.
+  /// Locks a directory, first creating it durably with mode 0700 if needed.
   ///
-  /// @throws StoreFault `DATA_DIR_IN_USE` if another process, or another member in this one, has it;
-  ///     `DATA_DIR_UNUSABLE` if it can't be made or written
+  /// @throws StoreFault `DATA_DIR_IN_USE` if another process, or another member in this process,
+  ///     holds the lock; `DATA_DIR_UNUSABLE` if the directory cannot be created or written
   public static DataDirectoryLock acquire(Path directory) throws IOException {
     return lock(directory, open(directory), false);
   }
@@ -43,9 +43,10 @@ public final class DataDirectoryLock implements Closeable {
     return lock(directory, FileChannel.open(directory.resolve(file), WRITE), false);
   }
 
-  /// Keeps a member from starting in the directory, without writing to it. Null if it has no `LOCK`, so that no member can be running in it.
+  /// Takes a shared lock that keeps a member from starting, without writing to the directory.
+  /// Returns null if there is no `LOCK` file, which means that no member is running there.
   ///
-  /// @throws StoreFault `DATA_DIR_IN_USE` if a member is running in it
+  /// @throws StoreFault `DATA_DIR_IN_USE` if a member is running in the directory
   public static @Nullable DataDirectoryLock acquireForReading(Path directory) throws IOException {
     Path file = directory.resolve(FILE_NAME);
     return Files.exists(file) ? lock(directory, FileChannel.open(file, READ), true) : null;
@@ -81,8 +82,9 @@ public final class DataDirectoryLock implements Closeable {
     }
   }
 
-  /// A directory whose name a crash can take away takes everything below along: each new one is synced into
-  /// the one above. The data directory's own name always is, for an earlier start may have been cut off.
+  /// Creates a directory and its missing ancestors, and fsyncs the parent of each, because a crash
+  /// that loses a directory entry loses everything below it. The parent is fsynced even if the
+  /// directory exists, because an earlier start may have crashed before its fsync.
   private static void createDurably(Path directory) throws IOException {
     Path above = directory.getParent();
     if (above == null) {

@@ -26,20 +26,22 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// A directory of the file system. Nothing outside of it can be named. Thread-safe; its files aren't.
+/// A disk backed by a file system directory. Paths outside that directory are rejected. The disk is
+/// thread-safe, but its files are not.
 ///
-/// New files have mode 0600, new directories 0700, as etcd's.
+/// As in etcd, new files have mode 0600 and new directories 0700.
 public final class FileDisk implements Disk {
   private static final String FILE_MODE = "rw-------";
   private static final String DIRECTORY_MODE = "rwx------";
 
-  /// Space is given out in blocks: what is free may be less than a block and of no use.
+  /// The margin for detecting a full disk. Space is allocated in blocks, so a write can fail
+  /// although some bytes are free.
   private static final long BLOCK_BYTES_MAX = 64 << 10;
 
   private final Path root;
   private final FileShrinker shrinker = new FileShrinker(new PassingThreads());
 
-  /// Found once, because that reads the table of all mounts; its figures are asked for anew each time.
+  /// Cached, because the lookup reads the mount table. Its sizes are still queried on every call.
   private volatile @Nullable FileStore fileSystem;
 
   /// @param root an existing directory
@@ -52,7 +54,7 @@ public final class FileDisk implements Disk {
     return new ChannelFile(this, FileChannel.open(resolve(path), READ, WRITE));
   }
 
-  /// Opens any file of the machine for reading alone.
+  /// Opens any file on the host read-only.
   public static File openReadOnly(Path file) throws IOException {
     return new ChannelFile(
         new FileDisk(file.toAbsolutePath().resolveSibling(".")), FileChannel.open(file, READ));
@@ -92,8 +94,8 @@ public final class FileDisk implements Disk {
     return exists(one) && exists(other) && Files.isSameFile(one, other);
   }
 
-  /// `Files.exists` takes every error for absence, and a member that finds its files absent reports
-  /// them as lost.
+  /// Unlike `Files.exists`, this throws on an I/O error. Treating the error as a missing file would
+  /// make the member report data loss.
   private static boolean exists(Path path) throws IOException {
     try {
       var _ = Files.readAttributes(path, BasicFileAttributes.class);
@@ -101,7 +103,7 @@ public final class FileDisk implements Disk {
     } catch (NoSuchFileException _) {
       return false;
     } catch (FileSystemException failure) {
-      // The JDK has no type for the error that a parent is a file.
+      // The JDK has no exception type for ENOTDIR here, so check the parent.
       Path parent = path.getParent();
       if (parent != null && (!exists(parent) || Files.isRegularFile(parent))) {
         return false;
@@ -209,7 +211,7 @@ public final class FileDisk implements Disk {
           at += channel.write(bytes, at);
         }
       } catch (IOException failure) {
-        // Java tells a full disk from a broken one in words only, and in the user's language.
+        // Java reports ENOSPC only in a localized message, so check the free space instead.
         if (disk.freeBytes() < bytes.remaining() + BLOCK_BYTES_MAX) {
           throw new NoSpace(String.valueOf(failure.getMessage()), failure);
         }

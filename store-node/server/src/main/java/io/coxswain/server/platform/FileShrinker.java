@@ -20,7 +20,8 @@ final class FileShrinker {
 
   private final Executor background;
 
-  /// Other files are freed at once while one shrinks, so that deleted files cannot pile up on a slow disk.
+  /// Allows one file to shrink at a time. Other files are freed immediately meanwhile, so that
+  /// deleted files cannot accumulate on a slow disk.
   private final Semaphore turn = new Semaphore(1);
 
   /// Removes a file's name durably. Otherwise a power loss could bring back the truncated file.
@@ -52,7 +53,8 @@ final class FileShrinker {
     }
   }
 
-  /// A link means that the bytes have another name, for example in a copy of the data directory.
+  /// A linked file must not be truncated, because another path shares its data, for example in a
+  /// copy of the data directory.
   private static boolean mayTruncate(Path file) throws IOException {
     return Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)
         && Files.isWritable(file)
@@ -64,7 +66,7 @@ final class FileShrinker {
       for (long size = channel.size() - STEP_BYTES; size > 0; size -= STEP_BYTES) {
         long began = System.nanoTime();
         channel.truncate(size);
-        // Leaves the disk to others for half of the time.
+        // Sleep as long as the step took, so that other I/O gets half of the disk's time.
         LockSupport.parkNanos(System.nanoTime() - began);
       }
     } catch (IOException failure) {

@@ -3,12 +3,14 @@ package io.coxswain.server.platform;
 import java.util.EnumSet;
 import java.util.Set;
 
-/// Changes for a while how much of its heap G1 keeps free. G1 resizes the heap at its next marking cycle, and never beyond `-Xmx`. Thread-safe.
+/// Temporarily changes how much of the heap G1 keeps free. G1 resizes the heap at its next marking
+/// cycle, and never beyond `-Xmx`. Thread-safe.
 public enum HeapSizing {
   /// Leaves room for the largest young generation, so that collection pauses are rare. It overrides [#TIGHT].
   ROOMY,
 
-  /// Returns free heap to the kernel. In a still fuller heap, every young collection would start a marking cycle.
+  /// Returns free heap to the kernel. With even less free heap, every young collection would start
+  /// a marking cycle.
   TIGHT;
 
   private static final String MIN_FREE = "MinHeapFreeRatio";
@@ -17,10 +19,12 @@ public enum HeapSizing {
   private static final String CONFIGURED_MAX = Jvm.options().getVMOption(MAX_FREE).getValue();
   private static final Set<HeapSizing> ACTIVE = EnumSet.noneOf(HeapSizing.class);
 
-  /// G1 counts garbage as used, so a high minimum would grow the heap at every cycle. It applies only below this size.
+  /// The high `MinHeapFreeRatio` applies only below this heap size. G1 counts garbage as used, so
+  /// the heap would otherwise grow at every cycle.
   private static final long ROOMY_BYTES = 320L << 20;
 
-  /// Repeat the call for as long as [#ROOMY] is active.
+  /// Turns this mode on or off. Call it periodically while [#ROOMY] is active, because its ratios
+  /// depend on the current heap size.
   public void setActive(boolean active) {
     setActive(active, Runtime.getRuntime().totalMemory());
   }
@@ -38,7 +42,7 @@ public enum HeapSizing {
     }
   }
 
-  /// The JVM rejects any step that puts the minimum above the maximum.
+  /// Lowers the minimum first, because the JVM rejects a minimum above the maximum.
   private static void setFreePercent(String min, String max) {
     Jvm.options().setVMOption(MIN_FREE, "0");
     Jvm.options().setVMOption(MAX_FREE, max);

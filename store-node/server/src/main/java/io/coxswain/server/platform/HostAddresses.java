@@ -11,14 +11,14 @@ import java.util.Optional;
 
 /// IP addresses of hosts, as text.
 public final class HostAddresses {
-  /// In networks that nobody has (RFC 5737, RFC 3849), so that the default route leads there.
+  /// Addresses reserved for documentation (RFC 5737, RFC 3849), which match only the default route.
   private static final List<String> ELSEWHERE = List.of("192.0.2.1", "2001:db8::1");
 
   private static final int DISCARD_PORT = 9;
 
   private HostAddresses() {}
 
-  /// The first address of a name. Blocks until the system's resolver answers or gives up, for seconds.
+  /// Resolves a host name to its first address. The system resolver may block for seconds.
   public static Optional<String> of(String host) {
     try {
       return Optional.of(InetAddress.getByName(host).getHostAddress());
@@ -27,7 +27,7 @@ public final class HostAddresses {
     }
   }
 
-  /// The address that this machine speaks from on its default route; empty if it has none. Sends nothing.
+  /// Returns the source address of this host's default route, if there is one. Sends no packets.
   public static Optional<String> ofThisMachine() {
     return ELSEWHERE.stream().flatMap(target -> sourceTowards(target).stream()).findFirst();
   }

@@ -11,9 +11,10 @@ import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.Optional;
 
-/// Figures and controls of this JVM.
+/// Reads statistics and changes options of this JVM.
 public final class Jvm {
-  /// G1 needs two marking cycles and the mixed collections between them. The JVM frees the compilers' memory every five seconds.
+  /// How long [#releaseMemory()] waits. G1 needs two marking cycles and the mixed collections
+  /// between them, and the JVM frees the JIT compilers' memory every five seconds.
   private static final Duration COLLECTED_WITHIN = Duration.ofSeconds(5);
 
   private Jvm() {}
@@ -49,7 +50,7 @@ public final class Jvm {
     restore.onClose(() -> options().setVMOption(option, before));
   }
 
-  /// Only glibc has the function.
+  /// Calls `malloc_trim` if it exists, which it does only in glibc.
   @SuppressWarnings("restricted")
   private static void trimNativeHeap() throws IOException {
     Linker linker = Linker.nativeLinker();

@@ -2,7 +2,8 @@ package io.coxswain.server.platform;
 
 import org.jspecify.annotations.Nullable;
 
-/// Marks the calling thread, and the threads that descend from it, as ones whose log records are dropped, until it is closed.
+/// Suppresses the logs of the creating thread and of the threads that it starts, until it is
+/// closed.
 
 public final class MutedThreads implements AutoCloseable {
   private static final InheritableThreadLocal<@Nullable MutedThreads> MARK =
@@ -14,7 +15,8 @@ public final class MutedThreads implements AutoCloseable {
     MARK.set(this);
   }
 
-  /// The shared pools of gRPC and Netty are never muted, whichever thread has made them grow.
+  /// Whether the current thread is muted. Threads in the shared pools of gRPC and Netty never are,
+  /// even if a muted thread started them.
   public static boolean includeCurrent() {
     MutedThreads mark = MARK.get();
     String name = Thread.currentThread().getName();

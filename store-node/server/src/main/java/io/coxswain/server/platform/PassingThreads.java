@@ -4,14 +4,15 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/// Runs each task on a thread of its own, for what blocks and comes once in a long while.
+/// Runs each task on a new virtual thread. It is meant for infrequent, blocking tasks.
 public final class PassingThreads implements Executor {
-  /// The same for tasks that must not overlap.
+  /// Returns an executor that runs tasks one at a time on a virtual thread.
   public static ExecutorService inTurn() {
     return Executors.newSingleThreadExecutor(Thread.ofVirtual().name("passing").factory());
   }
 
-  /// Runs tasks in order on a platform thread, for file I/O that may hang. That would occupy a carrier of the virtual threads.
+  /// Returns an executor that runs tasks in order on a platform thread. Use it for file I/O that
+  /// may hang, which on a virtual thread would block a carrier thread.
   public static Executor dedicated(String name) {
     return Executors.newSingleThreadExecutor(
         Thread.ofPlatform().name(name).daemon().inheritInheritableThreadLocals(false).factory());

@@ -9,7 +9,7 @@ import java.util.concurrent.ConcurrentLinkedDeque;
 public final class Resources implements Closeable {
   private final Deque<AutoCloseable> open = new ConcurrentLinkedDeque<>();
 
-  /// Returns its argument.
+  /// Registers a resource to be closed, and returns it.
   public <T extends AutoCloseable> T add(T resource) {
     open.push(resource);
     return resource;

@@ -10,11 +10,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 
-/// A private temporary directory. Its lock tells it from those that killed processes have left. A process may have one at a time.
+/// A private temporary directory. It is locked while in use, which distinguishes it from
+/// directories left by killed processes. A process may have only one at a time.
 public final class ScratchDirectory implements Closeable {
   private static final String PREFIX = "coxswain-warm-up-";
 
-  /// The owner of a newer directory may be about to lock it.
+  /// Directories newer than this are not deleted, because their owner may be about to lock them.
   private static final Duration LOCKED_WITHIN = Duration.ofSeconds(5);
 
   private final Path parent;

@@ -3,7 +3,7 @@ package io.coxswain.server.platform;
 import io.coxswain.server.world.Randomness;
 import java.security.SecureRandom;
 
-/// Chance that nobody can guess: for tokens, salts and keys. Thread-safe.
+/// Cryptographically secure randomness, for tokens, salts and keys. Thread-safe.
 public final class SecretRandomness implements Randomness {
   private final SecureRandom source = new SecureRandom();
 

@@ -15,13 +15,14 @@ import io.netty.channel.unix.DomainSocketAddress;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Speaks to systemd, as sd_notify(3) describes. Units that were written for etcd have `Type=notify`, and wait for this.
+/// Sends the sd_notify(3) readiness notification to systemd. Units written for etcd have
+/// `Type=notify` and wait for it.
 public final class ServiceManager {
   private static final Logger LOG = LoggerFactory.getLogger(ServiceManager.class);
 
   private ServiceManager() {}
 
-  /// Says that this member serves. Does nothing unless systemd listens; a failure is logged.
+  /// Reports that this member is ready. Does nothing without `NOTIFY_SOCKET`; a failure is logged.
   public static void notifyReady() {
     String socket = System.getenv().getOrDefault("NOTIFY_SOCKET", "");
     if (socket.isEmpty() || !Epoll.isAvailable()) {

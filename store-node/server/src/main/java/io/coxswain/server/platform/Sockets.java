@@ -27,19 +27,20 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Netty's transports on this machine: Linux's epoll where its native part is there, else plain NIO. Unix sockets need epoll.
+/// Selects Netty's transport: epoll if its native library is available, otherwise NIO. Unix sockets
+/// require epoll.
 public final class Sockets {
   private static final int FILE_TYPE_BITS = 0xF000;
   private static final int SOCKET_TYPE = 0xC000;
 
   private Sockets() {}
 
-  /// For event loops that serve the channels below.
+  /// Returns the I/O handler factory for event loops that serve this class's channel types.
   public static IoHandlerFactory ioHandlers() {
     return Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
   }
 
-  /// The channel that listens at an address.
+  /// Returns the server channel type for an address.
   public static Class<? extends ServerChannel> listening(SocketAddress address) {
     if (address instanceof DomainSocketAddress) {
       return EpollServerDomainSocketChannel.class;
@@ -47,7 +48,7 @@ public final class Sockets {
     return Epoll.isAvailable() ? EpollServerSocketChannel.class : NioServerSocketChannel.class;
   }
 
-  /// The channel that connects to a unix socket, or over TCP.
+  /// Returns the client channel type for a unix socket or for TCP.
   public static Class<? extends Channel> connecting(boolean unix) {
     if (unix) {
       return EpollDomainSocketChannel.class;
@@ -55,14 +56,16 @@ public final class Sockets {
     return Epoll.isAvailable() ? EpollSocketChannel.class : NioSocketChannel.class;
   }
 
-  /// The value of `SO_KEEPALIVE` for connections to an address; null leaves it unset, or Netty would warn of each one to a unix socket.
+  /// Returns the `SO_KEEPALIVE` value for connections to an address. It is null (unset) for a unix
+  /// socket, because Netty would otherwise log a warning for each connection.
   public static @Nullable Boolean keepAlive(SocketAddress address) {
     return address instanceof DomainSocketAddress ? null : Boolean.TRUE;
   }
 
-  /// The address of a unix socket to listen on. Binding removes whatever lies there, so only a socket that a dead process has left may.
+  /// Returns the address of a unix socket to listen on. Binding deletes any file at that path, so
+  /// the path must be unused or be a stale socket.
   ///
-  /// @throws IOException if the file is no socket, or somebody listens on it
+  /// @throws IOException if the file is not a socket, or a process listens on it
   public static SocketAddress vacantUnixSocket(String file) throws IOException {
     if (!Epoll.isAvailable()) {
       throw new IOException("unix sockets need Linux's epoll", Epoll.unavailabilityCause());

@@ -11,7 +11,8 @@ import java.nio.file.Path;
 
 /// Files of this machine.
 public final class SystemFiles implements HostFiles {
-  /// Several times the size of any configuration file, CA bundle or usual revocation list.
+  /// The default size limit, several times that of any configuration file, CA bundle or typical
+  /// CRL.
   private static final int MEBIBYTES_MAX = 32;
 
   @Override

@@ -9,14 +9,15 @@ import java.nio.ByteOrder;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Linux's figures of one connection (`struct tcp_info` in `linux/tcp.h`).
+/// The kernel's statistics for one TCP connection (`struct tcp_info` in `linux/tcp.h`).
 ///
-/// @param roundTripMicros the smoothed round trip
+/// @param roundTripMicros the smoothed round-trip time
 /// @param variationMicros its mean deviation
-/// @param minimumMicros the shortest round trip of about five minutes, or 0 if unknown
-/// @param backsOff whether a retransmission has timed out, and nothing was acknowledged since
-/// @param retransmitted all segments that were sent again
-/// @param duplicates those of them that the receiver reported as already received (RFC 2883). A receiver that is only slow to read causes many.
+/// @param minimumMicros the minimum round-trip time of about the last five minutes; 0 if unknown
+/// @param backsOff whether a retransmission has timed out and nothing was acknowledged since
+/// @param retransmitted the total number of retransmitted segments
+/// @param duplicates the retransmitted segments that the receiver reported as duplicates (RFC
+///     2883). A receiver that merely reads slowly causes many
 public record TcpInfo(
     long roundTripMicros,
     long variationMicros,
@@ -25,13 +26,13 @@ public record TcpInfo(
     boolean backsOff,
     long retransmitted,
     long duplicates) {
-  /// The figures of a connection that the kernel has not reported on.
+  /// The placeholder for a connection without statistics.
   public static final TcpInfo NONE = new TcpInfo(0, 0, 0, 0, false, 0, 0);
 
   private static final int SOL_TCP = 6;
   private static final int TCP_INFO = 11;
 
-  // Offsets of the fields. Netty's own class ends before the last, which Linux 4.19 has added.
+  // Field offsets in tcp_info. Netty's EpollTcpInfo lacks the last field, added in Linux 4.19.
   private static final int BACKOFF = 4;
   private static final int RTO = 8;
   private static final int RTT = 68;
@@ -43,7 +44,7 @@ public record TcpInfo(
   private static final RawUnixChannelOption OPTION =
       new RawUnixChannelOption("coxswain.TCP_INFO", SOL_TCP, TCP_INFO, DSACK_DUPS + Integer.BYTES);
 
-  /// Empty unless it is an open connection of TCP under epoll.
+  /// Returns the statistics, or empty unless the channel is an open epoll TCP connection.
   public static Optional<TcpInfo> of(@Nullable Channel socket) {
     if (!(socket instanceof EpollSocketChannel)) {
       return Optional.empty();

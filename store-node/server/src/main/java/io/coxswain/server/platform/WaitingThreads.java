@@ -3,11 +3,12 @@ package io.coxswain.server.platform;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/// Threads for calls that wait for very long, as many as there are: they cost hardly anything meanwhile.
+/// Provides an unbounded number of virtual threads for calls that block for a long time. A blocked
+/// virtual thread costs almost nothing.
 public final class WaitingThreads {
   private WaitingThreads() {}
 
-  /// For the caller to shut down.
+  /// Creates an executor, which the caller must shut down.
   public static ExecutorService open() {
     return Executors.newThreadPerTaskExecutor(
         Thread.ofVirtual().name("waiting call ", 0).factory());

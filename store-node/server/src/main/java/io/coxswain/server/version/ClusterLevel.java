@@ -4,9 +4,10 @@ import io.coxswain.api.standby.EarlierIncarnation;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// The replicated feature level, and the identity of the cluster's history.
+/// The replicated feature level, and the incarnation ID that identifies the cluster's history.
 ///
-/// @param incarnation tells apart the histories of clusters with the same flags; 0 at the lowest level
+/// @param incarnation a random ID that distinguishes clusters bootstrapped with the same flags; 0
+///     at the lowest level
 /// @param earlier the incarnations that quorum recoveries have ended, oldest first
 public record ClusterLevel(FeatureLevel level, long incarnation, List<EarlierIncarnation> earlier) {
   public static final ClusterLevel INITIAL = new ClusterLevel(FeatureLevel.LOWEST, 0, List.of());
@@ -15,14 +16,15 @@ public record ClusterLevel(FeatureLevel level, long incarnation, List<EarlierInc
     earlier = List.copyOf(earlier);
   }
 
-  /// The result of a level entry. The level never falls, and an existing incarnation ID stays.
+  /// Returns the state after raising the level. The level never decreases, and an existing
+  /// incarnation ID is kept.
   public ClusterLevel raisedTo(FeatureLevel next, long drawn) {
     return level.isBelow(next)
         ? new ClusterLevel(next, incarnation == 0 ? drawn : incarnation, earlier)
         : this;
   }
 
-  /// The result of a quorum recovery that kept the data up to a revision.
+  /// Returns the state after a quorum recovery, which ends the current incarnation at `revision`.
   public ClusterLevel recoveredAs(long drawn, long revision) {
     EarlierIncarnation ended =
         EarlierIncarnation.newBuilder().setIncarnation(incarnation).setRevision(revision).build();

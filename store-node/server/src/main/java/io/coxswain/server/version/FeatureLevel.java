@@ -9,7 +9,7 @@ import java.util.Optional;
 public enum FeatureLevel {
   /// Releases 0.1 and 0.2, which record neither a level nor a format.
   ONE(1, 2),
-  /// Release 0.3: the level itself, and the cluster's incarnation ID.
+  /// Release 0.3, which adds the stored feature level and the cluster's incarnation ID.
   TWO(2, 3),
   /// Release 0.4: a quorum recovery starts a new incarnation.
   THREE(3, 4);

@@ -1,7 +1,7 @@
 package io.coxswain.server.world;
 
-/// Time, as a member sees it. Deadlines use [#nanoTime()] only; wall time is for people (logs, member ids
-/// minted at run time) and never decides about data.
+/// A member's time source. Deadlines use only [#nanoTime()]. Wall time is for purposes such as
+/// logs, JWT expiry and the IDs of added members, and never for consensus or lease decisions.
 public interface Clock {
 
   /// Monotonic nanoseconds from an arbitrary origin; compare by difference, as for `System.nanoTime()`.

@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// A directory tree on a disk that may lie until it is told to sync. Paths are relative to the root,
-/// separated by `/`. Calls may block; only lanes that are allowed to block (`LogWriter`, `Applier`,
-/// `SpaceWatch`) and start-up make them.
+/// A directory tree whose changes are durable only after an fsync. Paths are relative to the root
+/// and separated by `/`. Calls may block, so only startup code and the lanes that may block
+/// (`LogWriter`, `Applier`, `SpaceWatch`) make them.
 ///
-/// What survives a crash: bytes of a file up to its last [File#sync()]; names up to the last
-/// [#syncDirectory(String)] of their directory. Everything else may be there, torn, or gone.
+/// A crash preserves a file's content as of its last [File#sync()], and a directory's entries as of
+/// its last [#syncDirectory(String)]. Later changes may be complete, torn or lost.
 public interface Disk {
 
   /// Opens an existing file for reading and writing.
@@ -40,13 +40,14 @@ public interface Disk {
   /// Deletes a file, or a directory with all it holds; nothing happens if absent.
   void delete(String path) throws IOException;
 
-  /// Deletes a large file durably, and may free its space a little later so as not to delay fsyncs. Nobody may still read the file.
+  /// Deletes a large file durably. Its space may be freed gradually, to avoid delaying fsyncs. The
+  /// file must have no open readers.
   default void purge(String directory, String name) throws IOException {
     delete(directory + "/" + name);
     syncDirectory(directory);
   }
 
-  /// Makes the names inside `directory` durable.
+  /// Fsyncs a directory, which makes its entries durable.
   void syncDirectory(String directory) throws IOException;
 
   /// The mount points and symbolic links at and below `path`, but not those inside of them.
@@ -59,7 +60,7 @@ public interface Disk {
     return attachments(path).stream().filter(found -> found.path().equals(path)).findFirst();
   }
 
-  /// A name whose content lies elsewhere. Renaming it or its parent does not move that content.
+  /// A mount point or symbolic link. Renaming it or its parent does not move the data behind it.
   ///
   /// @param location its absolute path, for messages
   /// @param link whether it is a symbolic link rather than a mount point
@@ -72,10 +73,11 @@ public interface Disk {
   /// Bytes that can still be written.
   long freeBytes() throws IOException;
 
-  /// Bytes that the file system can hold, free or not.
+  /// Returns the total size of the file system.
   long capacityBytes() throws IOException;
 
-  /// A write found no room. What was written of it may stay; once there is room, it may be written again.
+  /// Thrown if a write runs out of disk space. The write may be partly done, and can be retried
+  /// once space is free.
   final class NoSpace extends IOException {
     private static final long serialVersionUID = 1L;
 
@@ -89,14 +91,14 @@ public interface Disk {
 
     /// Writes all remaining bytes at `position`, extending the file if needed.
     ///
-    /// @throws NoSpace if they don't fit; the buffer stands behind what was written
+    /// @throws NoSpace if the disk is full; the buffer's position is then after the written bytes
     void write(long position, ByteBuffer bytes) throws IOException;
 
     /// Reads up to the buffer's remaining bytes from `position`; -1 at the end of the file.
     int read(long position, ByteBuffer into) throws IOException;
 
-    /// Makes all bytes written so far durable (`fdatasync`). After a failure nothing about the file may
-    /// be trusted: the process must end, never retry.
+    /// Makes all bytes written so far durable (`fdatasync`). After a failure the file's content is
+    /// unknown, so the process must exit rather than retry.
     void sync() throws IOException;
 
     /// Length in bytes.

@@ -5,16 +5,17 @@ import java.net.URISyntaxException;
 import java.util.Locale;
 import java.util.Optional;
 
-/// The host and port of a URL, as people write them. `java.net.URI` knows no host in a name with an underscore or with
-/// a last label that begins with a digit; DNS, Docker and Go take both.
+/// The host and port of a URL. They are parsed here because `java.net.URI` does not recognize a
+/// host name with an underscore, or whose last label starts with a digit. DNS, Docker and Go accept
+/// both.
 ///
-/// @param host a name, or an address; one of version 6 without its brackets
-/// @param port 0..65535; -1 if the URL has none
+/// @param host a host name or IP address; IPv6 addresses have no brackets
+/// @param port 0 to 65535; -1 if the URL has no port
 public record Endpoint(String host, int port) {
   private static final int PORT_MAX = 65_535;
   private static final int PORT_DIGITS_MAX = 5;
 
-  /// A URL as Go reads it: without blanks around it, its scheme in lower case.
+  /// Parses a URL as etcd does, stripping surrounding whitespace and lower-casing the scheme.
   public static URI parseUrl(String text) throws URISyntaxException {
     URI url = new URI(text.strip());
     String scheme = url.getScheme();
@@ -35,7 +36,7 @@ public record Endpoint(String host, int port) {
         : Optional.empty();
   }
 
-  /// Empty if the URL names no host, or a port that can't be.
+  /// Returns the endpoint of a URL, or empty if it has no host or an invalid port.
   public static Optional<Endpoint> of(URI url) {
     String authority = url.getRawAuthority();
     if (authority == null) {

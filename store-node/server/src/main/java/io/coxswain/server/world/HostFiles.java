@@ -2,9 +2,9 @@ package io.coxswain.server.world;
 
 import java.io.IOException;
 
-/// Files of the machine that lie outside of the data directory, and are only read: certificates, keys, what the kernel tells.
+/// Read-only access to files outside the data directory, such as certificates, keys and `/proc`.
 @FunctionalInterface
 public interface HostFiles {
-  /// All of a file, as it is now.
+  /// Reads the whole file, without caching.
   byte[] read(String path) throws IOException;
 }

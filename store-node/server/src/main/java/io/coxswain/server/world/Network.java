@@ -1,23 +1,25 @@
 package io.coxswain.server.world;
 
-/// Links to the other members. Delivery is unreliable by contract: a message may be lost, late, doubled or
-/// out of order between purposes; within one purpose of one link order is kept while the connection lives.
-/// Only a forwarded proposal is never doubled: a leader can't tell a copy from a second request, so no
-/// implementation may send again by itself what may have arrived.
+/// Sends messages to other members. Delivery is unreliable: messages may be lost, delayed or
+/// duplicated. Order is preserved only within one connection, which serves one peer and one
+/// purpose.
 ///
-/// @param <M> the message type, which says for whom it is
+/// A forwarded proposal must never be duplicated, because the leader cannot tell a copy from a new
+/// request. So an implementation must not resend a message that may have arrived.
+///
+/// @param <M> the message type, which includes the recipient
 public interface Network<M> {
 
-  /// What a link is used for. Each purpose has a connection of its own, so that bulk can never delay
-  /// control (architecture: one TCP connection per peer for heartbeats and votes).
+  /// The class of traffic. Each has its own TCP connection per peer, so that bulk data cannot delay
+  /// heartbeats and votes.
   enum Purpose {
-    /// Heartbeats, votes, read rounds, timeout-now.
+    /// Heartbeats, votes, ReadIndex messages and TimeoutNow.
     CONTROL,
-    /// Appends and their answers, forwarded proposals.
+    /// Appends, append responses and forwarded proposals.
     APPEND
   }
 
-  /// Queues a message; never blocks. Answers false when the link's bounded buffer is full or the link is
-  /// down: the message is dropped.
+  /// Queues a message without blocking. Drops it and returns false if the link is down or its
+  /// buffer is full.
   boolean send(M message);
 }

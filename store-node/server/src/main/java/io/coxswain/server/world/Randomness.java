@@ -1,6 +1,6 @@
 package io.coxswain.server.world;
 
-/// Chance. In the simulation it is drawn from the world's seed.
+/// A source of random numbers. In the simulation, it is derived from the seed of the run.
 public interface Randomness {
 
   /// A uniformly distributed 64-bit number.

@@ -4,47 +4,49 @@ import java.io.IOException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Storage of the applied state: ordered byte-string families with atomic batches. RocksDB in production (its
-/// own log switched off: the Raft log is the log), a crash-faithful model in the simulation.
+/// Stores the applied state as column families of ordered byte strings, with atomic batches.
+/// Production uses RocksDB with its own WAL disabled, because the Raft WAL replaces it. The
+/// simulation uses a model with the same crash behaviour.
 ///
-/// Contract: a batch is visible as a whole or not at all. After a crash the store reopens as it was after
-/// some batch that was not older than the last completed [#flush()]; never between batches. Families are
-/// flushed together.
+/// A batch becomes visible atomically. After a crash, the store reopens at a batch boundary that is
+/// no older than the last completed [#flush()]. All families are flushed together.
 ///
-/// Threads: [#write(Batch)] by one; reads and views by any, but each batch, view and cursor by one at a time.
+/// Only one thread may call [#write(Batch)]. Any thread may read and open views, but a batch, view
+/// or cursor must be used by one thread at a time.
 public interface StateStore extends AutoCloseable {
 
-  /// The families; their order is part of the on-disk format, names are lower case on disk.
+  /// The column families. Their order is part of the on-disk format, with names in lower case.
   enum Family {
     /// Applied index and term, configuration, members, timing, current and compacted revision, counters.
     META,
-    /// (key, revision newest first) -> metadata of that revision, without the value. One sequential scan
-    /// rebuilds the index of current keys at start; a seek finds a key as it was at an older revision.
+    /// Maps (key, descending revision) to the key's metadata, without the value. One scan rebuilds
+    /// the in-memory index at startup, and one seek finds a key at an older revision.
     KEY_INDEX,
-    /// revision -> stored `KeyValue`, every revision not yet compacted.
+    /// Maps each uncompacted revision to its `KeyValue`.
     HISTORY,
-    /// lease id -> stored lease.
+    /// Leases and their attached keys, by lease ID.
     LEASE,
-    /// users, roles, tokens.
+    /// Users, roles, the auth revision and whether authentication is enabled.
     AUTH,
-    /// alarms.
+    /// The active alarms.
     ALARM
   }
 
-  /// Opens state directories; the door behind which production and simulation keep theirs.
+  /// Opens state directories. Production and the simulation each have an implementation.
   interface Opener {
-    /// Opens a state directory, made if absent.
+    /// Opens a state directory, creating it if needed.
     ///
-    /// @param directory path as in [Disk]
+    /// @param directory a path as in [Disk]
     StateStore open(String directory) throws IOException;
 
-    /// Reads all of a directory that no store has open, and changes nothing.
+    /// Verifies the checksums of a directory that is not open, without modifying it.
     ///
-    /// @throws Damaged if anything in it isn't as it was written
+    /// @throws Damaged if any of its data is corrupt
     void verify(String directory) throws IOException;
   }
 
-  /// A file of the store is missing, or is corrupt on two reads. No other I/O error is damage.
+  /// Thrown if a file of the store is missing, or two reads both find it corrupt. Other I/O errors
+  /// do not count as damage.
   final class Damaged extends IOException {
     private static final long serialVersionUID = 1L;
 
@@ -52,7 +54,7 @@ public interface StateStore extends AutoCloseable {
       super(message, cause);
     }
 
-    /// The damage among a failure and its causes.
+    /// Finds a `Damaged` exception in the cause chain of a failure.
     public static Optional<Damaged> in(Throwable failure) {
       for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
         if (cause instanceof Damaged damaged) {
@@ -63,7 +65,7 @@ public interface StateStore extends AutoCloseable {
     }
   }
 
-  /// Starts a batch; hand it to [#write(Batch)] or close it.
+  /// Creates a batch for [#write(Batch)]. The caller must close it.
   Batch newBatch();
 
   /// Applies a batch atomically. Not durable until flushed.
@@ -87,20 +89,22 @@ public interface StateStore extends AutoCloseable {
   /// Bytes on disk, roughly.
   long sizeBytes();
 
-  /// Bytes that the next [#flush()] has to write, at most.
+  /// Returns an upper bound on the bytes that the next [#flush()] writes.
   long unflushedBytes();
 
-  /// Lets the store write its files anew (compaction), if that takes no more of the disk for a while. Until this is called it does so
-  /// only on a disk with plenty of room.
+  /// Enables background compaction of the store's files if it needs at most `bytes` of temporary
+  /// disk space, and disables it otherwise. Before the first call, it is enabled only if the disk
+  /// has plenty of free space.
   ///
-  /// @param bytes beside what it takes now
+  /// @param bytes the space available in addition to the store's current size
   void allowCompactions(long bytes) throws IOException;
 
-  /// Writes all files anew, so that what was deleted gives its room back. Blocks, for minutes if much is stored, but ends early when the
-  /// store is closed.
+  /// Rewrites all files to reclaim the space of deleted data. Blocks, for minutes on a large store,
+  /// but stops early when the store is closed.
   void compact() throws IOException;
 
-  /// Waits for views to be closed, then lets go of everything. What was not flushed is gone, as in a crash.
+  /// Waits until all views are closed, then frees all resources. Unflushed writes are lost, as in a
+  /// crash.
   @Override
   void close() throws IOException;
 
@@ -117,9 +121,9 @@ public interface StateStore extends AutoCloseable {
     void close();
   }
 
-  /// A frozen moment of the store.
+  /// An immutable snapshot of the store.
   interface View extends AutoCloseable {
-    /// The value of a key in that moment, null if absent.
+    /// Returns the value of a key in this snapshot, or null if it is absent.
     byte @Nullable [] get(Family family, byte[] key) throws IOException;
 
     /// Entries from `from` (inclusive) to `to` (exclusive; empty = to the end of the family), in order.
@@ -139,16 +143,17 @@ public interface StateStore extends AutoCloseable {
     /// Moves to the next entry; false at the end.
     boolean next() throws IOException;
 
-    /// Moves to the first entry at or after `key`, which must not lie behind; false at the end.
+    /// Moves forward to the first entry at or after `key`, which must not precede the current
+    /// position. Returns false at the end.
     boolean seek(byte[] key) throws IOException;
 
-    /// Key of the entry that the last move answered true for; without one there is none.
+    /// Returns the key of the current entry. Valid only if the last move returned true.
     byte[] key();
 
-    /// Value of the same entry.
+    /// Returns the value of the current entry.
     byte[] value();
 
-    /// Copies as much of the value as fits, and answers its whole length.
+    /// Copies as much of the value as fits into `head`, and returns the value's full length.
     default int valueInto(byte[] head) {
       byte[] whole = value();
       System.arraycopy(whole, 0, head, 0, Math.min(head.length, whole.length));
