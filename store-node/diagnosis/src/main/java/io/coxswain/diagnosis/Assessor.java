@@ -15,13 +15,14 @@ import io.coxswain.tempo.Timing;
 import java.util.List;
 import java.util.Optional;
 
-/// One round: plans the timing and the site of the leader, and diagnoses by the same measurements.
+/// Runs one assessment round: plans the timeouts and the leader's site, and derives findings from
+/// the same measurements.
 ///
-/// @param timing in force, under `epoch`
-/// @param changing whether the membership has just changed, or a snapshot is on its way
-/// @param leases whether the cluster holds any
-/// @param elapsedMillis since the round before
-/// @param unixMillis for people: since when a finding holds
+/// @param timing the current timeouts, which belong to `epoch`
+/// @param changing whether the membership has just changed, or a snapshot transfer is in progress
+/// @param leases whether the cluster has any leases
+/// @param elapsedMillis the time since the previous round
+/// @param unixMillis the wall-clock time, used only to timestamp findings
 public record Assessor(
     ClusterTelemetry cluster,
     Timing timing,
@@ -31,7 +32,7 @@ public record Assessor(
     boolean leases,
     long elapsedMillis,
     long unixMillis) {
-  /// @param change to be proposed; only on a leader with an automatic policy
+  /// @param change the timeouts to propose; present only on a leader with automatic tuning
   public record Result(Assessment assessment, Optional<Timing> change) {}
 
   /// @throws IllegalArgumentException if no timing fits the policy
@@ -42,7 +43,8 @@ public record Assessor(
         policy.getFast() ? Profile.FAST : Profile.STANDARD);
   }
 
-  /// @param before of this member or of the leader before it, with the policy in force
+  /// @param before the previous assessment, made by this member or the previous leader, with the
+  ///     current policy
   public Result assess(Assessment before) {
     boolean disturbed =
         changing
@@ -90,10 +92,11 @@ public record Assessor(
     return new Result(next.build(), change.map(Target::timing));
   }
 
-  /// The last change. While its timeouts still fit, it gets the reason for which they fit now.
+  /// Returns the last timeout change. If its timeouts still match the target, a missing or outdated
+  /// reason is replaced with the current one.
   private TimingProposal inForce(Assessment before, Target target) {
     TimingProposal last = before.getChange();
-    // A leader that hands over right after a change cannot tell its successor the reason.
+    // The reason is lost if a leader transfers leadership right after a change.
     boolean missed = before.getPolicy().getAutomatic() && last.getEpoch() < epoch;
     boolean outdated =
         last.getEpoch() == epoch

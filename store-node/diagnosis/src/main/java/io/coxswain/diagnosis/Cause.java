@@ -1,6 +1,7 @@
 package io.coxswain.diagnosis;
 
-/// The rows of the diagnosis, the most harmful first, and causes before their effects.
+/// The causes that a finding can report. The order matters: the most harmful come first, and causes
+/// precede their effects.
 public enum Cause {
   DAMAGED_BYTES(
       "DamagedBytes",
@@ -48,7 +49,7 @@ public enum Cause {
     this.remedy = remedy;
   }
 
-  /// As findings, conditions and metrics spell it.
+  /// The name used in findings, conditions and metrics.
   public String word() {
     return word;
   }
@@ -57,7 +58,7 @@ public enum Cause {
     return remedy;
   }
 
-  /// Whether a longer election timeout makes it harmless.
+  /// Whether a longer election timeout makes this cause harmless.
   boolean isLateness() {
     return switch (this) {
       case CPU_STARVED,

@@ -10,13 +10,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 
-/// The telemetry of all members, as one of them has collected it.
+/// The telemetry of all members, as collected by one member.
 ///
-/// @param self the id of that one
-/// @param leads whether it is the leader; else nobody is
-/// @param names of all members by id, no two alike
-/// @param sites by id, of the members that have one
-/// @param members those that have answered of late, `self` among them
+/// @param self the ID of the collecting member
+/// @param leads whether that member is the leader; false means that there is no leader
+/// @param names the unique name of every member, by ID
+/// @param sites the site of each member that has one, by ID
+/// @param members the telemetry of the members that responded recently, including `self`
 public record ClusterTelemetry(
     long self,
     boolean leads,
@@ -27,7 +27,7 @@ public record ClusterTelemetry(
   /// A member counts as starting for this long, while the JIT compiler warms up.
   public static final long WARM_UP_MILLIS = 60_000;
 
-  /// A link, and who has measured it.
+  /// A peer link as measured by the member `from`.
   record Link(long from, LinkTelemetry measured) {
     long to() {
       return measured.getMemberId();
@@ -58,20 +58,20 @@ public record ClusterTelemetry(
         : List.of();
   }
 
-  /// All zeros of one that has not answered.
+  /// The member's telemetry, or all zeros if it has not responded.
   Telemetry of(long id) {
     return members.getOrDefault(id, Telemetry.getDefaultInstance());
   }
 
-  /// Whether the member is starting or catching up. For an older member, which does not say so, only its uptime tells. A member that has not
-  /// reported is not known to be settling.
+  /// Whether the member is starting or catching up. Older versions do not report this, so the
+  /// uptime is checked too. False for a member without telemetry.
   public boolean isSettling(long id) {
     return members.containsKey(id)
         && (of(id).getSettling() || of(id).getUptimeMillis() < WARM_UP_MILLIS);
   }
 
-  /// The size of recurring peaks, or 0 if one of these members is settling or the peaks ended while it was starting. Older members keep
-  /// the peaks of their start.
+  /// The size of the recurring peaks. Returns 0 if one of the given members is settling, or if the
+  /// last peak occurred during its startup, because older versions keep reporting startup peaks.
   double recurringMillis(Peaks peaks, long... ids) {
     boolean passing =
         Arrays.stream(ids)
@@ -89,7 +89,7 @@ public record ClusterTelemetry(
     return links;
   }
 
-  /// Those that stand and are measured, between voters that can be reached from here.
+  /// The connected and measured links between voters that this member can reach.
   List<Link> votersLinks() {
     return links().stream()
         .filter(link ->

@@ -14,7 +14,8 @@ record CpuShortage(Telemetry measured, Limits limits) {
   private static final double PRESSURE_MAX = 0.5;
   private static final double RUN_QUEUE_SHARE_MAX = 0.25;
 
-  /// Below this, the pressure of the host is that of other processes.
+  /// Below this share of run-queue delay, the host's CPU pressure is taken to affect only other
+  /// processes.
   private static final double RUN_QUEUE_SHARE_NOTABLE = 0.05;
 
   private static final double WAIT_MILLIS_MAX = 100;
@@ -57,7 +58,7 @@ record CpuShortage(Telemetry measured, Limits limits) {
     return evidence().isPresent();
   }
 
-  /// The share of the time in which the member is kept from a CPU, by the measure that is worst.
+  /// The fraction of time that the member is denied CPU, according to the worst of four metrics.
   double starvedShare() {
     HostTelemetry host = measured.getHost();
     return Math.max(

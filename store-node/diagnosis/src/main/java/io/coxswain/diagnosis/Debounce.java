@@ -5,24 +5,26 @@ import io.coxswain.api.telemetry.Finding;
 import java.util.List;
 import java.util.Optional;
 
-/// Keeps findings from flickering: one begins when it was seen for 6 s without a break, and ends when it was clearly absent for 20 s.
+/// Keeps findings from flapping. A finding is raised after its symptom has lasted 6 s (longer for
+/// some causes), and cleared after the symptom has been clearly absent for 20 s.
 ///
-/// @param next takes the findings that are only suspected
+/// @param next receives the suspected findings, which have not lasted long enough to be raised
 record Debounce(Assessment before, Assessment.Builder next, long elapsedMillis, long unixMillis) {
   private static final long BEGIN_MILLIS = 6000;
 
-  /// Names and connections of a member that has just started take a while.
+  /// Allows time for the DNS records and connections of a newly started member.
   private static final long PATH_BEGIN_MILLIS = 20_000;
 
-  /// The evidence of another cause can lag. A quorum that has moved away responds late until the distance has followed, and a member
-  /// that loses its CPU echoes late before it reports its waits.
+  /// Catch-all causes wait longer, because the evidence for a specific cause can lag. When latency
+  /// rises, responses are late before the round-trip estimate catches up. A CPU-starved member
+  /// delays its echoes before it reports its CPU waits.
   private static final long UNEXPLAINED_BEGIN_MILLIS = 16_000;
 
   private static final long END_MILLIS = 20_000;
 
-  /// @param beyond the finding by the limits themselves
-  /// @param near the same by lower limits
-  /// @return the finding that holds after this round
+  /// @param beyond the finding under the normal thresholds
+  /// @param near the finding under the lower thresholds that keep a finding active
+  /// @return the finding that is active after this round
   Optional<Finding> track(Subject subject, Optional<Finding> beyond, Optional<Finding> near) {
     Optional<Finding> found = of(subject, Findings.of(before));
     boolean worse =
@@ -54,8 +56,8 @@ record Debounce(Assessment before, Assessment.Builder next, long elapsedMillis, 
 
   private Optional<Finding> carried(
       Cause cause, Finding old, Optional<Finding> beyond, Optional<Finding> near) {
-    // The planner raises for what is beyond the limit: to ask for more would be to complain for
-    // ever.
+    // The planner raises the timeouts only for delays above the normal threshold. With the lower
+    // threshold, the finding would never clear.
     boolean retimed = cause.isLateness() && before.getEpoch() != next.getEpoch();
     boolean exact = retimed || (cause.isLateness() && next.getPolicy().getAutomatic());
     Optional<Finding> now = old.getHarmful() ? (exact ? beyond : near) : beyond.or(() -> near);

@@ -13,9 +13,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The findings of one look, without regard to those before.
+/// Derives findings from the current telemetry alone, without debouncing.
 ///
-/// @param plan with the policy, the target, and who is left out or unfit
+/// @param plan provides the policy, the target timeouts, and the excluded and ineligible voters
 record Diagnosis(ClusterTelemetry cluster, Assessment plan) {
   private static final Set<Cause> ROUND_TRIP_CAUSES =
       Set.of(Cause.NETWORK_SLOW, Cause.NETWORK_JITTER, Cause.UNKNOWN_DELAY);
@@ -35,7 +35,7 @@ record Diagnosis(ClusterTelemetry cluster, Assessment plan) {
     return found;
   }
 
-  /// Whether tuning has chosen the timeouts in force, and wants no longer ones.
+  /// Whether automatic tuning is on and does not need a longer election timeout.
   private boolean isTuned(Limits limits) {
     return plan.getPolicy().getAutomatic()
         && plan.getTarget().getElectionMillis() <= limits.electionMillis();

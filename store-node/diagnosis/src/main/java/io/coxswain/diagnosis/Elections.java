@@ -7,17 +7,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// Reads the campaigns of all members together.
+/// Analyzes the election campaigns that all members report.
 final class Elections {
   private static final int FLAPS_MIN = 5;
   private static final double FLAPPING_SHARE = 0.9;
 
-  /// A member is behind so many of the campaigns that nobody asked for.
+  /// A member that caused `campaigns` of the cluster's `ofAll` unplanned elections.
   record Flapping(long member, int campaigns, int ofAll) {}
 
   private Elections() {}
 
-  /// Milliseconds since the lead was last handed over.
+  /// Milliseconds since the last leader transfer.
   static long sinceHandOverMillis(ClusterTelemetry cluster) {
     return cluster.members().values().stream()
         .flatMap(member -> member.getCampaignsList().stream())
@@ -27,7 +27,9 @@ final class Elections {
         .orElse(Long.MAX_VALUE);
   }
 
-  /// A campaign that is won counts against the leader before, one against a leader that stays counts against the candidate.
+  /// Finds a member that keeps causing most of the unplanned elections. A successful campaign is
+  /// blamed on the previous leader. A campaign that leaves the leader unchanged is blamed on the
+  /// candidate.
   static Optional<Flapping> flapping(ClusterTelemetry cluster) {
     Map<Long, List<Long>> ages = new TreeMap<>();
     cluster

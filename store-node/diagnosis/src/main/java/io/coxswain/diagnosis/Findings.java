@@ -21,7 +21,8 @@ import java.util.stream.Stream;
 /// @param unixMillis the wall-clock time, which only dates the findings
 public record Findings(
     ClusterTelemetry cluster, Timing timing, Profile profile, long elapsedMillis, long unixMillis) {
-  /// Fewer writes that wait long tell of a disk, a CPU or a network, not of load.
+  /// The number of waiting writes that indicates overload. With fewer, long waits point to the
+  /// disk, CPU or network.
   public static final int MANY_WRITES = 200;
 
   /// A finding lasts until its measurement is below this share of the limit.
@@ -46,7 +47,7 @@ public record Findings(
             ? beyond
             : diagnosis.findings(
                 new Limits(heartbeat, timing.electionMillis(), profile, LASTING_SCALE));
-    // The worst come first within each cause, and those that are about to clear come last.
+    // Within each cause, the worst findings come first and those about to clear come last.
     Set<Subject> subjects = new LinkedHashSet<>(beyond.keySet());
     of(before).forEach(finding -> Subject.of(finding).ifPresent(subjects::add));
     Debounce debounce = new Debounce(before, next, elapsedMillis, unixMillis);

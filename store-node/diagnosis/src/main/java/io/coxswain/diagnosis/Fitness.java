@@ -8,32 +8,33 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 
-/// Finds the voters that should not lead, and a better leader.
+/// Finds the voters that are ineligible to lead, and chooses a better leader.
 ///
-/// A voter is unfit when its *habit* (the waits that it causes again and again) is long, and more than twice the *worst* that a quorum of
-/// others has shown of late. Nobody's habit is above its own worst, so members that are alike never pass the lead around.
+/// A voter is ineligible when its *recurring* delay is long, and more than twice the *worst* recent
+/// delay of a quorum of other voters. A member's recurring delay never exceeds its own worst delay,
+/// so similar members never pass leadership back and forth.
 public final class Fitness {
-  /// Between two hand-overs.
+  /// The minimum interval between two leader transfers.
   public static final long HAND_OVER_MILLIS_MIN = 30_000;
 
-  /// A sync that takes so long has stalled.
+  /// An fsync that takes this long counts as stalled.
   public static final long STALL_MILLIS = 500;
 
-  /// Shorter waits are not worth a change of the leader.
+  /// Shorter recurring delays do not justify a leader change.
   static final double HABIT_MILLIS_MIN = 200;
 
-  /// Throttling in every period counts as a wait of this.
+  /// CPU throttling in every scheduling period counts as a delay of this length.
   private static final double THROTTLED_MILLIS = 500;
 
   private Fitness() {}
 
-  /// A voter that could take over at once.
+  /// A voter that could take over leadership immediately.
   ///
-  /// @param ahead whether it is one of a quorum that has committed what the leader has not synced yet; without such a quorum of working disks no
-  ///     election could end
+  /// @param ahead whether it belongs to a quorum that has committed entries which the leader has
+  ///     not fsynced yet. An election cannot finish without such a quorum of working disks.
   public record Heir(long id, boolean ahead) {}
 
-  /// @param leftOut of the timing; they are unfit whatever else is so
+  /// @param leftOut the voters excluded from timeout tuning, which are always ineligible
   static List<Long> unfit(ClusterTelemetry cluster, List<Long> leftOut) {
     Optional<Long> flapping = Elections.flapping(cluster).map(Elections.Flapping::member);
     return cluster.voters().stream()
@@ -52,7 +53,7 @@ public final class Fitness {
     return habit > HABIT_MILLIS_MIN && better > cluster.voters().size() / 2;
   }
 
-  /// The voter that the leader should hand over to now; empty: it stays.
+  /// The voter to transfer leadership to, or empty if the leader should stay.
   public static Optional<Long> successor(
       ClusterTelemetry cluster, List<Long> unfit, List<Heir> heirs, long electionMillis) {
     if (Elections.sinceHandOverMillis(cluster) < HAND_OVER_MILLIS_MIN) {
@@ -69,7 +70,8 @@ public final class Fitness {
         .min(Comparator.comparingDouble(id -> worst(cluster.of(id))));
   }
 
-  /// The voter that a tie-breaker transfers leadership to. Unlike [#successor], it takes an unfit one if there is no other.
+  /// The voter that a tie-breaker transfers leadership to. Unlike [#successor], this falls back to
+  /// an ineligible voter.
   public static Optional<Long> successorOfTieBreaker(
       ClusterTelemetry cluster, List<Long> unfit, List<Long> caughtUp) {
     return caughtUp.stream()

@@ -10,19 +10,22 @@ import io.coxswain.api.telemetry.Telemetry;
 ///
 /// @param lastMinute whether only the pauses of the last minute count, instead of those of five minutes
 record HostEvidence(Telemetry measured, Limits limits, boolean lastMinute) {
-  /// A delay this little above a pause or a retransmission is attributed to that.
+  /// A pause or a retransmission explains a delay of up to this multiple of its length.
   static final double EXPLAINED_MARGIN = 1.25;
 
-  /// Garbage collections that wait for a CPU stop a process for less of the time than this.
+  /// Garbage collections that wait for a CPU stop a process for at most this fraction of the time.
   private static final double STOPPED_SHARE_MAX = 0.1;
 
-  /// A JVM that waits for a CPU this much of its remaining time takes seconds to bring all threads to a safepoint. That looks like a freeze.
+  /// A JVM that spends this fraction of its unpaused time waiting for a CPU takes seconds to reach
+  /// a safepoint, which looks like a freeze.
   private static final double STARVED_SHARE = 0.9;
 
-  /// Waits this long show the same before the shares do, which are averages over 30 s.
+  /// CPU waits of this length also indicate starvation, and sooner than `STARVED_SHARE`, which is
+  /// compared with a 30 s average.
   private static final double STARVED_WAIT_MILLIS = 1000;
 
-  /// A pause that was spent on a run queue for this share of its length is no freeze, even if the process is often stopped.
+  /// A pause counts as a CPU wait if this fraction of it was spent on a run queue, even if the
+  /// process is often stopped.
   private static final double WAITED_SHARE_MIN = 0.5;
 
   /// A garbage collection can take this long on a busy host, where a thread that computes waits much more than one that mostly sleeps.
@@ -44,14 +47,16 @@ record HostEvidence(Telemetry measured, Limits limits, boolean lastMinute) {
   /// The most wake-ups that even the fastest fsync needs.
   private static final double WAITS_PER_SYNC = 5;
 
-  /// Less than a minute, because a delay is recorded after the pause that caused it, and members report at different moments.
+  /// Delays up to this age are compared with the last minute's pauses. It is less than a minute
+  /// because a delay is recorded after the pause that caused it, and members report at different
+  /// times.
   private static final long LAST_MINUTE_AGE_MILLIS_MAX = 45_000;
 
   HostEvidence(Telemetry measured, Limits limits) {
     this(measured, limits, false);
   }
 
-  /// The evidence for a figure of the last minute.
+  /// Returns a view that considers only the last minute.
   HostEvidence inLastMinute() {
     return new HostEvidence(measured, limits, true);
   }
@@ -87,7 +92,8 @@ record HostEvidence(Telemetry measured, Limits limits, boolean lastMinute) {
     return waits.getCount() > 0 && measured.getPauses().getRecurringMillis() <= explained;
   }
 
-  /// Whether a CPU shortage, present or past, caused the recurring pauses. Rare pauses still count as recurring when it is over.
+  /// Whether a current or past CPU shortage caused the recurring pauses. Infrequent pauses still
+  /// count as recurring after the shortage has ended.
   boolean pausesAreCpuWaits() {
     if (cpu().isPresent()) {
       return cpuExplainsPauses();
@@ -125,7 +131,8 @@ record HostEvidence(Telemetry measured, Limits limits, boolean lastMinute) {
     return Math.max(pauseMillis(), waits);
   }
 
-  /// The older delay that the longest waits for a CPU explain. Unlike the recurring ones, they still count after a busy neighbor has gone.
+  /// The delay that the longest CPU waits explain, or 0 if only the last minute counts. Unlike
+  /// recurring waits, they still explain an older delay after a noisy neighbor has gone.
   double longestWaitsMillis() {
     return lastMinute ? 0 : WAITS_IN_A_ROW * longest(measured.getCpuWaits());
   }
@@ -144,8 +151,8 @@ record HostEvidence(Telemetry measured, Limits limits, boolean lastMinute) {
     return tail > waits ? recent.beyondHost(tail) : 0;
   }
 
-  /// The duration of the fastest recent fsync, or 0 if the host explains it. Waits for a CPU scatter, so the longest ones explain the slowest
-  /// fsyncs, but only the usual ones explain the fastest.
+  /// The duration of the fastest recent fsync, or 0 if the host explains it. CPU waits vary in
+  /// length, so the fastest fsync is compared with the typical wait and not with the longest.
   double syncFloorMillis() {
     double floor = measured.getDisk().getFloorMillis();
     if (!measured.hasCpuWaits() || cpu().bypassesRunQueue()) {
@@ -157,7 +164,8 @@ record HostEvidence(Telemetry measured, Limits limits, boolean lastMinute) {
     return floor > Math.max(WAITS_PER_SYNC * usualWait, recurringWait) ? floor : 0;
   }
 
-  /// The less of a CPU the member gets, the more often one task is preempted before it ends.
+  /// Estimates how many times one task waits for a CPU. The less CPU the member gets, the more
+  /// often the task is preempted.
   private double waitsInARow() {
     double running = Math.max(RUNNING_SHARE_MIN, 1 - measured.getHost().getRunQueueShare());
     return Math.max(WAITS_IN_A_ROW, 2 / running);
@@ -169,7 +177,8 @@ record HostEvidence(Telemetry measured, Limits limits, boolean lastMinute) {
         : Math.max(peaks.getRecentMillis(), peaks.getRecurringMillis());
   }
 
-  /// Rare peaks count as recurring for many minutes after the last one.
+  /// The recurring peak, capped at the longest peak in the window, because infrequent peaks count
+  /// as recurring for many minutes after the last one.
   private double recurring(Peaks peaks) {
     return Math.min(peaks.getRecurringMillis(), longest(peaks));
   }

@@ -36,7 +36,7 @@ public final class LeaderPlacement {
     this.latency = new WriteLatency(cluster);
   }
 
-  /// Whether this member leads voters in several sites.
+  /// Whether this member is the leader and the voters span several sites.
   static boolean appliesTo(ClusterTelemetry cluster) {
     return cluster.leads() && siteNames(cluster).size() > 1;
   }
@@ -50,7 +50,7 @@ public final class LeaderPlacement {
         .toList();
   }
 
-  /// @param before of the previous round in this term, if there was one
+  /// @param before the placement from the previous round of this term, if there was one
   Placement plan(Placement before, long elapsedMillis) {
     Placement.Builder next = Placement.newBuilder();
     siteNames(cluster).forEach(name -> next.addSites(measure(name)));
@@ -64,9 +64,9 @@ public final class LeaderPlacement {
     return next.build();
   }
 
-  /// The voter that the leader should transfer leadership to now; empty: it stays.
+  /// The voter to transfer leadership to, or empty if the leader should stay.
   ///
-  /// @param caughtUp the voters that could take over at once
+  /// @param caughtUp the voters that could take over immediately
   public Optional<Long> successor(Placement placement, List<Long> caughtUp) {
     return better(caughtUp.stream().filter(id -> isIn(placement.getTarget(), id)).toList())
         .filter(better ->
@@ -75,7 +75,8 @@ public final class LeaderPlacement {
         .map(Candidate::id);
   }
 
-  /// The best of these voters, if it is worth a transfer. A member that is still starting would be slow.
+  /// The best of these voters, if it justifies a leader transfer. Members that are still starting
+  /// are skipped because they would be slow.
   private Optional<Candidate> better(List<Long> voters) {
     return candidates(voters.stream().filter(id -> !cluster.isSettling(id)))
         .min(

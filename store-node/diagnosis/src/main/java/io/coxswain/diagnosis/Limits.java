@@ -5,32 +5,36 @@ import static io.coxswain.tempo.TempoFormula.millis;
 import io.coxswain.tempo.Profile;
 import java.util.List;
 
-/// The limits that measurements are held against.
+/// The thresholds that measurements are compared with.
 ///
-/// @param heartbeatMillis the one in force, or the planner's if that is shorter: then no more is asked for than the planner does
-/// @param electionMillis in force
-/// @param scale of every limit: 1 for a finding to begin, less for it to last
+/// @param heartbeatMillis the current heartbeat interval, or the planner's target if that is
+///     shorter, so that a finding never requires a longer timeout than the planner would choose
+/// @param electionMillis the current election timeout
+/// @param scale multiplies every threshold: 1 to raise a finding, less to keep it active
 record Limits(long heartbeatMillis, long electionMillis, Profile profile, double scale) {
-  /// Lateness that etcd's default would not cover is worth knowing, also when the timing in force does.
+  /// A delay that etcd's default election timeout would not tolerate is reported even if the
+  /// current timeout tolerates it.
   private static final double NOTABLE_MILLIS = 1000;
 
   private static final double LATENESS_MARGIN = 1.25;
 
-  /// The share of the election timeout that a gap in the contact with a quorum may reach before it is a near miss.
+  /// Losing contact with a quorum for more than this fraction of the election timeout is a near
+  /// miss.
   private static final double NEAR_MISS_SHARE = 0.6;
 
   boolean exceeds(double value, double limit) {
     return value > scale * limit;
   }
 
-  /// The election timeout that a delay asks for.
+  /// The election timeout required to tolerate the delay.
   double needed(double roundTripMillis, double delayMillis) {
     return delayMillis > 0
         ? LATENESS_MARGIN * (2 * heartbeatMillis + roundTripMillis + delayMillis)
         : 0;
   }
 
-  /// The election timeout under which such a delay of the contact with a quorum is no near miss.
+  /// The election timeout required to keep this delay in a quorum's responses from being a near
+  /// miss.
   double neededForContact(double delayMillis) {
     return ((double) heartbeatMillis + delayMillis) / NEAR_MISS_SHARE;
   }
@@ -39,7 +43,7 @@ record Limits(long heartbeatMillis, long electionMillis, Profile profile, double
     return exceeds(neededMillis, Math.min(NOTABLE_MILLIS, (double) electionMillis));
   }
 
-  /// A symptom that is harmful unless the timing covers it.
+  /// Creates a symptom that is harmful if `neededMillis` exceeds the current election timeout.
   Symptom lateness(Cause cause, List<Long> members, double neededMillis, String what) {
     return new Symptom(
         cause,

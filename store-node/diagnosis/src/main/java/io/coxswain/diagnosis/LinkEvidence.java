@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 
 /// Attributes the delays on a link to the network, to the hosts at its ends, or to neither. The network is blamed only on evidence.
 record LinkEvidence(ClusterTelemetry cluster, Link link, Limits limits) {
-  /// Linux waits for a round trip and this long before it retransmits.
+  /// Linux retransmits after one round trip plus this margin.
   private static final double RTO_MARGIN_MILLIS = 200;
 
   /// Up to this loss rate, two losses in a row are not expected.
@@ -30,13 +30,13 @@ record LinkEvidence(ClusterTelemetry cluster, Link link, Limits limits) {
         || millis > hosts().mapToDouble(HostEvidence::delayMillis).sum()) {
       return millis;
     }
-    // The hosts could have caused it, so the opposite direction has to agree.
+    // Host delays could explain this round trip, so use the lower value of the two directions.
     double agreed =
         wayBack()
             .filter(LinkTelemetry::hasRoundTripMillis)
             .mapToDouble(LinkTelemetry::getRoundTripMillis)
             .reduce(millis, Math::min);
-    // An older member sends a median, which a busy host raises in both directions.
+    // Older versions report a median, which a busy host inflates in both directions.
     return measured.getPath() == Path.PATH_UNSPECIFIED
         ? Math.min(agreed, measured.getTcpRoundTripMillis())
         : agreed;
@@ -101,7 +101,7 @@ record LinkEvidence(ClusterTelemetry cluster, Link link, Limits limits) {
             other.measured().getLoss() > 0 && !Collections.disjoint(other.ends(), link.ends()));
   }
 
-  /// An echo waits at both ends.
+  /// The evidence of both hosts, because either one can delay an echo.
   private Stream<HostEvidence> hosts() {
     return link.ends().stream().map(id -> new HostEvidence(cluster.of(id), limits));
   }

@@ -11,13 +11,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Symptoms on the ways between members.
+/// Detects symptoms on the network links between members.
 record LinkRules(ClusterTelemetry cluster, Limits limits) {
   private static final double LOSS_NOTABLE = 0.01;
   private static final double JITTER_MILLIS_MIN = 100;
   private static final long DAMAGE_MILLIS = 30_000;
 
-  /// Older telemetry may be a dead member's.
+  /// Telemetry older than this may come from a member that has since crashed.
   private static final long FRESH_MILLIS = 6000;
 
   Stream<Symptom> symptoms() {
@@ -48,7 +48,8 @@ record LinkRules(ClusterTelemetry cluster, Limits limits) {
                         cluster.name(link.to()), cluster.name(link.from()), damaged.getCount())));
   }
 
-  /// A member that nobody reaches or hears is down, which is no fault of a path.
+  /// Detects a link that fails although its target is running. A member that no peer reaches or
+  /// hears from is down, which is not a link failure.
   private Optional<Symptom> oneWay(Link link) {
     if (link.measured().getConnected()
         || !isFresh(link)
@@ -75,7 +76,8 @@ record LinkRules(ClusterTelemetry cluster, Limits limits) {
                         heard ? "the other direction works" : "other members can connect")));
   }
 
-  /// The leader has no telemetry of a restarted member while it still dials the old address, but the member's probes tell.
+  /// Whether the member's probes report that it is settling. The leader has no telemetry from a
+  /// restarted member while it still dials the old address.
   private boolean saysItIsSettling(long id) {
     return cluster.links().stream()
         .filter(link -> link.to() == id && isFresh(link))
@@ -115,7 +117,8 @@ record LinkRules(ClusterTelemetry cluster, Limits limits) {
         : Optional.empty();
   }
 
-  /// A tie-breaker is meant to be far away.
+  /// Detects a long round trip. Spare tie-breakers are skipped because they are expected to be far
+  /// away.
   private Optional<Symptom> distance(Link link) {
     if (cluster.spareTieBreakers().stream().anyMatch(link.ends()::contains)) {
       return Optional.empty();

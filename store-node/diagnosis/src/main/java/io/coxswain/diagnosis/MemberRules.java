@@ -11,15 +11,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Symptoms in what a member has measured of itself.
+/// Detects symptoms in a member's own measurements.
 final class MemberRules {
-  /// etcd's hardware guide.
+  /// The p99 fsync latency that etcd's hardware guide recommends.
   private static final double SYNC_MILLIS_RECOMMENDED = 10;
 
   private static final double BACKLOG_MILLIS_MAX = 500;
   private static final double SHORT_MILLIS = 100;
 
-  /// The number of waiting writes says nothing about an older backlog.
+  /// An older backlog is not blamed on the CPU, because the current number of waiting writes does
+  /// not show what the load was then.
   private static final long BACKLOG_AGE_MILLIS_MAX = 5000;
 
   private final ClusterTelemetry cluster;
@@ -61,7 +62,7 @@ final class MemberRules {
                     alarm.getDiskFreeBytes() >> 20));
   }
 
-  /// Heartbeats don't wait for a disk; votes and writes do.
+  /// Detects a slow disk, which delays votes and writes but not heartbeats.
   private Optional<Symptom> disk() {
     DiskTelemetry disk = measured.getDisk();
     double floor = host.syncFloorMillis();
@@ -105,8 +106,9 @@ final class MemberRules {
         : Optional.empty();
   }
 
-  /// The p99 of the hour, as far as the last minute confirms it and the host does not explain it. An idle member is judged by its
-  /// median, because the p99 may come from a CPU shortage that is over.
+  /// The p99 fsync latency of the last hour, capped at that of the last minute, or 0 if the host
+  /// explains it. For an idle member the median is used, because the p99 may come from a past CPU
+  /// shortage.
   private double lastingSyncMillis() {
     DiskTelemetry disk = measured.getDisk();
     if (cluster.isSettling(id)) {

@@ -10,7 +10,7 @@ import io.coxswain.tempo.TempoMemory;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// Converts between the telemetry and the planner's types, in which members have names.
+/// Converts between telemetry messages and the planner's types, which identify members by name.
 record PlannerInput(ClusterTelemetry cluster) {
 
   Measurements measurements(StallHistory history, boolean leases, Limits limits) {

@@ -3,10 +3,12 @@ package io.coxswain.diagnosis;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/// Whether something that came again and again has ceased. What came every second is over after half a minute; what came every minute, after
-/// ten. So rare trouble does not flicker, and a cure shows soon.
+/// Decides whether a recurring event is still ongoing. The required quiet period scales with the
+/// event's interval: 30 s for an event that occurred every second, and 10 minutes for one that
+/// occurred every minute. Findings about infrequent events therefore do not flap, and others clear
+/// soon after a fix.
 public final class Recurrence {
-  /// The newest so many events tell the rate.
+  /// The number of most recent events from which the interval is estimated.
   public static final int EVENTS_MAX = 9;
 
   private static final int EVENTS_MIN = 3;
@@ -15,16 +17,16 @@ public final class Recurrence {
 
   private Recurrence() {}
 
-  /// @param agesMillis of the events, the newest first
+  /// @param agesMillis the ages of the events, newest first
   public static boolean goesOn(List<Long> agesMillis) {
     List<Long> current = agesMillis.subList(0, currentEvents(agesMillis));
     return current.size() >= EVENTS_MIN && current.getFirst() < quietMillis(current);
   }
 
-  /// How many of the newest events count, at most [#EVENTS_MAX]. Those of a series that had ceased do not, so that a stray event does not
-  /// bring it back.
+  /// The number of most recent events that belong to the current series, at most [#EVENTS_MAX].
+  /// Events of a series that has ended are not counted, so that one stray event does not revive it.
   ///
-  /// @param agesMillis of the events, the newest first
+  /// @param agesMillis the ages of the events, newest first
   public static int currentEvents(List<Long> agesMillis) {
     int events = Math.min(agesMillis.size(), EVENTS_MAX);
     for (int i = 1; i < events && agesMillis.size() - i >= EVENTS_MIN; i++) {
@@ -39,7 +41,7 @@ public final class Recurrence {
   /// The time without an event after which a series has ceased.
   private static long quietMillis(List<Long> agesMillis) {
     int events = Math.min(agesMillis.size(), EVENTS_MAX);
-    // The longest interval does not count: it may lie between trouble that is over and one stray
+    // Ignore the longest interval, which may be the gap between a finished series and a stray
     // event.
     long longest =
         IntStream.range(1, events)

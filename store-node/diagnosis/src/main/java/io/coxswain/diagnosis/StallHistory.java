@@ -12,18 +12,20 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// The write stalls of the cluster under all its leaders. It travels in the assessment, so it survives the restart of any member.
+/// The cluster's write stalls across leader changes. The history is sent to all members with the
+/// assessment, so it survives the restart of any member.
 ///
 /// Stalls that occur while a member starts or catches up count only until it has settled.
 ///
-/// @param stalls the newest first
-/// @param undisturbedMillis since a member was last starting or catching up
+/// @param stalls the stalls, newest first
+/// @param undisturbedMillis the time since any member was last starting or catching up
 public record StallHistory(List<WriteStall> stalls, long undisturbedMillis) {
 
   private static final int STALLS_OF_A_KIND_MAX = 32;
   private static final long KEEP_MILLIS = 24 * 3_600_000;
 
-  /// A member's start disturbs its host before the member first reports.
+  /// Stalls up to this long before a starting member's first report are attributed to its startup,
+  /// which already loads the host.
   private static final long START_MILLIS = 20_000;
 
   /// On a host that is short of CPU, the JIT compiler can take this long.
@@ -47,10 +49,11 @@ public record StallHistory(List<WriteStall> stalls, long undisturbedMillis) {
     }
   }
 
-  /// How long a leader should wait for a quorum before it steps down; 0 for one election timeout.
+  /// How long a leader should wait for a quorum before it steps down; 0 means one election timeout.
   ///
-  /// A delay that hits all members lets no follower win an election, so the leader keeps its office if it waits. Stalls that ended with
-  /// another leader do not count, or each outage would double the wait.
+  /// No follower can win an election during a delay that affects all members, so a leader that
+  /// waits keeps its leadership. Stalls that ended with a leader change are ignored, because
+  /// otherwise each outage would double the wait.
   public static long quorumWaitMillis(Assessment assessment) {
     long longest =
         assessment.getMemory().getStallsList().stream()
@@ -108,9 +111,11 @@ public record StallHistory(List<WriteStall> stalls, long undisturbedMillis) {
     return new StallHistory(newestOfEachKind(current), undisturbed);
   }
 
-  /// A longer round trip makes every response late until it has been measured. Those gaps are dropped when the heartbeat interval has
-  /// followed the distance, or they would keep the timeouts up after it has shrunk again. The round trip itself is no measure: it can shrink
-  /// while the members still report the gaps.
+  /// Whether the stall is only the effect of a longer round trip, which makes every response look
+  /// late until it has been measured. Such gaps are dropped once the heartbeat interval has
+  /// adapted. Otherwise they would keep the timeouts high after the round trip has shrunk again.
+  /// The check uses the heartbeat interval because the round trip can shrink while members still
+  /// report the gaps.
   private static boolean isDistance(WriteStall stall, Timing timing) {
     return stall.getKind() == Kind.QUORUM_GAP
         && stall.getMillis() < DISTANCE_HEARTBEATS * timing.heartbeatMillis();

@@ -4,7 +4,7 @@ import io.coxswain.api.telemetry.Finding;
 import java.util.Arrays;
 import java.util.Optional;
 
-/// What identifies a finding from one round to the next: a cause on one member or link.
+/// The identity of a finding across rounds: a cause and the member or link that it concerns.
 record Subject(Cause cause, String culprit) {
   /// Empty if a newer leader reported a cause that this member does not know.
   static Optional<Subject> of(Finding finding) {

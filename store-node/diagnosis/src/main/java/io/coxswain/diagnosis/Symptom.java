@@ -2,11 +2,11 @@ package io.coxswain.diagnosis;
 
 import java.util.List;
 
-/// One measurement beyond its limit, at one look.
+/// A measurement that exceeds its threshold in one round.
 ///
 /// @param members the member, or the two ends of the link
-/// @param size orders symptoms of one cause
-/// @param evidence which number against which limit
+/// @param size the magnitude, used to rank symptoms with the same cause
+/// @param evidence text for the user that states the measurement and the threshold
 record Symptom(Cause cause, List<Long> members, boolean harmful, double size, String evidence) {
   Symptom withSize(double other) {
     return new Symptom(cause, members, harmful, other, evidence);

@@ -28,8 +28,9 @@ final class WriteLatency {
     return live.contains(id) ? cluster.of(id).getWritesPerSecond() : 0;
   }
 
-  /// The mean over the current writes; without any, the time of a write that is sent to the leader. Empty if that voter does not reach every
-  /// voter that the present leader reaches, or no quorum.
+  /// The mean write latency if `leader` were the leader, weighted by each member's write rate.
+  /// Without writes, it is the latency of a write sent directly to the leader. Empty if that voter
+  /// cannot reach a quorum, or misses a voter that the current leader reaches.
   OptionalDouble expectedMillis(long leader) {
     double[] roundTrips =
         live.stream().flatMapToDouble(id -> roundTripMillis(leader, id).stream()).toArray();
@@ -45,7 +46,7 @@ final class WriteLatency {
     return OptionalDouble.of(commit + (forwarding > 0 ? forwarding / writesPerSecond() : 0));
   }
 
-  /// As `from` has measured it; empty if it has no connection.
+  /// The round-trip time as measured by `from`, or empty if it has no connection.
   OptionalDouble roundTripMillis(long from, long to) {
     return from == to
         ? OptionalDouble.of(0)

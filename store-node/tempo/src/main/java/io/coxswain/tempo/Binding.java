@@ -1,7 +1,6 @@
 package io.coxswain.tempo;
 
-/// The term of the formula that decided the election timeout: what one would have to improve to get
-/// a faster one.
+/// The constraint that determined the election timeout. A shorter timeout requires relaxing it.
 public enum Binding {
   /// Ten times the longest round trip, etcd's documented rule; five times in profile Fast.
   ROUND_TRIP("RoundTrip"),
@@ -19,7 +18,7 @@ public enum Binding {
   FLOOR("Floor"),
   /// A bound set by the user.
   BOUND("Bound"),
-  /// The user's own numbers.
+  /// The user configured fixed timeouts.
   FIXED("Fixed");
 
   private final String word;
@@ -28,7 +27,7 @@ public enum Binding {
     this.word = word;
   }
 
-  /// As status and metrics spell it.
+  /// The name used in the status and in metrics.
   public String word() {
     return word;
   }

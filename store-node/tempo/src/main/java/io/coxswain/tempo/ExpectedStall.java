@@ -12,10 +12,11 @@ record ExpectedStall(Stall stall, double perHour) {
 
   static final double HOUR_MILLIS = 3_600_000;
 
-  /// Fewer similar stalls are accidents. A host that froze once must not slow every failover.
+  /// The number of similar stalls that make a series. A host that froze once must not slow every
+  /// failover.
   private static final int REPEATS_MIN = 3;
 
-  /// A stall is evidence for those that are up to this much longer.
+  /// A stall counts as a repetition of any stall that is at most this many times as long.
   private static final double SIMILAR_FACTOR = 1.5;
 
   /// A series has ended when it has been quiet for both this long and several of its usual intervals.
@@ -26,8 +27,8 @@ record ExpectedStall(Stall stall, double perHour) {
   /// Keeps the first few stalls of a burst from giving an unlimited rate.
   private static final long SPAN_MILLIS_MIN = 15_000;
 
-  /// Selects the stalls that belong to a series which has not ended. Shorter stalls are not part of a long stall's series, so
-  /// ordinary noise does not keep old trouble in force.
+  /// Selects the stalls that belong to an ongoing series. Much shorter stalls are not part of a
+  /// long stall's series, so ordinary noise does not keep that series alive.
   static List<ExpectedStall> among(List<Stall> stalls) {
     List<Stall> newestFirst =
         stalls.stream()
@@ -55,7 +56,8 @@ record ExpectedStall(Stall stall, double perHour) {
         && SIMILAR_FACTOR * other.millis() >= stall.millis();
   }
 
-  /// Uses the median interval, which the time between two bursts does not change.
+  /// Whether the series is ongoing, given the ages of its stalls, newest first. It uses the median
+  /// interval, so that a long gap between two bursts has no effect.
   private static boolean goesOn(List<Long> ages) {
     if (ages.getFirst() < QUIET_MILLIS_MIN) {
       return true;

@@ -2,18 +2,18 @@ package io.coxswain.tempo;
 
 import java.util.stream.LongStream;
 
-/// The steps that timings take. Without them every measurement would give a slightly different
-/// timing, and every difference a log entry. Neighbours are 20 to 33 % apart.
+/// The fixed steps to which timeouts are rounded. Without rounding, every measurement would change
+/// the timeouts slightly, and every change costs a Raft entry. Adjacent steps are 20 to 33 % apart.
 
 final class Ladder {
-  /// Milliseconds, rising.
+  /// In ascending order.
   private static final long[] ELECTION_MILLIS = {
     300, 400, 500, 650, 800, 1000, 1300, 1600, 2000, 2500, 3200, 4000, 5000, 6500, 8000, 10_000,
     13_000, 16_000, 20_000, 25_000, 32_000, 40_000, 50_000
   };
 
-  /// Milliseconds, rising. The last is the longest heartbeat worth having: with 5 of them to an
-  /// election, a silent leader goes unnoticed for half a minute.
+  /// In ascending order. The steps end at 5 s because an election timeout spans five heartbeats, so
+  /// a leader failure would already go unnoticed for 25 s.
   private static final long[] HEARTBEAT_MILLIS = {
     20, 25, 32, 40, 50, 65, 80, 100, 130, 160, 200, 250, 320, 400, 500, 650, 800, 1000, 1300, 1600,
     2000, 2500, 3200, 4000, 5000

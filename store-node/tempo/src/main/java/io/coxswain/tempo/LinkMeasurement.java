@@ -1,6 +1,6 @@
 package io.coxswain.tempo;
 
-/// The distance from one voter to another.
+/// The network round-trip time from one voter to another.
 ///
-/// @param roundTripMillis without the delays that either host adds
+/// @param roundTripMillis excludes the delays that either host adds
 public record LinkMeasurement(String from, String to, double roundTripMillis) {}

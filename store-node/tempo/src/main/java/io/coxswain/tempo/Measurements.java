@@ -8,13 +8,13 @@ import java.util.stream.Collectors;
 
 /// The measurements that the timeouts are computed from.
 ///
-/// @param leader empty while there is none
+/// @param leader the leader's name, or empty if there is no leader
 /// @param voters every voter, reachable or not
 /// @param spare tie-breakers that the quorum does not need at present
-/// @param links those that are connected and measured; links of non-voters are dropped
-/// @param stalls the newest first; those of former or excluded voters are dropped
-/// @param syncMillis the slowest voter's 99th percentile of fsync
-/// @param leases whether the cluster holds any
+/// @param links the connected and measured links; links of non-voters are dropped
+/// @param stalls recent stalls, newest first; stalls of former or excluded voters are dropped
+/// @param syncMillis the slowest voter's p99 fsync latency
+/// @param leases whether the cluster has any leases
 public record Measurements(
     Optional<String> leader,
     Set<String> voters,
@@ -42,7 +42,7 @@ public record Measurements(
         leader.filter(kept::contains), kept, spare, links, stalls, syncMillis, leases);
   }
 
-  /// The same with every round trip multiplied.
+  /// Returns a copy with every round-trip time multiplied by `factor`.
   Measurements fartherBy(double factor) {
     List<LinkMeasurement> longer =
         links.stream()

@@ -7,25 +7,29 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Finds the voters that are left out of the timing, because the others need a far shorter one: with a single voter
-/// behind a link of seconds, the death of a leader would go unnoticed for most of a minute.
+/// Finds the voters that are excluded from timeout tuning because the others need a far shorter
+/// timeout. Otherwise a single voter with a round trip of seconds would delay every failover by
+/// most of a minute.
 ///
-/// Every choice that leaves a quorum is tried, and the smallest is taken that comes near the best.
+/// The search tries every set of voters whose exclusion leaves a quorum, and picks the smallest set
+/// that gives a timeout close to the best possible one.
 final class Outliers {
-  /// How many times the best timeout is still near. Distant regions stay below it.
+  /// A timeout is acceptable up to this multiple of the best one. It is high enough that voters in
+  /// distant regions are not excluded.
   private static final double FACTOR = 10;
 
-  /// A voter comes back when it is clearly below the limit.
+  /// Hysteresis: an excluded voter is included again only below this fraction of the limit.
   private static final double RETURN_MARGIN = 0.7;
 
-  /// Bounds the search; it is all that nine voters can spare.
+  /// Bounds the search. A cluster of nine voters keeps its quorum without four.
   private static final int LEFT_OUT_MAX = 4;
 
   private Outliers() {}
 
-  /// The spare tie-breakers and the far voters. At most as many as the cluster can spare, those that can't be reached at all included.
+  /// Returns the voters to exclude: spare tie-breakers and distant voters. The remaining reachable
+  /// voters still form a quorum.
   ///
-  /// @param before those that were left out until now
+  /// @param before the voters that are currently excluded
   static Set<String> of(Measurements all, TempoBounds bounds, Set<String> before) {
     Set<String> farBefore = new HashSet<>(before);
     farBefore.removeAll(all.spare());

@@ -4,7 +4,7 @@ package io.coxswain.tempo;
 public enum Profile {
   /// Follows etcd's documented rules unless the leader keeps stalling.
   STANDARD(50, 10, 210),
-  /// Half as many round trips as etcd asks for, and a leader change for a smaller gain.
+  /// Uses half as many round trips as etcd recommends, and changes the leader for a smaller gain.
   FAST(20, 5, 50);
 
   private final long heartbeatMillisMin;
@@ -17,7 +17,7 @@ public enum Profile {
     this.changePenaltyMillis = changePenaltyMillis;
   }
 
-  /// The shortest heartbeat interval, unless the user names another.
+  /// The default lower bound of the heartbeat interval.
   public long heartbeatMillisMin() {
     return heartbeatMillisMin;
   }
@@ -27,7 +27,7 @@ public enum Profile {
     return roundTrips;
   }
 
-  /// Added to the measured cost of a leader change, against flapping.
+  /// A penalty added to the measured cost of a leader change, to prevent flapping.
   long changePenaltyMillis() {
     return changePenaltyMillis;
   }

@@ -1,9 +1,9 @@
 package io.coxswain.tempo;
 
-/// A time in which the cluster could commit nothing.
+/// A period in which the cluster could commit nothing.
 ///
-/// @param leader the member that led
-/// @param ageMillis since its end
+/// @param leader the leader at the time
+/// @param ageMillis the time since the stall ended
 public record Stall(Kind kind, String leader, long millis, long ageMillis) {
 
   /// Why nothing was committed.

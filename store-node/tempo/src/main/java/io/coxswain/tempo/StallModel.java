@@ -16,22 +16,25 @@ import java.util.stream.DoubleStream;
 /// penalty, and a charge for delaying the expiry of leases.
 final class StallModel {
 
-  /// The next stall is not as long as an earlier one. These multiples of its length, with their probabilities, give the timeout a margin.
+  /// Future stalls vary in length. Modelling each as these multiples of a past stall, weighted by
+  /// `PROBABILITIES`, gives the timeout a margin.
   private static final double[] FACTORS = {0.8, 1, 1.25, 1.6};
 
   private static final double[] PROBABILITIES = {0.25, 0.45, 0.2, 0.1};
 
-  /// The cost of a leader change is the median of this many.
+  /// The duration of a leader change is the median of this many recent changes.
   private static final int CHANGES = 5;
 
   /// Pre-vote, vote and first commit take a round trip each. The vote takes two fsyncs and the commit one.
   private static final int STEPS_PER_CHANGE = 3;
 
-  /// A paused member's fsyncs look slow, though it takes no part in its own replacement. Three measured changes correct an estimate that
-  /// is too low, but one that is too high prevents the changes that would correct it.
+  /// Caps the fsync latency in the estimated duration of a leader change. A paused member's fsyncs
+  /// look slow, but that member takes no part in electing its successor. Three measured changes
+  /// correct a low estimate, whereas a high estimate prevents the changes that would correct it.
   private static final double ESTIMATED_SYNC_MILLIS_MAX = 20;
 
-  /// A new leader needs about this long to record that an abandoned lease has aged. Under shorter terms it never expires.
+  /// A new leader needs about this long to checkpoint the remaining TTL of an abandoned lease. If
+  /// leaders change more often, the lease never expires.
   private static final double LEASE_DELAY_MILLIS = 2000;
 
   private final List<ExpectedStall> expected;
@@ -48,7 +51,8 @@ final class StallModel {
     this.leases = measured.leases();
   }
 
-  /// An estimate stands in for the changes that the last hour did not have.
+  /// The median duration of recent leader changes. If the last hour had too few, an estimate fills
+  /// in for the missing samples.
   private static double changeMillis(Measurements measured) {
     double sync = Math.min(measured.syncMillis(), ESTIMATED_SYNC_MILLIS_MAX);
     double estimate = STEPS_PER_CHANGE * (measured.roundTripMillis() + sync);
@@ -76,7 +80,7 @@ final class StallModel {
         .toList();
   }
 
-  /// The cost of a stall that a leader change ends after this timeout.
+  /// The cost of replacing a stalled leader: the election timeout plus the cost of a leader change.
   double replacementMillis(long electionMillis) {
     double changes =
         expected.stream()
@@ -112,7 +116,8 @@ final class StallModel {
     return changeMillis + penaltyMillis + leaseChargeMillis(changesPerHour);
   }
 
-  /// Negligible while terms last many seconds, and the full delay when they are too short for any lease to age.
+  /// The cost of delayed lease expiry per leader change. It is negligible while terms last many
+  /// seconds, and reaches `LEASE_DELAY_MILLIS` when terms are too short for leases to expire.
   private double leaseChargeMillis(double changesPerHour) {
     double lostShare = Math.min(1, changesPerHour * LEASE_DELAY_MILLIS / ExpectedStall.HOUR_MILLIS);
     return leases ? LEASE_DELAY_MILLIS * lostShare * lostShare : 0;

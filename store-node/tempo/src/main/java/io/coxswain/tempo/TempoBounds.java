@@ -20,9 +20,9 @@ public record TempoBounds(long heartbeatMillisMin, long electionMillisMax, Profi
     }
   }
 
-  /// Either number may be 0: the user has not named it.
+  /// Creates bounds in which a value of 0 selects the default.
   ///
-  /// @throws IllegalArgumentException if no timing fits
+  /// @throws IllegalArgumentException if no timeouts satisfy the bounds
   public static TempoBounds of(long heartbeatMillisMin, long electionMillisMax, Profile profile) {
     return new TempoBounds(
         heartbeatMillisMin == 0 ? profile.heartbeatMillisMin() : heartbeatMillisMin,
@@ -30,7 +30,7 @@ public record TempoBounds(long heartbeatMillisMin, long electionMillisMax, Profi
         profile);
   }
 
-  /// The timing nearest to the given one that these bounds allow.
+  /// Clamps the given timeouts to these bounds.
   Timing nearest(long heartbeatMillis, long electionMillis, long jitterMillis) {
     long heartbeat =
         Math.clamp(

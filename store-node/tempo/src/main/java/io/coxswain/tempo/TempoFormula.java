@@ -11,14 +11,15 @@ import java.util.stream.Stream;
 /// m = longest round trip between two voters
 /// h = m, at least 50 ms, at most 5 s, rounded up to the ladder       heartbeat interval
 /// R = largest of 10 m, 5 h and 300 ms, rounded up to the ladder      election timeout without stalls
-/// E = the step from 5 h and 300 ms on that minimizes                 election timeout
-///     cost of the recurring stalls an hour + |E - R|,
+/// E = the ladder step >= max(5 h, 300 ms) minimizing                 election timeout
+///     cost of the recurring stalls per hour + |E - R|,
 ///     above R + a leader change only for quorum gaps
-/// J = 4 (m + fsync), at least 50 ms, at most E                       spread of the timers
+/// J = 4 (m + fsync), at least 50 ms, at most E                       election timer jitter
 /// ```
 ///
 /// `10 m`, `5 h` and the limit of 50 s are etcd's documented rules; a [Profile] changes the 50 ms and the 10. [StallModel] gives the cost.
-/// `|E - R|` stands for trouble that was not observed: one silent failure an hour above `R`, and jitter below it.
+/// `|E - R|` is the cost of failures that were not observed. Above `R`, it is the extra delay of
+/// one failover per hour. Below `R`, it is the risk of elections caused by jitter.
 public final class TempoFormula {
 
   static final long ELECTION_MILLIS_MIN = 300;
@@ -37,7 +38,7 @@ public final class TempoFormula {
     this.heartbeat = Math.max(bounds.heartbeatMillisMin(), Ladder.heartbeatAtLeast(roundTrip));
   }
 
-  /// Such as `0.03 ms`, `0.4 ms` or `120 ms`.
+  /// Formats a duration, for example as `0.03 ms`, `0.4 ms` or `120 ms`.
   public static String millis(double value) {
     if (value > 0 && value < 0.1) {
       return Math.ceil(value * 100) / 100.0 + " ms";
@@ -45,7 +46,7 @@ public final class TempoFormula {
     return value < 10 ? Math.round(value * 10) / 10.0 + " ms" : Math.round(value) + " ms";
   }
 
-  /// The election timeout that the distance alone asks for, before the ladder and the bounds.
+  /// The election timeout that the round-trip time alone requires, before rounding and clamping.
   double distanceMillis() {
     return Math.max((double) shortestMillis(), bounds.profile().roundTrips() * roundTrip);
   }
@@ -141,7 +142,7 @@ public final class TempoFormula {
             "the lower limit for tuning; the longest round trip is " + millis(roundTrip));
   }
 
-  /// Names the kind of stall that gains most from the longer timeout.
+  /// Explains a timeout above the baseline by the kind of stall whose cost it reduces most.
   private static Cause waiting(StallModel stalls, long wanted, long resting) {
     Stall.Kind kind =
         Stream.of(Stall.Kind.QUORUM_GAP, Stall.Kind.LEADER_PAUSE, Stall.Kind.LEADER_CUT_OFF)
@@ -166,7 +167,7 @@ public final class TempoFormula {
     };
   }
 
-  /// Such as `12 times in 3 min, for up to 800 ms`.
+  /// Describes the stalls, for example as `12 times in 3 min, for up to 800 ms`.
   private static String series(List<Stall> stalls) {
     long oldest = stalls.stream().mapToLong(Stall::ageMillis).max().orElse(0);
     return "%s in %d min, for up to %d ms"
@@ -176,7 +177,8 @@ public final class TempoFormula {
             stalls.stream().mapToLong(Stall::millis).max().orElse(0));
   }
 
-  /// A link that sets the heartbeat interval is named whatever decides the election timeout.
+  /// The explanation for the user. It also names the slowest link if that link determines the
+  /// heartbeat interval.
   private String reason(Cause cause) {
     return cause.binding() == Binding.ROUND_TRIP || roundTrip <= bounds.heartbeatMillisMin()
         ? cause.reason()

@@ -2,9 +2,9 @@ package io.coxswain.tempo;
 
 /// Input of the planner.
 ///
-/// @param current the timing in force
+/// @param current the current timeouts
 /// @param disturbed whether a member is starting or catching up, or the membership is changing
-/// @param elapsedMillis since the last input
+/// @param elapsedMillis the time since the previous input
 public record TempoInput(
     Measurements measured,
     Timing current,

@@ -2,13 +2,15 @@ package io.coxswain.tempo;
 
 import java.util.Set;
 
-/// What the planner remembers between calls. It holds durations and no instants, so that one leader can pass it to the next.
+/// The planner's state between calls. It holds durations and no timestamps, so that one leader can
+/// pass it to the next.
 ///
 /// @param observedMillis how long the cluster has been measured
 /// @param raiseWantedMillis how long longer timeouts have been needed
 /// @param calmMillis how long shorter timeouts would have been enough, not counting disturbances
-/// @param unchangedMillis since the planner last asked for a change
-/// @param leftOut voters that are too far away for the timeouts that the others need; they should not lead
+/// @param unchangedMillis the time since the planner last requested a change
+/// @param leftOut voters that are too far away for the timeouts that the others need; they should
+///     not lead
 public record TempoMemory(
     long observedMillis,
     long raiseWantedMillis,
@@ -25,10 +27,12 @@ public record TempoMemory(
     return new TempoMemory(observedMillis, raiseWantedMillis, calmMillis, 0, next, leftOut);
   }
 
-  /// Delays a decrease for twice as long each time that the timeouts had to go up again.
+  /// Exponential backoff for lowering the timeouts. The delay doubles each time that they have to
+  /// be raised again.
   ///
-  /// @param lowerAfterMillis the calm time that the present increase needs to be undone; 0 if there is none
-  /// @param raises how many increases were undone or are in force
+  /// @param lowerAfterMillis how long shorter timeouts must suffice before the current increase is
+  ///     reverted; 0 if no increase is in effect
+  /// @param raises the number of increases so far, including the current one
   public record Hold(long lowerAfterMillis, int raises) {
 
     /// No increase is remembered.
@@ -36,10 +40,10 @@ public record TempoMemory(
 
     private static final long FIRST_MILLIS = 30_000;
 
-    /// Gives about an hour.
+    /// Caps the delay at about an hour.
     private static final int DOUBLINGS_MAX = 7;
 
-    /// Further steps of one increase count once.
+    /// Records an increase. Consecutive increases without a decrease between them count as one.
     Hold raised() {
       return lowerAfterMillis > 0
           ? this

@@ -3,11 +3,12 @@ package io.coxswain.tempo;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/// Answer of the planner.
+/// Output of the planner.
 ///
-/// @param change to be set now; empty: the timing stays
-/// @param target what it would set if time had no say
-/// @param settlesInMillis until the timeouts are lowered, if the cluster stays calm; empty if no decrease is pending
-/// @param memory to be given back at the next call
+/// @param change the timeouts to apply, or empty to keep the current ones
+/// @param target the ideal timeouts, ignoring the delays between changes
+/// @param settlesInMillis the time until the timeouts are lowered if conditions stay the same;
+///     empty if no decrease is pending
+/// @param memory the state to pass to the next call
 public record TempoPlan(
     Optional<Target> change, Target target, OptionalLong settlesInMillis, TempoMemory memory) {}

@@ -5,13 +5,15 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 
-/// Decides when the timeouts move to their target. Each change goes there in one step.
+/// Decides when the timeouts change to their target. They jump there without intermediate steps.
 ///
-/// - **Bounds** that the user has set are followed at once.
-/// - **Raise** at once for recurring stalls, and for a longer distance when it has lasted 10 s.
-/// - **Lower** at once when waiting for a stalled leader costs 0.5 % of the time, and a shorter timeout saves a quarter of that cost.
-///   Otherwise lower when shorter timeouts would have been enough for the [Hold], but in the first five minutes only to etcd's defaults.
-///   If the leader keeps stalling in those minutes, lower at once to the longest wait that the formula allows.
+/// - **Bounds** that the user has set apply immediately.
+/// - **Raise** immediately for recurring stalls, and after 10 s for a longer round trip.
+/// - **Lower** immediately when waiting for a stalled leader costs 0.5 % of the time, and a shorter
+///   timeout saves a quarter of that cost. Otherwise lower when shorter timeouts would have been
+///   enough for the delay of [Hold], but in the first five minutes only to etcd's defaults. If the
+///   leader keeps stalling in those minutes, lower immediately to the longest wait that the formula
+///   allows.
 public final class TempoPlanner {
 
   /// How long a new cluster is measured before its timeouts go below etcd's defaults, unless stalls ask for that.
@@ -28,10 +30,12 @@ public final class TempoPlanner {
 
   private static final double URGENT_SHARE = 0.005;
 
-  /// On a starved host, very different timeouts cost almost the same, and each new stall would tip the balance.
+  /// The fraction of the stall cost that an urgent decrease must save. On a CPU-starved host very
+  /// different timeouts cost almost the same, so each new stall would otherwise cause a change.
   private static final double URGENT_SAVING = 0.25;
 
-  /// A decrease must also fit round trips that are this much longer, or a value near a step would go up and down.
+  /// Hysteresis: lower timeouts must also suit round trips that are longer by this factor.
+  /// Otherwise a round trip near a [Ladder] step would make the timeouts oscillate.
   private static final double LOWER_MARGIN = 1.15;
 
   private final TempoInput input;
@@ -41,7 +45,7 @@ public final class TempoPlanner {
   private final StallModel stalls;
   private final Target target;
 
-  /// What a decrease would set; equal to `current` if there is nothing to lower.
+  /// The timeouts after a decrease, or `current` if they cannot be lowered.
   private final Timing lower;
 
   private final TempoMemory memory;
@@ -82,7 +86,8 @@ public final class TempoPlanner {
     }
     if (memory.unchangedMillis() >= CHANGE_INTERVAL_MILLIS) {
       if (isRaiseWanted() && (isForStalls() || memory.raiseWantedMillis() > DISTANCE_MILLIS)) {
-        // What a starting member has caused is undone as soon as it has settled.
+        // An increase caused by a starting member adds no backoff, so it is reverted soon after the
+        // member has settled.
         boolean passing = input.disturbed() && isForStalls();
         return change(explained(raised()), passing ? memory.hold() : memory.hold().raised());
       }
@@ -137,7 +142,7 @@ public final class TempoPlanner {
             > Math.max(lower.electionMillis(), formula.longestWaitMillis(stalls));
   }
 
-  /// Whether the next decrease takes a new cluster only part of the way.
+  /// Whether the next decrease stops at etcd's defaults because the cluster is new.
   private boolean stopsAtDefaults() {
     return memory.observedMillis() < OBSERVE_MILLIS
         && !isUrgent()

@@ -3,18 +3,18 @@ package io.coxswain.tempo;
 /// A heartbeat interval and the election timeout that goes with it.
 ///
 /// @param heartbeatMillis milliseconds between a leader's heartbeats, 1 to 10 000
-/// @param electionMillis milliseconds without a heartbeat after which a follower stands for
+/// @param electionMillis milliseconds without a heartbeat after which a follower starts an
 ///     election. Invariant: at least 5 heartbeats, at most 50 000 (etcd's documented limits, which
-///     its `config.go` checks at start)
-/// @param jitterMillis milliseconds over which the voters' timers are spread, 1 to `electionMillis`
+///     its `config.go` checks at startup)
+/// @param jitterMillis the range over which election timers are randomized, 1 to `electionMillis`
 public record Timing(long heartbeatMillis, long electionMillis, long jitterMillis) {
-  /// How many heartbeats an election timeout must outlast.
+  /// The minimum election timeout, in heartbeat intervals.
   public static final int HEARTBEATS_PER_ELECTION = 5;
 
   /// The longest election timeout.
   public static final long ELECTION_MILLIS_MAX = 50_000;
 
-  /// The shortest spread of the voters' timers.
+  /// The smallest range over which election timers are randomized.
   static final long JITTER_MILLIS_MIN = 50;
 
   public Timing {
@@ -34,7 +34,7 @@ public record Timing(long heartbeatMillis, long electionMillis, long jitterMilli
     }
   }
 
-  /// The nearest in whole milliseconds.
+  /// Rounds nanosecond values to the nearest valid timeouts in whole milliseconds.
   public static Timing ofNanos(long heartbeat, long election, long jitter) {
     long millis =
         Math.clamp(Math.round(election / 1e6), HEARTBEATS_PER_ELECTION, ELECTION_MILLIS_MAX);
@@ -44,8 +44,8 @@ public record Timing(long heartbeatMillis, long electionMillis, long jitterMilli
         Math.clamp(Math.round(jitter / 1e6), 1, millis));
   }
 
-  /// The same heartbeat and election timeout, whatever the spread: a change of the spread alone is
-  /// not worth a log entry.
+  /// Whether the heartbeat interval and election timeout are equal. A change of the jitter alone is
+  /// not worth a Raft entry.
   public boolean sameBeat(Timing other) {
     return heartbeatMillis == other.heartbeatMillis && electionMillis == other.electionMillis;
   }

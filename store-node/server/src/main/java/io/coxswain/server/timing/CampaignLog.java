@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Records this member's campaigns, each with its trigger as it was at that moment, and how near it came to one. Fed by the consensus lane; read
-/// by any thread.
+/// Records the elections that this member started and their triggers, and how close its election
+/// timer came to expiring. The consensus lane writes it, and any thread may read it.
 public final class CampaignLog {
   private static final Logger LOG = LoggerFactory.getLogger(CampaignLog.class);
   private static final int CAMPAIGNS_MAX = 32;
@@ -30,7 +30,7 @@ public final class CampaignLog {
   private final ArrayDeque<Ended> ended = new ArrayDeque<>();
   private final Map<Trigger, Long> counts = new EnumMap<>(Trigger.class);
 
-  /// The last that was known, and why this member would stand against it now.
+  /// The last known leader. The field below is the trigger to record if a campaign starts next.
   private long leader;
 
   private Trigger next = Trigger.RESTART;
@@ -43,12 +43,12 @@ public final class CampaignLog {
 
   private record Share(long atNanos, double ofTimer) {}
 
-  /// @param pausedNanos gives, for an earlier time and the present, how long this process was paused in between
+  /// @param pausedNanos returns how long this process was paused between an earlier time and now
   CampaignLog(LongBinaryOperator pausedNanos) {
     this.pausedNanos = pausedNanos;
   }
 
-  /// The core has taken this in.
+  /// Called after the Raft core has processed `input`.
   public void onInput(Input input, long nowNanos) {
     if (input instanceof Input.PeerGone(long peer) && peer == leader) {
       next = Trigger.KILLED;
@@ -56,7 +56,7 @@ public final class CampaignLog {
       next = Trigger.HAND_OVER;
     } else if (input instanceof Input.Receive(Message.Heartbeat beat)) {
       if (next == Trigger.KILLED && beat.from() == leader) {
-        next = Trigger.SILENT; // a proxy had refused the connection, and the leader lives
+        next = Trigger.SILENT; // The leader is alive, so a proxy refused the connection.
       }
       double share = (double) (nowNanos - beatNanos) / beat.timing().electionNanos();
       if (beat.term() == beatTerm && share > timerShare(nowNanos)) {
@@ -67,7 +67,7 @@ public final class CampaignLog {
     }
   }
 
-  /// Role, term or leader have changed.
+  /// Called when the role, term or leader changes.
   public void onRole(Ready.RoleChange change, long nowNanos) {
     if (running == null && change.role() != RoleKind.FOLLOWER) {
       boolean paused =
@@ -107,7 +107,7 @@ public final class CampaignLog {
         .log("this member started an election");
   }
 
-  /// Of the last hour, the oldest first.
+  /// The campaigns of the last hour, oldest first.
   public synchronized List<Campaign> campaigns(long nowNanos) {
     return ended.stream()
         .filter(one -> nowNanos - one.atNanos < WINDOW_NANOS)
@@ -118,12 +118,13 @@ public final class CampaignLog {
         .toList();
   }
 
-  /// Since the start.
+  /// The number of campaigns with this trigger since the process started.
   public synchronized long count(Trigger trigger) {
     return counts.getOrDefault(trigger, 0L);
   }
 
-  /// The largest share of the election timeout that has passed between two heartbeats, for 10 s after it.
+  /// The longest recent gap between two heartbeats, as a fraction of the election timeout. A peak
+  /// is reported for 10 s.
   public double timerShare(long nowNanos) {
     Share seen = worst;
     return nowNanos - seen.atNanos < SHARE_NANOS ? seen.ofTimer : 0;

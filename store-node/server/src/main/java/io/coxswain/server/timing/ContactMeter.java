@@ -4,10 +4,10 @@ import io.coxswain.api.telemetry.Peaks;
 import io.coxswain.server.world.Clock;
 import java.time.Duration;
 
-/// A leader's gap of contact with a quorum: now minus the newest moment at which it sent something that a
-/// majority has answered. The core knows it at any moment; here its peaks are kept, one sample each,
-/// because a gap that grows for a second is one event and not a hundred (timing.md, `Z`). Fed by the
-/// consensus lane; read by any thread.
+/// Measures the leader's contact gap: the time since it sent the latest message that a quorum has
+/// acknowledged. The Raft core provides the current gap. This class records one sample per peak,
+/// because a gap that grows for a second is one event however often it is observed. The consensus
+/// lane writes it, and any thread may read it.
 public final class ContactMeter {
   private final SlidingHistogram peaks;
   private final PeakLog delays = new PeakLog(PeakLog.NOISE, Duration.ofHours(1));
@@ -15,7 +15,7 @@ public final class ContactMeter {
   private final Clock clock;
   private final StallLog stalls;
 
-  /// The gap when nothing is late.
+  /// The expected gap when no response is late.
   private volatile long usualNanos = TimingFloor.ELECTION_NANOS_MAX;
 
   /// The largest gap since it last shrank; 0 while this member does not lead.
@@ -27,7 +27,8 @@ public final class ContactMeter {
     this.peaks = SlidingHistogram.ofAnHour(clock);
   }
 
-  /// The gap now. Ask the core before and after it hears an answer, so that no peak is missed.
+  /// Records the current gap. Call it before and after the Raft core processes a response, so that
+  /// no peak is missed.
   public void observe(long gapNanos) {
     long now = clock.nanoTime();
     if (gapNanos < rising) {
@@ -39,7 +40,8 @@ public final class ContactMeter {
     rising = gapNanos;
   }
 
-  /// This member does not lead any more: the last gap is a peak too, but no delay, since no timeout would have outlasted a quorum that is gone.
+  /// Records the final gap when this member loses leadership. It counts as a peak but not as a
+  /// delay, because no timeout would have helped against a lost quorum.
   public void ended() {
     if (rising > 0) {
       peaks.record(rising);
@@ -52,7 +54,7 @@ public final class ContactMeter {
     return rising;
   }
 
-  /// Peaks of the last hour, of all times this member led in it.
+  /// The distribution of the gap's peaks in the last hour, across all terms that this member led.
   public Figures figures() {
     return peaks.figures();
   }
@@ -62,12 +64,13 @@ public final class ContactMeter {
     settling = anyVoter;
   }
 
-  /// A heartbeat interval and a round trip take so long from now on.
+  /// Sets the expected gap: one heartbeat interval plus one round trip.
   public void expect(long nanos) {
     usualNanos = nanos;
   }
 
-  /// By how much the gaps of the last hour exceeded that. A long heartbeat interval must not be its own reason.
+  /// The amounts by which the last hour's gaps exceeded the expected gap. Subtracting it keeps a
+  /// long heartbeat interval from looking like a delay that justifies long timeouts.
   public Peaks delays(long nowNanos) {
     return delays.summary(nowNanos);
   }

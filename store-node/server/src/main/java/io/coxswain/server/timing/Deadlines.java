@@ -10,13 +10,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/// How long a member waits for other members. Thread-safe.
+/// The timeouts with which a member waits for other members. Thread-safe.
 ///
-/// Each deadline has a fixed part for queues, disks and pauses, which a short election timeout does not reduce. The rest follows the election
-/// timeout in force and the measured round trips. Both are needed: the timeout can be too short for the distance, for example after bootstrap
-/// or at a voter that is excluded from tuning, and a member that has just started has measured nothing.
+/// Each timeout has a fixed part for queues, disks and pauses, which a short election timeout does
+/// not reduce. The rest scales with the current election timeout and the measured round trips. Both
+/// are needed. The election timeout can be too short for the network, for example after bootstrap
+/// or on a voter that is excluded from tuning, and a newly started member has no measurements.
 ///
-/// `DeadlinesRuleTest` rejects fixed durations elsewhere on the paths between members.
+/// `DeadlinesRuleTest` rejects fixed durations elsewhere in peer communication.
 public final class Deadlines {
   /// The longest supported round trip, as in etcd's tuning guide. Deadlines for a new connection assume it, because nothing is measured yet.
   public static final Duration ROUND_TRIP_MAX = Duration.ofSeconds(5);
@@ -24,7 +25,7 @@ public final class Deadlines {
   /// TCP takes one round trip, TLS up to two, and HTTP/2 and the first request one each.
   private static final int FIRST_RESPONSE_ROUND_TRIPS = 5;
 
-  /// From dialling a member to its first response.
+  /// The timeout from dialling a member to its first response.
   public static final Duration FIRST_RESPONSE =
       ROUND_TRIP_MAX.multipliedBy(FIRST_RESPONSE_ROUND_TRIPS);
 
@@ -58,15 +59,14 @@ public final class Deadlines {
   private volatile Duration election;
   private volatile Map<Long, Duration> roundTrips = Map.of();
 
-  /// To the leader or to a quorum, whichever is farther.
+  /// The round-trip time to the leader or to a quorum, whichever is longer.
   private volatile Duration requestRoundTrip = Duration.ZERO;
 
-  /// @param election applies until the replicated timing is known
+  /// @param election the election timeout to assume until the replicated one is known
   public Deadlines(Duration election) {
     this.election = election;
   }
 
-  /// Another election timeout is in force.
   public void follow(long electionNanos) {
     election = Duration.ofNanos(electionNanos);
   }
@@ -84,7 +84,8 @@ public final class Deadlines {
     requestRoundTrip = max(roundTrip(status.leader()), capped(toQuorum));
   }
 
-  /// A client's request. This is etcd's 5 s and two election timeouts, unless the distance needs more.
+  /// The timeout of a client request. As in etcd, it is 5 s plus two election timeouts, unless the
+  /// round-trip time requires more.
   public Duration request() {
     return HOST.plus(max(election, usualRequest()).multipliedBy(2));
   }
@@ -94,7 +95,8 @@ public final class Deadlines {
     return SLOW_READ_MIN.plus(usualRequest());
   }
 
-  /// A request to one member, which may need a new connection and a heartbeat round of that member.
+  /// The timeout of a request to one member. It allows for a new connection and for one heartbeat
+  /// round by that member.
   public Duration call(long member) {
     return max(HOST, election).plus(roundTrip(member).multipliedBy(FIRST_RESPONSE_ROUND_TRIPS));
   }
@@ -109,14 +111,14 @@ public final class Deadlines {
     return max(max(election, usualRequest()), PROGRESS_MARGIN).plus(PROGRESS_MARGIN);
   }
 
-  /// A request that fills several packets.
+  /// The timeout of a probe that fills several packets.
   ///
   /// @param small how long a small request has just taken on the same connection
   public Duration fullSizeProbe(Duration small) {
     return progress().plus(small).multipliedBy(2);
   }
 
-  /// The TCP handshake.
+  /// The timeout of the TCP handshake.
   public Duration connect() {
     return max(CONNECT_MIN, silence());
   }
@@ -142,9 +144,9 @@ public final class Deadlines {
     return snapshotSilence().plusSeconds(bytes / READ_BYTES_PER_SECOND_MIN);
   }
 
-  /// A request for the hash of a member's data.
+  /// The timeout of a request for the hash of a member's data.
   ///
-  /// @param own how long this member took for the same hash
+  /// @param own how long this member took to compute the same hash
   public Duration hash(long member, Duration own) {
     return call(member).plus(own.multipliedBy(4));
   }
@@ -154,9 +156,10 @@ public final class Deadlines {
     return LEADER_TRANSFER_MIN.plus(usualRequest());
   }
 
-  /// A stopping member lets running requests finish for this long.
+  /// How long a stopping member waits for in-flight requests.
   ///
-  /// @param ownRemoval whether a client may wait here for the response to this member's removal; nobody waits for its exit then
+  /// @param ownRemoval whether a client may be waiting here for the response to this member's
+  ///     removal. The wait is longer then, because nothing depends on a quick exit.
   public Duration drain(boolean ownRemoval) {
     return ownRemoval ? HOST : DRAIN_MIN.plus(usualRequest());
   }
@@ -169,7 +172,7 @@ public final class Deadlines {
     return capped(roundTrips.getOrDefault(member, Duration.ZERO));
   }
 
-  /// A longer measurement is a pause, not a distance.
+  /// Caps a measured round trip, because a longer one reflects a pause and not the network.
   private static Duration capped(Duration roundTrip) {
     return min(roundTrip, ROUND_TRIP_MAX);
   }

@@ -7,17 +7,18 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// Measures the disk of the log: the duration of each sync, and the age of the oldest entry that waits for one.
-/// Thread-safe.
+/// Measures the WAL disk: the duration of each fsync, and the age of the oldest entry that waits
+/// for one. Thread-safe.
 public final class DiskMeter {
   private static final double NANOS_PER_MILLI = 1e6;
 
-  /// Of fewer syncs the 99th percentile is but the slowest one.
+  /// With fewer samples, the p99 is little more than the slowest fsync.
   private static final int SYNCS_FOR_P99 = 200;
 
   private static final int SYNCS_MIN = 5;
 
-  /// As long as the window of the run-queue delay, with which the diagnosis compares the floor.
+  /// The window for the fastest fsync. It matches the window of the run-queue delay, because the
+  /// diagnosis compares the two.
   private static final int FLOOR_SECONDS = 25;
 
   private static final long FLOOR_AGE_NANOS_MAX = 5_000_000_000L;
@@ -29,12 +30,12 @@ public final class DiskMeter {
   private final AtomicLong longestSyncNanos = new AtomicLong();
   private final SettledPeaks stalls = new SettledPeaks(Duration.ofMillis(Fitness.STALL_MILLIS));
 
-  /// Batches handed to the log writer and not on disk yet. Guarded by itself.
+  /// Batches submitted to the WAL writer and not yet on disk. Guarded by its own monitor.
   private final ArrayDeque<Handed> waiting = new ArrayDeque<>();
 
   private long persistedNanos;
 
-  /// Guarded by itself, as is `syncedNanos`.
+  /// The monitor of this object guards both it and `syncedNanos`.
   private final WindowedMinimum floor = new WindowedMinimum(FLOOR_SECONDS);
 
   private long syncedNanos;
@@ -51,7 +52,8 @@ public final class DiskMeter {
     return new SlidingHistogram(clock, Duration.ofSeconds(15).toNanos(), 4);
   }
 
-  /// The slow fsyncs of a settling member are forgotten together with the pauses that may explain them.
+  /// Sets whether the member is starting or catching up. Slow fsyncs from that period are discarded
+  /// afterwards, like the pauses that may explain them.
   void settling(boolean settling) {
     if (stalls.isSettling() && !settling) {
       lastMinute = ofAMinute(clock);
@@ -60,7 +62,7 @@ public final class DiskMeter {
     stalls.settling(settling);
   }
 
-  /// A sync has ended.
+  /// Records the duration of a completed fsync.
   public void synced(long nanos) {
     syncs.record(nanos);
     lastMinute.record(nanos);
@@ -72,21 +74,22 @@ public final class DiskMeter {
     }
   }
 
-  /// The longest fsync since the last call, so it serves one caller; 0 if there was none.
+  /// Returns the longest fsync since the last call, or 0 if there was none. It resets the value, so
+  /// there must be only one caller.
   public long takeLongestSyncNanos() {
     return longestSyncNanos.getAndSet(0);
   }
 
-  /// A batch was handed to the log writer.
+  /// Records that a batch was submitted to the WAL writer.
   ///
-  /// @param sequence grows
+  /// @param sequence the batch's sequence number, which increases with each batch
   public void handed(long sequence) {
     synchronized (waiting) {
       waiting.addLast(new Handed(sequence, clock.nanoTime()));
     }
   }
 
-  /// Every batch up to and including `sequence` is on disk.
+  /// Records that every batch up to and including `sequence` is on disk.
   public void persisted(long sequence) {
     long now = clock.nanoTime();
     synchronized (waiting) {
@@ -98,20 +101,20 @@ public final class DiskMeter {
     }
   }
 
-  /// Syncs of the last hour.
+  /// The distribution of fsync durations in the last hour.
   public Figures figures() {
     return syncs.figures();
   }
 
-  /// Age of the oldest batch that is not on disk; 0 if none waits. A disk that hangs shows here first: its
-  /// sync is measured only when it ends.
+  /// The age of the oldest batch that is not on disk, or 0 if there is none. A hung disk shows here
+  /// first, because an fsync is measured only when it completes.
   public long oldestUnsyncedNanos() {
     synchronized (waiting) {
       return waiting.isEmpty() ? 0 : clock.nanoTime() - waiting.getFirst().atNanos();
     }
   }
 
-  /// All of it, for the diagnosis.
+  /// The disk measurements for the diagnosis.
   public DiskTelemetry telemetry(long nowNanos) {
     return DiskTelemetry.newBuilder()
         .setP99Millis(slowMillis(figures()))

@@ -2,17 +2,21 @@ package io.coxswain.server.timing;
 
 import java.util.OptionalLong;
 
-/// The round trip of a link without the delays of the hosts at its ends. Not thread-safe.
+/// Estimates a link's network round-trip time (RTT), excluding delays in the two hosts. Not
+/// thread-safe.
 ///
-/// An echo waits for both processes, so even the shortest of a window can be long on a starved host. The kernel's minimum waits for
-/// neither, but it lags five minutes behind a rise, and behind a proxy it covers only the first hop. So the echoes decide unless the path is
-/// direct. On a direct path the kernel's minimum holds until the echoes and the kernel's smoothed round trip both show a rise.
+/// There are two sources. An application-level echo passes through both processes, so even the
+/// fastest one can be slow on a CPU-starved host. The kernel's minimum TCP RTT is independent of
+/// the processes, but it lags an increase by five minutes, and behind a proxy it covers only the
+/// first hop. Echoes are therefore used unless the path is direct. On a direct path the kernel's
+/// minimum is used until both the echoes and the kernel's smoothed RTT show an increase.
 public final class Distance {
   private static final int WINDOW_SECONDS = 10;
   private static final int SECONDS_MIN = 3;
   private static final long WINDOW_NANOS = WINDOW_SECONDS * 1_000_000_000L;
 
-  /// Slow processes can feign a smaller rise. It affects no timeout, and shows when the kernel's minimum follows.
+  /// Smaller increases are ignored, because slow processes can cause them. A real one affects no
+  /// timeout, and shows once the kernel's minimum catches up.
   private static final long RISE_NANOS_MIN = 10_000_000;
 
   /// Linux delays an acknowledgement by about 40 ms at most, so a slow process adds no more than this to the kernel's round trips.
@@ -29,7 +33,7 @@ public final class Distance {
     echoes.add(nowNanos, nanos);
   }
 
-  /// Records the kernel's figures of a connection that ends at the other member.
+  /// Records the kernel's RTT estimates for a direct connection to the other member.
   public void inspected(long nowNanos, long minimumNanos, long smoothedNanos) {
     if (!kernelMinimum.equals(OptionalLong.of(minimumNanos))) {
       kernelMinimum = OptionalLong.of(minimumNanos);
@@ -39,7 +43,7 @@ public final class Distance {
     smoothed.add(nowNanos, smoothedNanos);
   }
 
-  /// Drops the kernel's figures, because the connection does not provide them.
+  /// Discards the kernel's RTT estimates when the connection does not provide them.
   public void opaque() {
     if (kernelMinimum.isPresent()) {
       kernelMinimum = OptionalLong.empty();
@@ -52,7 +56,7 @@ public final class Distance {
     return kernelMinimum.isPresent();
   }
 
-  /// The distance as of the last echo, or empty if there were too few.
+  /// The estimated RTT as of the last echo, or empty if there were too few echoes.
   public OptionalLong nanos() {
     if (echoes.seconds() < SECONDS_MIN) {
       return OptionalLong.empty();
@@ -67,14 +71,14 @@ public final class Distance {
       return OptionalLong.of(echo);
     }
     long rise = ceiling - floor;
-    // A longer path delays every echo alike, whereas waits for a CPU scatter.
+    // A longer path delays every echo equally, whereas CPU waits vary.
     boolean steady = echoes.smallest(SECONDS_MIN - 1) - echo < echo / 4;
     boolean risen = rise > DELAYED_ACK_NANOS || (rise > RISE_NANOS_MIN && steady);
     return OptionalLong.of(risen && !kernelMinimumIsFresh ? ceiling : floor);
   }
 
-  /// A proxy that preserves source ports passes for a direct path. It shows in echoes that are much longer than the kernel's round trips, and
-  /// too uniform for a starved host.
+  /// Detects a proxy that preserves source ports and so looks like a direct path. Its echoes are
+  /// much slower than the kernel's RTT, and too uniform for a CPU-starved host.
   private boolean isBehindHiddenProxy(long echo, long kernel) {
     return echoes.seconds() == WINDOW_SECONDS
         && echo - kernel > 2 * DELAYED_ACK_NANOS

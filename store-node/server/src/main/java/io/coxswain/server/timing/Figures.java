@@ -1,11 +1,10 @@
 package io.coxswain.server.timing;
 
-/// Summary of a window of durations, in nanoseconds. Percentiles are rounded up, by at most a
-/// sixteenth.
+/// Summary of a window of durations, in nanoseconds. Percentiles are rounded up by at most 1/16.
 ///
-/// @param samples how many durations the rest is drawn from; 0: nothing is known, all else is 0
-/// @param maxNanos the longest, exactly
-/// @param secondLongestNanos the second longest, exactly: the longest may have been an accident
+/// @param samples the number of samples; if it is 0, all other components are 0
+/// @param maxNanos the exact maximum
+/// @param secondLongestNanos the exact second longest duration, since the maximum may be an outlier
 public record Figures(
     long samples,
     long p50Nanos,

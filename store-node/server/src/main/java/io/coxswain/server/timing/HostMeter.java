@@ -11,15 +11,16 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/// Reads from Linux how much this process was kept from running: throttling by control groups of either version, steal, and pressure (PSI). What
-/// can't be read is 0. For one thread.
+/// Reads resource contention from Linux: CPU throttling (cgroup v1 or v2), steal time and pressure
+/// (PSI). Values that cannot be read are 0. Not thread-safe.
 public final class HostMeter {
   private static final long EVERY_NANOS = 5_000_000_000L;
   private static final int SAMPLES_MAX = 6;
   private static final String GROUPS = "/sys/fs/cgroup";
   private static final Pattern SEPARATORS = Pattern.compile("[\\s=]+");
 
-  /// In the first line of `/proc/stat`, the last of the times that add up to all.
+  /// The steal column in the first line of `/proc/stat`. The columns up to and including it sum to
+  /// the total CPU time.
   private static final int STEAL_COLUMN = 8;
 
   private final HostFiles files;
@@ -35,7 +36,8 @@ public final class HostMeter {
     this.group = findGroup();
   }
 
-  /// A unit of systemd finds its group under the path that the kernel names, a container at the root.
+  /// Finds this process's cgroup directory. For a systemd unit it is the path in
+  /// `/proc/self/cgroup`, and in a container it is the cgroup root.
   private String findGroup() {
     List<String> candidates = new ArrayList<>();
     for (String line : text("/proc/self/cgroup").lines().toList()) {
@@ -52,7 +54,7 @@ public final class HostMeter {
         .orElse(GROUPS);
   }
 
-  /// Of the last 30 s; looks once in five.
+  /// The host measurements of the last 30 s, refreshed at most every 5 s.
   public HostTelemetry telemetry(long nowNanos) {
     if (!samples.isEmpty() && nowNanos - samples.getLast().atNanos < EVERY_NANOS) {
       return latest;
@@ -119,7 +121,7 @@ public final class HostMeter {
             number(words(group + "/cpu.cfs_period_us"), 0));
   }
 
-  /// Of the control group, which only version 2 reports.
+  /// The cgroup's pressure, which only cgroup v2 reports.
   private double pressure(String resource) {
     return after(words(group + "/" + resource + ".pressure"), "avg10") / 100;
   }
@@ -144,7 +146,7 @@ public final class HostMeter {
     }
   }
 
-  /// The first of them: `/proc/stat` has thousands.
+  /// Splits off only the file's first tokens, because `/proc/stat` has thousands.
   private List<String> words(String path) {
     return List.of(SEPARATORS.split(text(path), 24));
   }

@@ -21,7 +21,7 @@ public record Meters(
     disk.settling(settling);
   }
 
-  /// @param files where the kernel tells of the host
+  /// @param files gives access to `/proc` and `/sys`
   public static Meters of(Clock clock, HostFiles files) {
     PauseMonitor pauses = new PauseMonitor(clock, files);
     pauses.settling(true);

@@ -6,23 +6,25 @@ import io.coxswain.server.world.Clock;
 import io.coxswain.server.world.HostFiles;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// Measures pauses of this process by a thread that wakes every 10 ms: garbage collection, throttling, a
-/// run queue, a frozen machine.
+/// Measures process pauses with a thread that wakes every 10 ms. Typical causes are garbage
+/// collection, CPU throttling, run-queue delay and a frozen VM.
 ///
-/// Weighted by time: a pause counts once for each 10 ms it lasted, because that is how much time it spoiled.
-/// As one late sample among twelve thousand a 400 ms pause every two minutes would vanish, and yet it is
-/// what elects.
+/// Samples are weighted by time: a pause counts once for each 10 ms that it lasted. Unweighted, a
+/// 400 ms pause every two minutes would be one sample in 12,000 and vanish from the percentiles,
+/// although it causes elections.
 ///
-/// Each wake-up costs an idle member CPU. So the thread wakes only every 40 ms while it is on time and has seen no pause for five minutes. The
-/// first pause after such a time can be measured up to 30 ms shorter than the following ones.
+/// Each wake-up costs an idle member CPU, so the thread wakes only every 40 ms while it is on time
+/// and has seen no pause for five minutes. In that mode a pause can be underestimated by up to 30
+/// ms.
 public final class PauseMonitor implements Lane<Void> {
-  /// How often it wakes while there is something to measure.
+  /// The normal wake-up interval.
   public static final long PERIOD_NANOS = 10_000_000L;
 
   private static final long QUIET_PERIOD_NANOS = 4 * PERIOD_NANOS;
   private static final long QUIET_AFTER_NANOS = 300_000_000_000L;
 
-  /// This mean delay is a run-queue share of 5 %. The diagnosis judges higher shares, and assumes [#PERIOD_NANOS] for them.
+  /// The thread uses the longer interval only below this mean delay, which equals a run-queue share
+  /// of 5 %. The diagnosis assumes [#PERIOD_NANOS] when it evaluates higher shares.
   private static final long ON_TIME_NANOS = PERIOD_NANOS / 20;
 
   private static final int MEAN_WAKE_UPS = 128;
@@ -39,7 +41,7 @@ public final class PauseMonitor implements Lane<Void> {
   private long meanLateNanos;
   private long quietAtNanos;
 
-  /// The first waking tells how long it took to start, not how late it is.
+  /// The first wake-up is ignored, because its delay is the thread's startup time.
   private boolean started;
 
   public PauseMonitor(Clock clock, HostFiles files) {
@@ -63,9 +65,9 @@ public final class PauseMonitor implements Lane<Void> {
     return wakeAtNanos;
   }
 
-  /// Measures.
+  /// Records one wake-up.
   ///
-  /// @return how late this is
+  /// @return how late the wake-up was, in nanoseconds
   long wake() {
     long now = clock.nanoTime();
     long late = started ? Math.max(0, now - wakeAtNanos) : 0;
@@ -98,7 +100,8 @@ public final class PauseMonitor implements Lane<Void> {
     return pauses.figures();
   }
 
-  /// The longest pause since the last call, so it serves one caller. Thread-safe.
+  /// Returns the longest pause since the last call. It resets the value, so there must be only one
+  /// caller. Thread-safe.
   public long takeLongestNanos() {
     return longestNanos.getAndSet(0);
   }
@@ -118,7 +121,8 @@ public final class PauseMonitor implements Lane<Void> {
     return runQueue;
   }
 
-  /// How much of the time between the two this process was paused, whichever thread wakes first.
+  /// How long this process was paused between the two times. It includes a pause that the monitor
+  /// has not recorded yet, because the caller's thread may resume first.
   long pausedNanos(long sinceNanos, long nowNanos) {
     long unrecorded = Math.max(0, nowNanos - wakeAtNanos);
     return unrecorded + recent.totalNanos(sinceNanos);

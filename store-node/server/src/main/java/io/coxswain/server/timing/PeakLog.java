@@ -8,9 +8,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/// Durations above a threshold, with their moments. Those within a second are one peak: a pause makes many answers late at once. Thread-safe.
+/// Records durations above a threshold, with timestamps. Samples within one second are merged into
+/// one peak, because a single pause delays many responses. Thread-safe.
 public final class PeakLog {
-  /// Below this a delay is the noise of any scheduler.
+  /// Shorter delays are normal scheduling noise.
   public static final Duration NOISE = Duration.ofMillis(20);
 
   /// The planner of an earlier release estimates a tail from this many peaks. It may lead during an upgrade.
@@ -34,7 +35,7 @@ public final class PeakLog {
     this.windowNanos = window.toNanos();
   }
 
-  /// Costs a comparison unless the duration is above the threshold.
+  /// Records a duration if it exceeds the threshold. Other calls take no lock.
   public void record(long nowNanos, long nanos) {
     if (nanos > thresholdNanos) {
       add(nowNanos, nanos);
@@ -59,7 +60,7 @@ public final class PeakLog {
     return List.copyOf(peaks);
   }
 
-  /// Of the whole window.
+  /// Summarizes the peaks of the whole window.
   public Peaks summary(long nowNanos) {
     List<Peak> all = current(nowNanos);
     if (all.isEmpty()) {
@@ -95,9 +96,11 @@ public final class PeakLog {
         .build();
   }
 
-  /// Takes in ever smaller peaks until they go on, so that neither old large ones hide present trouble, nor present noise keeps old trouble alive.
+  /// Finds the largest peaks that still recur, by halving the size threshold until the peaks above
+  /// it form an ongoing series. Old large peaks then do not hide a current problem, and current
+  /// noise does not keep an old problem alive.
   ///
-  /// @return their typical size, at the moment of the oldest one that counts
+  /// @return the median size of the series, with the timestamp of its oldest peak
   private Peak recurring(List<Peak> all, long longest, long nowNanos) {
     for (long size = longest; size > thresholdNanos; size /= 2) {
       long above = size / 2;

@@ -5,11 +5,12 @@ import io.coxswain.raft.ConfState;
 import io.coxswain.raft.quorum.Quorum;
 import java.util.List;
 
-/// The distance from a member to its quorum.
+/// Computes the round-trip time from a member to its nearest quorum.
 public final class QuorumDistance {
   private QuorumDistance() {}
 
-  /// The usual round trip to the farthest of the nearest voters that are connected and make a quorum with this member; 0 if it needs none, or if there are too few.
+  /// The round-trip time to the slowest voter in this member's nearest connected quorum. Returns 0
+  /// if the member is a quorum by itself, or if too few voters are connected.
   public static long roundTripNanos(ConfState conf, long memberId, List<LinkTelemetry> links) {
     int needed = Quorum.of(conf.voters().size()) - (conf.isVoter(memberId) ? 1 : 0);
     double[] nearest =

@@ -6,7 +6,7 @@ import java.util.ArrayDeque;
 /// The last pauses of this process. A throttled process runs for a moment in each period, so one stall can span many of them. Thread-safe.
 final class RecentPauses {
 
-  /// A running thread wakes this late on any busy host.
+  /// Shorter delays are normal on a busy host and are not recorded.
   private static final long PAUSE_NANOS_MIN = Duration.ofMillis(20).toNanos();
 
   private static final int PAUSES_MAX = 64;
@@ -28,7 +28,7 @@ final class RecentPauses {
     }
   }
 
-  /// How much of the time since then the process was paused.
+  /// The total time that the process was paused since `sinceNanos`.
   synchronized long totalNanos(long sinceNanos) {
     long total = 0;
     for (Pause pause : pauses) {

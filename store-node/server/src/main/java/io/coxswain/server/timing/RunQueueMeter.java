@@ -9,16 +9,18 @@ import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/// Measures how long the thread of the [PauseMonitor] waits for a CPU, by the kernel's scheduler statistics. That tells the pauses of a busy
-/// host from those of a frozen process. Fed by that thread, and read by any.
+/// Measures how long the [PauseMonitor] thread waits for a CPU, using the kernel's scheduler
+/// statistics. This distinguishes a busy host from a frozen process. That thread writes it, and any
+/// thread may read it.
 public final class RunQueueMeter {
   /// The time on a CPU, the time on a run queue, and the number of time slices of the calling thread.
   private static final String SCHEDSTAT = "/proc/thread-self/schedstat";
 
-  /// The most time before a pause whose waits can be counted towards it.
+  /// The interval between reads. It bounds how much earlier CPU wait can be attributed to a pause.
   private static final long READ_NANOS = 200_000_000;
 
-  /// One safepoint of a starved JVM can last many seconds, and must not make it look often stopped.
+  /// Caps the contribution of one pause to the stopped share. A single safepoint in a CPU-starved
+  /// JVM can last many seconds, and must not look like frequent freezes.
   private static final long STOP_NANOS_MAX = 1_000_000_000;
 
   private static final long SAMPLE_NANOS = 5_000_000_000L;

@@ -5,8 +5,9 @@ import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// The peaks of the last hour, without those of the times in which the member was starting or catching up. Such peaks count only while
-/// that time lasts. Thread-safe, with one caller of [#settling].
+/// Records the peaks of the last hour. Peaks that occur while the member is starting or catching up
+/// are kept separately, and discarded once it has settled. Thread-safe if only one thread calls
+/// [#settling].
 final class SettledPeaks {
   private static final Duration WINDOW = Duration.ofHours(1);
 
@@ -33,7 +34,8 @@ final class SettledPeaks {
     Objects.requireNonNullElse(whileSettling, settled).record(nowNanos, nanos);
   }
 
-  /// While the member is settling, the peaks of that time if they are the worse ones.
+  /// Summarizes the peaks. While the member is settling, it uses the peaks of that period if they
+  /// are worse.
   Peaks summary(long nowNanos) {
     Peaks lasting = settled.summary(nowNanos);
     PeakLog passing = whileSettling;

@@ -3,8 +3,9 @@ package io.coxswain.server.timing;
 import io.coxswain.server.world.Clock;
 import java.util.Arrays;
 
-/// Durations of the last while: a ring of slots of equal length in time, each a histogram with sixteen
-/// buckets to every doubling. The oldest slot is forgotten as a whole. Thread-safe, about 2 KiB a slot.
+/// A histogram of durations over a sliding window. The window is a ring of equal time slots, each
+/// with 16 buckets per power of two. The oldest slot expires as a whole. Thread-safe; a slot takes
+/// about 3.5 KB.
 public final class SlidingHistogram {
   private static final int BUCKETS_PER_DOUBLING_BITS = 4;
 
@@ -21,7 +22,7 @@ public final class SlidingHistogram {
   private final long slotNanos;
   private final Slot[] slots;
 
-  /// Guarded by `this`, as all slots: the slot being filled, and when it began.
+  /// The index of the slot being filled. It, its start time and all slots are guarded by `this`.
   private int current;
 
   private long currentSinceNanos;
@@ -56,14 +57,14 @@ public final class SlidingHistogram {
     slots[current].add(Math.max(0, nanos), weight);
   }
 
-  /// Of the whole window.
+  /// Summarizes the whole window.
   public Figures figures() {
     return figures(slots.length);
   }
 
-  /// Of the newest slots only.
+  /// Summarizes the newest slots.
   ///
-  /// @param newest how many, the one being filled included
+  /// @param newest the number of slots, including the one being filled
   public synchronized Figures figures(int newest) {
     moveOn();
     Slot sum = new Slot();
@@ -77,7 +78,7 @@ public final class SlidingHistogram {
     long now = clock.nanoTime();
     for (int moved = 0; now - currentSinceNanos >= slotNanos; moved++) {
       if (moved == slots.length) {
-        currentSinceNanos = now; // everything is forgotten already
+        currentSinceNanos = now; // All slots have been cleared.
         return;
       }
       current = (current + 1) % slots.length;

@@ -12,8 +12,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongBinaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/// Records the times in which this member led and could commit nothing, and how long its own elections took. The consensus lane feeds it,
-/// and any thread may read it.
+/// Records the periods in which this member was the leader and could commit nothing, and how long
+/// its own elections took. The consensus lane writes it, and any thread may read it.
 public final class StallLog {
 
   /// Shorter stalls do not come near the shortest election timeout.
@@ -22,7 +22,7 @@ public final class StallLog {
   /// The leader collects the stalls every two seconds, so this survives several lost rounds.
   private static final long KEEP_NANOS = Duration.ofSeconds(30).toNanos();
 
-  /// One stall delays many heartbeats. What overlaps within this time is recorded once.
+  /// One stall delays many heartbeats, so overlapping stalls that end within this time are merged.
   private static final long MERGE_NANOS = Duration.ofSeconds(1).toNanos();
 
   private static final int STALLS_MAX = 32;
@@ -37,7 +37,7 @@ public final class StallLog {
 
   private boolean inContact;
 
-  /// Set from the loss of leadership until a leader is known.
+  /// Why this member lost leadership. Non-null from then until a leader is known.
   private @Nullable Kind deposed;
 
   private boolean hadLeader;
@@ -46,20 +46,20 @@ public final class StallLog {
 
   private record Stall(Kind kind, long endNanos, long nanos) {}
 
-  /// @param pausedNanos gives, for an earlier time and the present, how long this process was paused in between
+  /// @param pausedNanos returns how long this process was paused between an earlier time and now
   StallLog(LongBinaryOperator pausedNanos) {
     this.pausedNanos = pausedNanos;
   }
 
-  /// This leader has heard from a follower.
+  /// Called on the leader when a follower responds.
   ///
-  /// @param lateNanos by how much the quorum's response is overdue; negative while it is not due
+  /// @param lateNanos how long the quorum's response is overdue; negative if it is not due yet
   void onContact(long nowNanos, long lateNanos) {
     dueNanos = nowNanos - lateNanos;
     inContact = true;
   }
 
-  /// A quorum has responded after a delay.
+  /// Called when a quorum responds after a delay.
   void onGapEnded(long nowNanos, long delayNanos) {
     if (delayNanos >= STALL_NANOS_MIN) {
       boolean paused = wasPaused(nowNanos, delayNanos);
@@ -67,7 +67,7 @@ public final class StallLog {
     }
   }
 
-  /// Role, term or leader have changed.
+  /// Called when the role, term or leader changes.
   public void onRole(Ready.RoleChange change, long nowNanos) {
     if (inContact && change.role() != RoleKind.LEADER) {
       inContact = false;
@@ -81,7 +81,7 @@ public final class StallLog {
     }
     boolean leads = change.role() == RoleKind.LEADER;
     if (deposed != null && nowNanos - dueNanos >= STALL_NANOS_MIN) {
-      // If it was elected again, no other member could have done better.
+      // If this member was re-elected, a different leader would not have shortened the stall.
       record(new Stall(leads ? Kind.QUORUM_GAP : deposed, nowNanos, nowNanos - dueNanos));
     }
     deposed = null;
@@ -90,7 +90,7 @@ public final class StallLog {
     campaignNanos = leads ? campaignNanos : null;
   }
 
-  /// The first entry of `term` is applied here.
+  /// Called when this member has applied the first entry of `term`.
   public void onTermApplied(long term, long nowNanos) {
     if (campaignNanos != null && term == ledTerm) {
       add(new Stall(Kind.LEADER_CHANGE, nowNanos, nowNanos - campaignNanos));

@@ -3,11 +3,11 @@ package io.coxswain.server.timing;
 import io.coxswain.raft.Timing;
 import java.util.Optional;
 
-/// Whether a timing can work at all, as far as this member has seen: judged before proposing, by whoever
-/// proposes. Not a matter of taste (that is the planner's): below this floor the cluster would elect
-/// without end. Apply judges nothing but the epoch.
+/// Rejects an election timeout that this member's measurements show would cause endless elections.
+/// Choosing a good timeout above that minimum is the planner's job. The proposer runs this check,
+/// because applying a timeout change validates only its epoch.
 public final class TimingFloor {
-  /// The least round trips that an election timeout has to outlast; etcd's rule of ten is the planner's.
+  /// The minimum election timeout, in round trips. The planner applies etcd's stricter rule of ten.
   private static final long ROUND_TRIPS_MIN = 5;
 
   private static final long NANOS_PER_MILLI = 1_000_000;
@@ -17,15 +17,14 @@ public final class TimingFloor {
 
   private TimingFloor() {}
 
-  /// What a member has seen.
+  /// The measurements that a timeout is checked against.
   ///
-  /// @param pauses its own
-  /// @param contact its gaps of contact as a leader; none if it never led
-  /// @param quorumRoundTripNanos mean round trip to the nearest members that make a majority with it; 0 =
-  ///     unknown
+  /// @param pauses this member's process pauses
+  /// @param contact its gaps in quorum contact as the leader; no samples if it never led
+  /// @param quorumRoundTripNanos the round-trip time to its nearest quorum, or 0 if unknown
   public record Seen(Figures pauses, Figures contact, long quorumRoundTripNanos) {}
 
-  /// Why a timing must not be proposed, in words for whoever asked; empty if it may be.
+  /// Returns an error message if the timeouts must not be proposed, and otherwise empty.
   public static Optional<String> refusal(Timing wanted, Seen seen) {
     if (wanted.electionNanos() > ELECTION_NANOS_MAX) {
       return Optional.of(

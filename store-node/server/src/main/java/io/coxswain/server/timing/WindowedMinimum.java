@@ -2,8 +2,9 @@ package io.coxswain.server.timing;
 
 import java.util.Arrays;
 
-/// The shortest duration of each of the last seconds that had any. Seconds without a sample do not count, so the burst of late responses
-/// after a pause displaces one second and not the whole window. Not thread-safe.
+/// Keeps the minimum duration per second, for the most recent seconds that had a sample. Seconds
+/// without a sample are skipped, so a burst of late responses after a pause replaces one slot and
+/// not the whole window. Not thread-safe.
 final class WindowedMinimum {
   private static final long SECOND_NANOS = 1_000_000_000L;
 
@@ -36,7 +37,7 @@ final class WindowedMinimum {
     return seconds;
   }
 
-  /// @param rank 0 for the shortest second, and less than [#seconds()]
+  /// @param rank 0 for the smallest per-second minimum; must be less than [#seconds()]
   long smallest(int rank) {
     if (!isSorted) {
       System.arraycopy(minima, 0, sorted, 0, seconds);

@@ -12,12 +12,13 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Tells the consensus lane what follows from an assessment. For the [Tuner]'s lane; what is lost is asked for again in a later round.
+/// Sends the decisions of an assessment to the consensus lane. A dropped event is sent again in a
+/// later round. Confined to the [Tuner]'s lane.
 final class Actions {
   private static final Logger LOG = LoggerFactory.getLogger(Actions.class);
   private static final long NANOS_PER_MILLI = 1_000_000;
 
-  /// One for a vote, and room for two disks and a new connection.
+  /// One round trip for the vote, plus a margin for two fsyncs and a new connection.
   private static final int ROUND_TRIPS_PER_CAMPAIGN = 3;
 
   private final Mailbox<ConsensusEvent> consensus;
@@ -29,8 +30,10 @@ final class Actions {
     this.consensus = consensus;
   }
 
-  /// Lengthens this member's own election timer in two cases. If its quorum is further away than the timing allows, nobody could otherwise
-  /// be elected to raise the timing. If it is ineligible to lead, the others get a whole election timeout to elect one of themselves.
+  /// Extends this member's own election timer in two cases:
+  /// - Its quorum is too far away for the current timeout. Without the extension, no leader could
+  ///   be elected to raise the timeout.
+  /// - It is ineligible to lead. The other voters then get a head start of one election timeout.
   void widenTimer(long self, long quorumRoundTripNanos, Timing inForce) {
     long needed =
         Math.min(
@@ -56,7 +59,7 @@ final class Actions {
     }
   }
 
-  /// The voters that should not lead, as the consensus lane knows them.
+  /// The ineligible voters that were last sent to the consensus lane.
   List<Long> rankedLast() {
     return rankedLast;
   }

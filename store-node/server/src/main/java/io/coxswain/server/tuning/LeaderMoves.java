@@ -17,9 +17,11 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Transfers leadership away from a tie-breaker or an unhealthy member, or to a better site. For the [Tuner]'s lane.
+/// Transfers leadership away from a tie-breaker or an unhealthy member, or to a better site.
+/// Confined to the [Tuner]'s lane.
 ///
-/// An attempt stops writes until it ends, so the next one waits as long after a failure as after a success.
+/// Writes are blocked during every attempt, so the same cooldown follows failed and successful
+/// transfers.
 final class LeaderMoves {
   private static final Logger LOG = LoggerFactory.getLogger(LeaderMoves.class);
   private static final long NANOS_PER_MILLI = 1_000_000;
@@ -36,9 +38,9 @@ final class LeaderMoves {
     this.allowedFromNanos = nowNanos;
   }
 
-  /// Call it once per round.
+  /// Starts a leader transfer if one is needed. Call it once per round.
   ///
-  /// @param ineligible the unfit voters and the tie-breakers
+  /// @param ineligible the voters that should not lead, including tie-breakers
   void consider(
       RaftStatus status,
       ClusterTelemetry cluster,
@@ -50,7 +52,8 @@ final class LeaderMoves {
       tieBreakerTerm = status.term();
       allowedFromNanos = nowNanos;
     }
-    // A tie-breaker cannot wait a round to see who keeps up.
+    // A tie-breaker transfers at once, so it cannot use the previous round's commit index to find
+    // the voters that keep up.
     List<Long> caughtUp =
         tieBreaker
             ? votersAt(status, status.commit())
@@ -70,7 +73,8 @@ final class LeaderMoves {
     });
   }
 
-  /// A transfer must not undo the move to the best-connected voter.
+  /// Drops the voters that the health check excludes, so that a transfer does not undo its move to
+  /// the best-connected voter.
   private List<Long> wellConnected(List<Long> voters) {
     List<Long> ineligible = health.get().getIneligibleIdsList();
     return voters.stream().filter(id -> !ineligible.contains(id)).toList();

@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/// Reads the meters of this member. For the [Tuner]'s lane.
+/// Builds this member's telemetry from its meters. Confined to the [Tuner]'s lane.
 public final class OwnTelemetry {
   private final Meters meters;
   private final Supplier<Map<Long, LinkFigures>> links;
@@ -49,7 +49,7 @@ public final class OwnTelemetry {
     return meters;
   }
 
-  /// @param queuedNanos how long the question for `status` had waited
+  /// @param queuedNanos how long the request for `status` waited for the consensus lane
   Telemetry.Builder read(RaftStatus status, long queuedNanos, long nowNanos) {
     long applyNanos = queues.applyNanos(status, nowNanos);
     boolean isSettling =

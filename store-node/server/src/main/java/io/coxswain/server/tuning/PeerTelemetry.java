@@ -15,9 +15,10 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
-/// The newest telemetry of the other members. For the [Tuner]'s lane.
+/// Holds the latest telemetry of the other members. Confined to the [Tuner]'s lane.
 final class PeerTelemetry {
-  /// A member that pauses or flaps stays known for it between its answers.
+  /// Telemetry is kept this long, so that the evidence about a pausing or flapping member survives
+  /// the gaps between its responses.
   private static final long KEEP_NANOS = 30_000_000_000L;
 
   private final Map<Long, Answer> answers = new HashMap<>();
@@ -31,7 +32,7 @@ final class PeerTelemetry {
         (one, other) -> other.askedNanos - one.askedNanos > 0 ? other : one);
   }
 
-  /// Together with this member's own.
+  /// Combines the peers' telemetry with this member's, after evicting expired entries.
   ClusterTelemetry with(Telemetry own, RaftStatus status, List<Member> members, long nowNanos) {
     answers
         .entrySet()

@@ -8,9 +8,10 @@ import io.coxswain.server.fairness.WriteScheduler;
 import io.coxswain.server.timing.PeakLog;
 import java.time.Duration;
 
-/// Measures how long work waits in this member's queues. For the [Tuner]'s lane.
+/// Measures how long work waits in this member's queues. Confined to the [Tuner]'s lane.
 ///
-/// A write waits first to be proposed, and then to be applied. Paced writes do not count, because they wait while the member has capacity.
+/// A write waits first to be proposed, and then to be applied. Rate-limited writes do not count,
+/// because they wait even when the member has spare capacity.
 public final class QueueMeter {
   private static final double NANOS_PER_MILLI = 1e6;
 
@@ -18,7 +19,7 @@ public final class QueueMeter {
   private final PendingRequests<?> proposed;
   private final PeakLog backlog = new PeakLog(PeakLog.NOISE, Duration.ofMinutes(5));
 
-  /// An index that could have been applied since then.
+  /// An index that has been ready to apply since `dueNanos`.
   private long dueIndex;
 
   private long dueNanos;

@@ -3,18 +3,22 @@ package io.coxswain.server.tuning;
 import io.coxswain.diagnosis.ClusterTelemetry;
 import java.time.Duration;
 
-/// Decides whether this member is starting or catching up. Its delays in that time say nothing about the network or the load.
+/// Decides whether this member is settling, that is, starting or catching up. Its delays in that
+/// period say nothing about the network or the load.
 ///
-/// A member catches up after a start, a snapshot or a time without a leader, until it applies entries as fast as they arrive. Falling behind
-/// at any other time is overload, and so is catching up without end.
+/// Catching up begins after a start, a snapshot or a period without a leader, and ends when the
+/// member applies entries as fast as they arrive. Falling behind at any other time, or for more
+/// than five minutes, counts as overload.
 final class Settling {
   private static final long WARM_UP_NANOS =
       Duration.ofMillis(ClusterTelemetry.WARM_UP_MILLIS).toNanos();
 
-  /// Longer than an ordinary election.
+  /// A member without a leader for this long counts as partitioned. An ordinary election is
+  /// shorter.
   private static final long CUT_OFF_NANOS = Duration.ofSeconds(5).toNanos();
 
-  /// The leader may need several seconds to find where a follower's log ends.
+  /// A member has caught up after this long without lag. The leader may need several seconds to
+  /// find where a follower's log ends.
   private static final long KEPT_PACE_NANOS = Duration.ofSeconds(10).toNanos();
 
   private static final long CATCH_UP_NANOS_MAX = Duration.ofMinutes(5).toNanos();

@@ -33,13 +33,15 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/// The lane of the rounds. Every two seconds a member reads its meters. The leader then assesses the cluster, acts, and sends the assessment to
-/// the others, who answer with their telemetry for the next round. While nobody leads, each assesses for itself.
+/// The lane that runs timeout tuning and diagnosis, in rounds of two seconds. In each round every
+/// member reads its meters. The leader then assesses the cluster, acts on the result, and sends the
+/// assessment to its peers, which respond with their telemetry for the next round. While there is
+/// no leader, each voter makes its own assessment.
 public final class Tuner implements Lane<Tuner.Event> {
   private static final long ROUND_NANOS = 2_000_000_000L;
   private static final long NANOS_PER_MILLI = 1_000_000;
 
-  /// A leader's stalled disk does not wait for the next round.
+  /// The interval of the check for a stalled disk, which starts a round early.
   private static final long STALL_NANOS = Fitness.STALL_MILLIS * NANOS_PER_MILLI;
 
   private final Mailbox<Event> own;
@@ -57,7 +59,7 @@ public final class Tuner implements Lane<Tuner.Event> {
   private long membershipIndex;
   private boolean membershipChanged;
 
-  /// Its events.
+  /// An event in the tuner's mailbox.
   public sealed interface Event {}
 
   private record Described(RaftStatus status, long askedNanos) implements Event {}
@@ -68,9 +70,9 @@ public final class Tuner implements Lane<Tuner.Event> {
 
   private record SetPolicy(TimingPolicy policy, CompletableFuture<Void> done) implements Event {}
 
-  /// The member it serves.
+  /// The tuner's dependencies.
   ///
-  /// @param configured the policy of its flags
+  /// @param configured the policy from the member's flags
   public record Context(
       Mailbox<ConsensusEvent> consensus,
       Supplier<ConsensusView> view,
@@ -94,30 +96,30 @@ public final class Tuner implements Lane<Tuner.Event> {
     this.assessment = Assessment.newBuilder().setPolicy(member.configured()).build();
   }
 
-  /// This member's, of the last round. Any thread.
+  /// This member's telemetry from the last round. Thread-safe.
   public Telemetry telemetry() {
     return telemetry;
   }
 
-  /// The newest that this member has made or heard. Any thread.
+  /// The latest assessment that this member made or received. Thread-safe.
   public Assessment assessment() {
     return assessment;
   }
 
-  /// Any thread.
+  /// The history of measurements and timeouts. Thread-safe.
   public TuningHistory history() {
     return history;
   }
 
-  /// Another member shows its assessment, and gets this one's telemetry. Any thread.
+  /// Accepts a peer's assessment and returns this member's telemetry. Thread-safe.
   public Telemetry exchange(long from, Assessment theirs) {
     own.offer(new Told(from, theirs));
     return telemetry;
   }
 
-  /// Replaces the policy; the others hear of it at once if this member leads. Any thread.
+  /// Replaces the policy. A leader sends it to its peers immediately. Thread-safe.
   ///
-  /// @throws IllegalArgumentException if no timing fits it
+  /// @throws IllegalArgumentException if no timeouts satisfy the policy
   public CompletableFuture<Void> setPolicy(TimingPolicy policy) {
     var _ = Assessor.bounds(policy);
     CompletableFuture<Void> done = new CompletableFuture<>();
@@ -176,7 +178,8 @@ public final class Tuner implements Lane<Tuner.Event> {
         .toList();
   }
 
-  /// The question waits among the clients' requests, and so measures their queue.
+  /// Requests the Raft status. The request is queued with client requests, so its latency measures
+  /// their queueing delay.
   private void beginRound(long nowNanos) {
     if (!asking) {
       CompletableFuture<RaftStatus> answer = new CompletableFuture<>();
@@ -188,7 +191,7 @@ public final class Tuner implements Lane<Tuner.Event> {
   private void round(RaftStatus status, long askedNanos) {
     asking = false;
     long now = clock.nanoTime();
-    // Time in which this member stood still is no evidence.
+    // Cap the elapsed time, because this member observed nothing while it was paused.
     long elapsed = Math.min(now - roundNanos, 2 * ROUND_NANOS);
     roundNanos = now;
     telemetry =
@@ -218,7 +221,8 @@ public final class Tuner implements Lane<Tuner.Event> {
     member.measured().meters().contact().expect(usualGapNanos(status));
   }
 
-  /// Before the next round the heartbeat may become the one that was just proposed, and the farthest voter may be needed.
+  /// The expected gap in quorum contact until the next round. It assumes the worst case: a newly
+  /// proposed heartbeat interval takes effect, and the quorum needs the farthest voter.
   private long usualGapNanos(RaftStatus status) {
     var timing = status.timing().current();
     long proposed =
@@ -268,7 +272,7 @@ public final class Tuner implements Lane<Tuner.Event> {
             .thenAccept(theirs -> own.offer(new Answered(peer, nowNanos, theirs)));
   }
 
-  /// @param heard takes the place of the policy if it is newer
+  /// @param heard a received policy, which replaces the current one if it is newer and valid
   private void publish(Assessment next, TimingPolicy heard) {
     Assessment before = assessment;
     boolean newer = heard.getVersion() > before.getPolicy().getVersion() && isSound(heard);

@@ -118,14 +118,14 @@ public final class TuningHistory {
       epoch.setBinding(proposal.getBinding()).setReason(proposal.getReason());
     }
     epochs.add(new Dated<>(last.atNanos(), epoch.build()));
-    // The epoch that was in force an hour ago stays, however old it is.
+    // Keep the epoch that was current an hour ago, however old it is.
     while (epochs.size() > EPOCHS_MAX
         || (epochs.size() > 1 && now - epochs.get(1).atNanos() > WINDOW.toNanos())) {
       epochs.removeFirst();
     }
   }
 
-  /// Everything that is kept, with ages counted from now.
+  /// Returns the whole history, with ages relative to the current time.
   public synchronized DescribeTimingHistoryResponse describe() {
     long now = clock.nanoTime();
     DescribeTimingHistoryResponse.Builder history = DescribeTimingHistoryResponse.newBuilder();

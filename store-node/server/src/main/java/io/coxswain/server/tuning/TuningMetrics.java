@@ -22,7 +22,7 @@ public final class TuningMetrics {
 
   private TuningMetrics() {}
 
-  /// They are computed when they are asked for.
+  /// Registers the metrics, which are computed on each scrape.
   public static void bind(Metrics metrics, long memberId, Tuner tuner, CampaignLog campaigns) {
     metrics.compute(
         Metric.TIMING_TARGET,

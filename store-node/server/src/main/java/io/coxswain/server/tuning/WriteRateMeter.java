@@ -4,9 +4,10 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.LongSupplier;
 
-/// Measures the writes per second of the last minute. For the [Tuner]'s lane.
+/// Measures the writes per second over the last minute. Confined to the [Tuner]'s lane.
 ///
-/// The window is fixed, because a decaying average would remember a heavy writer for many minutes after it has left.
+/// The window is fixed, because a decaying average would remember a heavy writer for many minutes
+/// after it has left.
 public final class WriteRateMeter {
   private static final long WINDOW_NANOS = 60_000_000_000L;
   private static final double NANOS_PER_SECOND = 1e9;
@@ -16,12 +17,12 @@ public final class WriteRateMeter {
 
   private record Sample(long nanos, long writes) {}
 
-  /// @param writes counts since the start
+  /// @param writes returns the total number of writes since startup
   public WriteRateMeter(LongSupplier writes) {
     this.writes = writes;
   }
 
-  /// Call it once per round.
+  /// Takes a sample and returns the rate. Call it once per round.
   double perSecond(long nowNanos) {
     Sample now = new Sample(nowNanos, writes.getAsLong());
     samples.addLast(now);
