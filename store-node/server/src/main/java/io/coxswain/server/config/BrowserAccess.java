@@ -4,7 +4,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/// Keeps pages in a browser from using a member: `--cors`, and `--host-whitelist` against DNS rebinding. A list that is empty or has `*` allows all.
+/// Restricts access from web browsers: `--cors` for cross-origin requests, and `--host-whitelist`
+/// against DNS rebinding. A list that is empty or contains `*` allows everything.
 public record BrowserAccess(List<String> origins, List<String> hosts) {
   /// etcd's default.
   public static final BrowserAccess ANY = new BrowserAccess(List.of("*"), List.of("*"));
@@ -16,7 +17,8 @@ public record BrowserAccess(List<String> origins, List<String> hosts) {
     hosts = hosts.stream().map(String::strip).toList();
   }
 
-  /// The value of `Access-Control-Allow-Origin` for a request with this `Origin`; empty: its page may not read the answer.
+  /// The value of `Access-Control-Allow-Origin` for a request with this `Origin`, or empty if the
+  /// origin is not allowed.
   public Optional<String> allowedOrigin(Optional<String> origin) {
     return allowsAll(origins) ? Optional.of("*") : origin.filter(origins::contains);
   }

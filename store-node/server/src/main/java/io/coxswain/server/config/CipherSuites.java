@@ -7,7 +7,6 @@ import java.util.stream.Stream;
 
 /// Cipher suites that `--cipher-suites` may name.
 final class CipherSuites {
-  /// Those of TLS 1.3.
   static final List<String> NEWEST =
       List.of("TLS_AES_128_GCM_SHA256", "TLS_AES_256_GCM_SHA384", "TLS_CHACHA20_POLY1305_SHA256");
 
@@ -26,7 +25,8 @@ final class CipherSuites {
                           .map(cipher -> "TLS_ECDHE_" + key + "_WITH_" + cipher)))
           .collect(Collectors.toUnmodifiableSet());
 
-  /// Go also has these, and hardening guides for etcd list some. The JDK disables RSA key exchange, RC4 and 3DES.
+  /// Suites that are accepted in the flag but not enabled. Go supports them and some etcd hardening
+  /// guides list them, but the JDK disables RSA key exchange, RC4 and 3DES.
   static final Set<String> OMITTED =
       Set.of(
           "TLS_RSA_WITH_AES_128_GCM_SHA256",

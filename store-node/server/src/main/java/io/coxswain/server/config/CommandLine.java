@@ -3,8 +3,8 @@ package io.coxswain.server.config;
 import java.util.List;
 import java.util.Locale;
 
-/// Flags as Go's `flag` package takes them: `--x=v`, `--x v`, one dash or two, a bare boolean; the last
-/// of a name wins. A bare `--` ends them.
+/// Parses arguments like Go's `flag` package: `--x=v` or `--x v`, with one dash or two, and
+/// booleans without a value. The last occurrence of a flag wins. A trailing `--` is ignored.
 final class CommandLine {
 
   private CommandLine() {}

@@ -13,7 +13,7 @@ public sealed interface CompactionMode {
 
   /// Keeps what was written during `retention`, at least [#RETENTION_MIN].
   record Periodic(Duration retention) implements CompactionMode {
-    /// Ten looks happen in each retention, and each costs a wake-up.
+    /// The shortest retention. The compactor wakes up ten times per retention period.
     public static final Duration RETENTION_MIN = Duration.ofMillis(10);
 
     public Periodic {
@@ -29,10 +29,11 @@ public sealed interface CompactionMode {
   /// Keeps the newest `revisions`, at least one.
   record Revisions(long revisions) implements CompactionMode {}
 
-  /// Reads both flags as etcd does: a plain number is hours in periodic mode, and `0` switches compaction off. In
-  /// revision mode etcd takes a duration for a number of nanoseconds and then never compacts: refused here.
+  /// Parses both flags as etcd does: a plain number means hours in periodic mode, and `0` disables
+  /// compaction. A duration in revision mode is rejected, because etcd reads it as a number of
+  /// nanoseconds and then never compacts.
   ///
-  /// @throws ConfigRefused if the retention is none
+  /// @throws ConfigRefused if the retention is invalid
   static CompactionMode parse(boolean periodic, String retention) {
     boolean number = retention.matches("\\d{1,18}");
     if (!periodic && !number) {

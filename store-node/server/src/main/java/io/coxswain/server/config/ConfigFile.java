@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 
 /// etcd's YAML (or JSON) configuration file: the flags' names as keys, durations as nanoseconds or text.
 final class ConfigFile {
-  /// With few digits in the exponent, because the number is written out.
+  /// The exponent is limited to two digits, because the number is expanded to plain notation.
   private static final Pattern FLOAT =
       Pattern.compile("[-+]?[0-9]+(\\.[0-9]*([eE][-+]?[0-9]{1,2})?|[eE][-+]?[0-9]{1,2})");
 
@@ -26,7 +26,7 @@ final class ConfigFile {
     }
     root.values()
         .forEach((written, value) -> {
-          // Go's JSON takes a name in any case.
+          // Go's JSON decoder matches keys case-insensitively.
           String key = written.toLowerCase(Locale.ROOT);
           if (TLS_SECTIONS.contains(key) && value instanceof Section tls) {
             tls.values()
@@ -55,7 +55,8 @@ final class ConfigFile {
     }
   }
 
-  /// The innermost names are those of the flags, apart from `username`.
+  /// Flattens `discovery-config`. Each leaf key maps to the flag `--discovery-KEY`, except that
+  /// `username` maps to `--discovery-user`.
   private static void takeDiscovery(Section section, String spelled, Settings.Collector into) {
     section
         .values()
@@ -69,7 +70,7 @@ final class ConfigFile {
         });
   }
 
-  /// The flag for a line of a section.
+  /// The flag that corresponds to a key in a TLS section.
   private static String tlsFlag(String section, String key) {
     String side = section.substring(0, section.indexOf('-'));
     if (key.startsWith("allowed-")) {
@@ -112,7 +113,8 @@ final class ConfigFile {
         : scalar.text();
   }
 
-  /// YAML's `8e3` is a whole number to Go's JSON, and a number of nanoseconds where a duration is asked for.
+  /// Normalizes a YAML number as etcd does: `8e3` is an integer, and a duration without a unit is
+  /// in nanoseconds.
   private static String number(Flag.Kind kind, String text) {
     return switch (kind) {
       case NUMBER -> writtenOut(text);

@@ -14,14 +14,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Understands raw settings.
+/// Parses and validates raw [Settings] into a [NodeConfig].
 final class ConfigParser {
   /// Above this etcd warns: recovery of a lost member gets slow.
   private static final long QUOTA_BYTES_ADVISED_MAX = 8L << 30;
 
   private static final Duration PROGRESS_INTERVAL_MIN = Duration.ofMillis(100);
 
-  /// More words for levels that etcd's logger takes.
+  /// Aliases of log levels that etcd's logger accepts.
   private static final Map<String, String> LEVELS = Map.of("warning", "warn", "dpanic", "panic");
 
   private static final int BCRYPT_COST_MIN = 4;
@@ -43,7 +43,7 @@ final class ConfigParser {
     InitialCluster listed = InitialCluster.read(settings.get(INITIAL_CLUSTER));
     NodeConfig.Urls urls =
         new OwnUrls(settings, machine).read(listed.peerUrlsByName().getOrDefault(name, List.of()));
-    // Without a list the member stands alone, under the URLs it advertises.
+    // Without --initial-cluster, form a single-member cluster with the advertised peer URLs.
     InitialCluster cluster =
         settings.has(INITIAL_CLUSTER) ? listed : InitialCluster.alone(name, urls.advertisePeer());
     return new NodeConfig(
@@ -71,7 +71,7 @@ final class ConfigParser {
         warnings);
   }
 
-  /// Empty if it is not given, or names the place where the log lies anyway.
+  /// The value of `--wal-dir`, or empty if it is unset or names the default WAL location.
   private String walDir(String dataDir) {
     String given = settings.get(Flag.WAL_DIR);
     if (given.isEmpty()) {
@@ -169,7 +169,7 @@ final class ConfigParser {
         number(SNAPSHOT_BYTES_PER_SECOND));
   }
 
-  /// As in etcd, where 0 is "not set" and less than the least is the least.
+  /// As in etcd, 0 selects the default, and a value below the minimum is raised to the minimum.
   private Duration progressInterval() {
     Duration asked = duration(WATCH_PROGRESS_NOTIFY_INTERVAL);
     if (asked.isZero()) {
@@ -253,7 +253,7 @@ final class ConfigParser {
     return (int) value;
   }
 
-  /// As etcd and Go's gRPC, which take 0 for "not set".
+  /// Treats 0 as unset, as etcd and gRPC-Go do.
   private long numberOrDefault(Flag flag) {
     long value = number(flag);
     return value == 0 ? GoText.parseLong(flag.defaultValue()) : value;

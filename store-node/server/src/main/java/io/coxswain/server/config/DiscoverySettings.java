@@ -28,7 +28,7 @@ public record DiscoverySettings(
     endpoints = List.copyOf(endpoints);
   }
 
-  /// Empty without discovery.
+  /// Returns empty if discovery is not configured.
   static Optional<DiscoverySettings> read(Settings settings, Duration requestTimeout) {
     requireTogether(settings, DISCOVERY_TOKEN, DISCOVERY_ENDPOINTS);
     if (!settings.has(DISCOVERY_ENDPOINTS)) {

@@ -21,7 +21,7 @@ public enum FeatureGate {
   private final String gateName;
   private final Stage stage;
 
-  /// How settled it is in etcd.
+  /// The maturity of a gate in etcd.
   public enum Stage {
     ALPHA,
     BETA
@@ -45,7 +45,7 @@ public enum FeatureGate {
     return stage;
   }
 
-  /// Whether it changes anything here; the others are accepted and ignored.
+  /// Whether the gate has an effect in Coxswain. The other gates are accepted and ignored.
   boolean isServed() {
     return Set.of(INITIAL_CORRUPT_CHECK, COMPACT_HASH_CHECK, LEASE_CHECKPOINT, ALL_ALPHA)
         .contains(this);

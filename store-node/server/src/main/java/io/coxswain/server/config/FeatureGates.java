@@ -11,8 +11,8 @@ record FeatureGates(Map<FeatureGate, Boolean> values) {
     values = Map.copyOf(values);
   }
 
-  /// @param warnings told of what is ignored
-  /// @throws ConfigRefused if a gate is not known, or is neither true nor false
+  /// @param warnings receives a warning for each ignored gate
+  /// @throws ConfigRefused if a gate is unknown, or is neither true nor false
   static FeatureGates parse(String text, List<String> warnings) {
     Map<FeatureGate, Boolean> values = new EnumMap<>(FeatureGate.class);
     for (String setting : text.split(",", -1)) {
@@ -38,7 +38,7 @@ record FeatureGates(Map<FeatureGate, Boolean> values) {
     return new FeatureGates(values);
   }
 
-  /// As it was set, or else as all of its stage were.
+  /// The gate's own setting, or else that of `AllAlpha` or `AllBeta` for its stage.
   boolean isOn(FeatureGate gate) {
     FeatureGate all =
         gate.stage() == FeatureGate.Stage.ALPHA ? FeatureGate.ALL_ALPHA : FeatureGate.ALL_BETA;

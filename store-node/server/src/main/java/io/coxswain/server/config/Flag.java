@@ -7,8 +7,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Every flag that is served: etcd's name, default and meaning (etcd `server/embed/config.go`), and a few
-/// of ours in the last group. `--x-y` is also `ETCD_X_Y` in the environment and `x-y` in the file.
+/// The supported flags. They have etcd's names, defaults and meanings (etcd
+/// `server/embed/config.go`), except for Coxswain's own in the last group. `--x-y` is also
+/// `ETCD_X_Y` in the environment and `x-y` in the configuration file.
 enum Flag {
   NAME(Group.MEMBER, Kind.TEXT, "default", "Human-readable name for this member."),
   DATA_DIR(Group.MEMBER, Kind.TEXT, "${name}.etcd", "Path to the data directory."),
@@ -363,12 +364,12 @@ enum Flag {
     COXSWAIN
   }
 
-  /// How a value is written.
+  /// The type of a flag's value.
   enum Kind {
     TEXT,
     BOOLEAN,
     NUMBER,
-    /// As Go writes them, for example `1m30s`; whole nanoseconds in the file.
+    /// A Go duration such as `1m30s`. The configuration file also accepts integer nanoseconds.
     DURATION,
     URLS
   }
@@ -421,7 +422,7 @@ enum Flag {
     return help;
   }
 
-  /// Whether an empty value is none, as in etcd.
+  /// Whether an empty value selects the default, as in etcd.
   boolean isDefaultWhenEmpty() {
     return switch (this) {
       case INITIAL_CLUSTER_STATE,

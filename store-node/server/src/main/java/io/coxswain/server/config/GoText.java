@@ -3,7 +3,7 @@ package io.coxswain.server.config;
 import java.util.Optional;
 import java.util.Set;
 
-/// Booleans and whole numbers as Go's `strconv` reads them, and so etcd its flags.
+/// Parses booleans and integers like Go's `strconv`, which etcd uses for its flags.
 final class GoText {
   private static final Set<String> TRUE = Set.of("1", "t", "T", "true", "TRUE", "True");
   private static final Set<String> FALSE = Set.of("0", "f", "F", "false", "FALSE", "False");
@@ -19,9 +19,10 @@ final class GoText {
         : FALSE.contains(text) ? Optional.of(false) : Optional.empty();
   }
 
-  /// A number in base 10, or with Go's prefixes 0x, 0o, 0b and 0; digits may be grouped: `8_000_000`.
+  /// Parses a decimal integer, or one with Go's prefix 0x, 0o, 0b or 0. Digits may be grouped, as
+  /// in `8_000_000`.
   ///
-  /// @throws NumberFormatException if it is none, or needs more than 64 bits
+  /// @throws NumberFormatException if the text is not an integer or needs more than 64 bits
   static long parseLong(String text) {
     boolean signed = text.startsWith("-") || text.startsWith("+");
     String digits = signed ? text.substring(1) : text;

@@ -9,10 +9,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// The members of `--initial-cluster`: peer URLs by name, in the order given. A member that has data needs no such list, and starts with
-/// one that makes no sense.
+/// The members in `--initial-cluster`: peer URLs by name, in the given order. A parse error is
+/// deferred until the list is used, because a member that has data ignores the list and must start
+/// even if it is invalid.
 ///
-/// @param mistake why the text could not be read; empty if it could
+/// @param mistake the parse error, or empty if there was none
 public record InitialCluster(Map<String, List<URI>> peerUrlsByName, String mistake) {
 
   public InitialCluster {
@@ -21,13 +22,12 @@ public record InitialCluster(Map<String, List<URI>> peerUrlsByName, String mista
     peerUrlsByName = Collections.unmodifiableMap(copy);
   }
 
-  /// A member that stands alone.
   static InitialCluster alone(String name, List<URI> peerUrls) {
     return new InitialCluster(Map.of(name, peerUrls), "");
   }
 
-  /// Reads `a=http://x:2380,b=http://y:2380,b=http://z:2380`: a name may stand several times, and commas too many
-  /// mean nothing.
+  /// Parses `a=http://x:2380,b=http://y:2380,b=http://z:2380`. A name may occur several times, and
+  /// extra commas are ignored.
   public static InitialCluster read(String text) {
     try {
       return new InitialCluster(parse(text), "");
@@ -57,9 +57,9 @@ public record InitialCluster(Map<String, List<URI>> peerUrlsByName, String mista
     return members;
   }
 
-  /// This very member's peer URLs; asked for only when the list is about to be used.
+  /// Returns the named member's peer URLs. Call it only when the list is needed.
   ///
-  /// @throws ConfigRefused if the list has no such name, or could not be read
+  /// @throws ConfigRefused if the list is invalid or does not contain the name
   public List<URI> requireMember(String name) {
     requireReadable();
     List<URI> listed = peerUrlsByName.get(name);
@@ -70,7 +70,7 @@ public record InitialCluster(Map<String, List<URI>> peerUrlsByName, String mista
     return listed;
   }
 
-  /// @throws ConfigRefused with the mistake, if there is one
+  /// @throws ConfigRefused if the list could not be parsed
   public void requireReadable() {
     if (!mistake.isEmpty()) {
       throw new ConfigRefused(mistake);

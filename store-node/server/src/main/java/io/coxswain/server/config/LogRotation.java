@@ -7,17 +7,17 @@ import java.util.TreeMap;
 
 /// The value of `--log-rotation-config-json`, with etcd's names and defaults.
 ///
-/// @param fileBytes a file of this size is put aside
-/// @param days for so long; 0: no limit
-/// @param backups room for so many full files; 0: no limit
-/// @param localTime whether the date in a file's name is local, and not UTC
+/// @param fileBytes the size at which a file is rotated
+/// @param days how long rotated files are kept; 0 means no limit
+/// @param backups caps the total size of rotated files at this many full files; 0 means no limit
+/// @param localTime whether the date in a file name is in local time instead of UTC
 public record LogRotation(
     long fileBytes, int days, int backups, boolean localTime, boolean compress) {
   private static final int MEBIBYTES_DEFAULT = 100;
 
-  /// Empty unless `--enable-log-rotation` is set.
+  /// Returns empty unless `--enable-log-rotation` is set.
   ///
-  /// @throws ConfigRefused if the JSON is wrong, or `outputs` has not exactly one file
+  /// @throws ConfigRefused if the JSON is invalid, or `outputs` does not contain exactly one file
   static Optional<LogRotation> read(Settings settings, List<String> outputs) {
     if (!settings.isTrue(Flag.ENABLE_LOG_ROTATION)) {
       return Optional.empty();

@@ -3,12 +3,12 @@ package io.coxswain.server.config;
 import java.io.IOException;
 import java.util.Optional;
 
-/// The machine that a member starts on.
+/// The access to the host that parsing the configuration needs.
 public interface Machine {
-  /// A whole text file.
+  /// Reads a whole text file.
   String read(String path) throws IOException;
 
-  /// The IP address that others reach it by; empty if it has none but its own loopback.
+  /// The host's externally reachable IP address, or empty if it has only a loopback address.
   default Optional<String> address() {
     return Optional.empty();
   }

@@ -2,9 +2,9 @@ package io.coxswain.server.config;
 
 import java.util.Optional;
 
-/// Finds the name that a person probably meant.
+/// Suggests the closest known name for a mistyped one.
 final class NearestName {
-  /// Further away than this, a suggestion would be a guess.
+  /// The largest edit distance for a suggestion.
   private static final int DISTANCE_MAX = 4;
 
   private NearestName() {}
@@ -13,7 +13,7 @@ final class NearestName {
     String best = "";
     int bestDistance = Math.min(DISTANCE_MAX, typed.length() / 2) + 1;
     for (String candidate : known) {
-      // `config` for `config-file`: half a name is no typing error.
+      // Treat a prefix, such as `config` for `config-file`, as close despite its edit distance.
       int distance = candidate.startsWith(typed + "-") ? 1 : distance(typed, candidate);
       if (distance < bestDistance) {
         bestDistance = distance;

@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Everything a member was told at its start, checked. One record per concern.
+/// A member's validated startup configuration, with one nested record per topic.
 ///
 /// @param name the member's name, unique in the cluster by convention only
-/// @param dataDir the directory that holds log and state; one process at a time
-/// @param walDir holds the log in its place; empty: there is none
-/// @param site the default instance if the member has none
-/// @param warnings lines that a person should see once
+/// @param dataDir the directory of the WAL and the state; only one process may use it at a time
+/// @param walDir a dedicated WAL directory, or empty if there is none
+/// @param site the member's site, or the default instance if it has none
+/// @param warnings messages to log once at startup
 public record NodeConfig(
     String name,
     String dataDir,
@@ -61,9 +61,10 @@ public record NodeConfig(
         logging, warnings);
   }
 
-  /// Where the member listens and under which addresses others find it.
+  /// The member's listen and advertise URLs.
   ///
-  /// @param listenClientHttp HTTP/1.1 only; empty = HTTP/1.1 is served beside gRPC on `listenClient`
+  /// @param listenClientHttp URLs for HTTP/1.1 only; if empty, `listenClient` serves both HTTP/1.1
+  ///     and gRPC
   public record Urls(
       List<URI> listenPeer,
       List<URI> listenClient,
@@ -81,11 +82,12 @@ public record NodeConfig(
     }
   }
 
-  /// How the member comes to its first member list; of no meaning once it has data.
+  /// The settings for bootstrap, quorum recovery and staged restores. The initial cluster is
+  /// ignored once the member has data.
   ///
-  /// @param recovery what to make of the data of a cluster that lost its quorum
-  /// @param survivors the same, as all members are told it
-  /// @param stagedRestore the name of one to start from; empty: none
+  /// @param recovery the kind of quorum recovery to run at startup
+  /// @param survivors the form of quorum recovery that can be set on all members at once
+  /// @param stagedRestore the name of a staged restore to start from, or empty
   /// @param discovery if present, `cluster` holds only this member until the others are discovered
   public record Bootstrap(
       InitialCluster cluster,
@@ -102,27 +104,28 @@ public record NodeConfig(
       EXISTING
     }
 
-    /// Whether this member goes on alone because the others are lost for good.
+    /// The kind of quorum recovery, for use when the other members are permanently lost.
     public enum Recovery {
-      /// It goes on with the others.
+      /// A normal start.
       NONE,
-      /// etcd's `--force-new-cluster`: alone, under the same cluster ID, without what is not known to be
-      /// committed.
+      /// etcd's `--force-new-cluster`: forms a single-member cluster with the same cluster ID, and
+      /// drops the entries that are not known to be committed.
       FORCE_NEW_CLUSTER,
-      /// `--recover-quorum`: alone, under a new cluster ID, with everything on its disk.
+      /// `--recover-quorum`: forms a single-member cluster with a new cluster ID, and keeps every
+      /// entry on disk.
       RECOVER_QUORUM
     }
   }
 
-  /// The first timing epoch. Later ones are replicated entries.
+  /// The initial timeouts. Later changes are replicated as Raft entries.
   ///
-  /// @param automatic whether this member tunes the timing while it leads
-  /// @param fast whether by profile Fast
+  /// @param automatic whether this member tunes the timeouts while it is the leader
+  /// @param fast whether tuning uses the Fast profile
   public record Timing(int heartbeatMillis, int electionMillis, boolean automatic, boolean fast) {
     /// etcd's documented ceiling for the election timeout.
     static final int ELECTION_MILLIS_MAX = 50_000;
 
-    /// etcd's documented proportion.
+    /// etcd's documented minimum ratio of election timeout to heartbeat interval.
     static final int HEARTBEATS_PER_ELECTION_MIN = 5;
 
     public Timing {
@@ -143,10 +146,11 @@ public record NodeConfig(
     }
   }
 
-  /// Bounds that a user may move.
+  /// Configurable limits.
   ///
-  /// @param quotaBytes logical size that raises NOSPACE; 0 = none
-  /// @param snapshotBytesPerSecond how fast snapshots leave for members that are behind; 0 = no limit
+  /// @param quotaBytes the logical data size that raises NOSPACE; 0 means no quota
+  /// @param snapshotBytesPerSecond the rate limit for snapshots sent to lagging members; 0 means no
+  ///     limit
   public record Limits(
       long snapshotCount,
       long snapshotCatchupEntries,
@@ -156,7 +160,7 @@ public record NodeConfig(
       int maxLearners,
       boolean strictReconfigCheck,
       long snapshotBytesPerSecond) {
-    /// Slower than this, a large state would never arrive before the log has moved on.
+    /// At a lower rate, a large snapshot would be outdated by the time it arrives.
     static final long SNAPSHOT_BYTES_PER_SECOND_MIN = 1 << 20;
 
     /// etcd's default quota, 2 GiB.
@@ -188,7 +192,7 @@ public record NodeConfig(
       Duration keepaliveMinTime,
       Duration keepaliveInterval,
       Duration keepaliveTimeout) {
-    /// All that HTTP/2 can say, and etcd's default.
+    /// The largest value that HTTP/2 allows, and etcd's default.
     static final long STREAMS_MAX = (1L << 32) - 1;
 
     public Grpc {
@@ -200,10 +204,11 @@ public record NodeConfig(
     }
   }
 
-  /// The rest of what clients notice.
+  /// Settings of optional features.
   ///
-  /// @param json whether the API is served as JSON, too
-  /// @param leaseCheckpoints whether a new leader goes by what was left of a lease
+  /// @param json whether the API is also served as JSON
+  /// @param leaseCheckpoints whether a new leader uses a lease's remaining TTL instead of resetting
+  ///     it
   /// @param redirectClients whether a sick member sends its clients to other members
   public record Features(
       Duration watchProgressNotifyInterval,
@@ -217,7 +222,7 @@ public record NodeConfig(
       WarmUpMode warmUp,
       boolean redirectClients) {
 
-    /// Whether a feature gate of etcd has an effect now.
+    /// Whether the feature gate is both supported and enabled.
     public boolean isOn(FeatureGate gate) {
       return switch (gate) {
         case INITIAL_CORRUPT_CHECK -> checks.initial;
@@ -228,12 +233,12 @@ public record NodeConfig(
     }
   }
 
-  /// When members compare their data.
+  /// Settings of the corruption checks, in which members compare hashes of their data.
   ///
-  /// @param initial before a member serves
-  /// @param every what is there now, by the leader; zero = never
-  /// @param compacted what was compacted, by the leader
-  /// @param compactedEvery how often it looks for what was
+  /// @param initial whether a member runs a check before it starts serving
+  /// @param every the interval of the leader's check of the current data; zero disables it
+  /// @param compacted whether the leader compares compaction hashes
+  /// @param compactedEvery the interval of that comparison
   public record Checks(
       boolean initial, Duration every, boolean compacted, Duration compactedEvery) {
     public Checks {
@@ -243,17 +248,17 @@ public record NodeConfig(
     }
   }
 
-  /// What connections are wrapped in, where a URL says https.
+  /// The TLS settings for https URLs.
   public record Tls(TlsSettings clients, TlsSettings peers) {}
 
-  /// How clients are known, once authentication is on.
+  /// How clients are authenticated once authentication is enabled.
   ///
-  /// @param tokens what stands for a login
-  /// @param bcryptCost rounds of a password's hash, as a power of 2
-  /// @param byCertificate whether a client's certificate names its user
+  /// @param tokens the kind of token that a login returns
+  /// @param bcryptCost the base-2 logarithm of the number of bcrypt rounds
+  /// @param byCertificate whether a client certificate identifies the user
   public record Auth(TokenSettings tokens, int bcryptCost, boolean byCertificate) {}
 
-  /// Where log lines go and which.
+  /// The log level, format and outputs.
   ///
   /// @param outputs [#STDERR], [#STDOUT] or files to append to; each gets every line
   public record Logging(
@@ -265,7 +270,7 @@ public record NodeConfig(
       outputs = List.copyOf(outputs);
     }
 
-    /// To stderr alone.
+    /// Creates settings that log only to stderr.
     public static Logging of(Level level, Format format) {
       return new Logging(level, format, List.of(STDERR), Optional.empty());
     }
@@ -285,7 +290,7 @@ public record NodeConfig(
       FATAL
     }
 
-    /// How a line looks.
+    /// The format of a log line.
     public enum Format {
       JSON,
       CONSOLE

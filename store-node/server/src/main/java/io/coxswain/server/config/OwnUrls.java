@@ -7,7 +7,7 @@ import java.net.URI;
 import java.util.List;
 import java.util.Optional;
 
-/// Reads where a member listens, and under which addresses others find it.
+/// Reads a member's listen and advertise URLs.
 final class OwnUrls {
   private static final String EVERYWHERE = "0.0.0.0";
 
@@ -37,8 +37,9 @@ final class OwnUrls {
     return UrlList.parseBindable(flag, settings.get(flag));
   }
 
-  /// The default names localhost, which only this machine can dial. Of a member that listens on all addresses the
-  /// machine's own is advertised instead, as by etcd (`UpdateDefaultClusterFromName`).
+  /// The URLs to advertise. The default is localhost, which other hosts cannot reach. If the flag
+  /// is unset and the member listens on 0.0.0.0, the host's address is advertised instead, as in
+  /// etcd (`UpdateDefaultClusterFromName`).
   private List<URI> advertised(Flag flag, List<URI> listening) {
     Optional<URI> reachable =
         settings.has(flag)

@@ -4,10 +4,11 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/// The one member that goes on alone from each cluster that has lost its quorum for good. Every member is told the same, and knows by its data
-/// whether it is meant.
+/// The value of `--quorum-survivors`: for each cluster that has permanently lost its quorum, the
+/// member to recover it from. All members get the same value, and each uses the cluster ID in its
+/// data to find the entry that applies.
 ///
-/// @param nameByCluster names of members by the ID of the cluster that was lost
+/// @param nameByCluster the surviving member's name, by the ID of the lost cluster
 public record QuorumSurvivors(Map<Long, String> nameByCluster) {
   private static final int HEX = 16;
 
@@ -15,9 +16,10 @@ public record QuorumSurvivors(Map<Long, String> nameByCluster) {
     nameByCluster = Map.copyOf(nameByCluster);
   }
 
-  /// Reads `f2cb1557076fcb4d=config-0`, several with commas. The last word about a cluster counts.
+  /// Parses comma-separated pairs such as `f2cb1557076fcb4d=config-0`. The last pair for a cluster
+  /// wins.
   ///
-  /// @throws ConfigRefused if it is not of that form
+  /// @throws ConfigRefused if the text is malformed
   static QuorumSurvivors read(String text) {
     Map<Long, String> names = new LinkedHashMap<>();
     for (String part : text.split(",", -1)) {
@@ -41,7 +43,7 @@ public record QuorumSurvivors(Map<Long, String> nameByCluster) {
     return new QuorumSurvivors(names);
   }
 
-  /// Who goes on alone from a cluster; empty: it was not lost.
+  /// The member to recover this cluster from, or empty if the cluster is not listed.
   public Optional<String> of(long clusterId) {
     return Optional.ofNullable(nameByCluster.get(clusterId));
   }

@@ -12,14 +12,18 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// The arguments of `coxswain-store restore`: those of `etcdutl snapshot restore`. The member is described as for its start, so also by variables or a file.
+/// The arguments of `coxswain-store restore`, which extend those of `etcdutl snapshot restore`. The
+/// member is configured as for a normal start: by flags, environment variables or a file.
 ///
-/// @param file the snapshot
-/// @param bumpRevision added to its revision, which is then marked compacted; 0: neither
-/// @param skipHashCheck whether a file without a right checksum is taken
-/// @param users what becomes of them
-/// @param follows whether the new cluster follows the one that the file is from, and rejects writes until a switchover
-/// @param stage restores beside the member that is there, under this name; empty: into the data directory itself
+/// @param file the snapshot file
+/// @param bumpRevision added to the snapshot's revision, which is then marked compacted; 0 disables
+///     both
+/// @param skipHashCheck whether to accept a file with a missing or wrong checksum
+/// @param users how to treat the snapshot's users
+/// @param follows whether the new cluster replicates from the snapshot's source cluster, and
+///     rejects writes until a switchover
+/// @param stage the name under which to stage the restore next to the existing data; if empty, the
+///     restore writes directly into the data directory
 public record RestoreConfig(
     String file,
     long bumpRevision,
@@ -30,13 +34,14 @@ public record RestoreConfig(
     NodeConfig member) {
   /// Values of `--users`.
   public enum Users {
-    /// As in the file.
+    /// Keeps the snapshot's users and authentication setting.
     KEEP,
-    /// The same, but a file with authentication on is refused.
+    /// Like `KEEP`, but rejects a snapshot that has authentication enabled.
     KEEP_IF_OFF,
-    /// Everybody loses all roles; `root` has no password, and is known by a certificate. Authentication is on.
+    /// Revokes the users' roles and enables authentication. `root` has no password and
+    /// authenticates with a certificate.
     LOCK,
-    /// The same with authentication off.
+    /// Like `LOCK`, but disables authentication.
     LOCK_AND_OFF
   }
 
@@ -63,8 +68,8 @@ public record RestoreConfig(
               .formatted(
                   String.join("|", FROM, BUMP, MARK, SKIP, USERS, IMPORTING, STANDBY, STAGE)));
 
-  /// @param arguments those after `restore`; the first may be the file
-  /// @throws ConfigRefused if they make no sense
+  /// @param arguments the arguments after `restore`; the first may be the snapshot file
+  /// @throws ConfigRefused if they are invalid
   public static RestoreConfig read(
       List<String> arguments, Map<String, String> environment, Machine machine) {
     Map<String, String> own = new HashMap<>();

@@ -18,19 +18,19 @@ record Settings(Map<Flag, String> values, List<String> warnings) {
     warnings = List.copyOf(warnings);
   }
 
-  /// Whether somebody wrote a value, and not an empty one.
+  /// Whether the flag was set to a non-empty value.
   boolean has(Flag flag) {
     return !values.getOrDefault(flag, "").isEmpty();
   }
 
-  /// The value asked for, or the default.
+  /// The configured value, or the default.
   String get(Flag flag) {
     return has(flag) || !flag.isDefaultWhenEmpty()
         ? values.getOrDefault(flag, flag.defaultValue())
         : flag.defaultValue();
   }
 
-  /// A list with commas; empty if there is none.
+  /// The value as a comma-separated list, without empty items.
   List<String> list(Flag flag) {
     return Stream.of(get(flag).split(",", -1)).filter(item -> !item.isEmpty()).toList();
   }
@@ -48,9 +48,9 @@ record Settings(Map<Flag, String> values, List<String> warnings) {
         "%s must be one of %s, was \"%s\".".formatted(flag.option(), allowed, get(flag)));
   }
 
-  /// Whether a boolean is true.
+  /// Parses a boolean flag.
   ///
-  /// @throws ConfigRefused if it is none
+  /// @throws ConfigRefused if the value is not a boolean
   boolean isTrue(Flag flag) {
     String value = get(flag);
     return GoText.parseBoolean(value)
@@ -59,10 +59,10 @@ record Settings(Map<Flag, String> values, List<String> warnings) {
                 "%s must be true or false, was \"%s\".".formatted(flag.option(), value)));
   }
 
-  /// Puts the sources together as etcd does: a configuration file replaces everything else; a flag wins
-  /// over its variable.
+  /// Merges the sources as etcd does: a configuration file replaces everything else, and a flag
+  /// overrides its environment variable.
   ///
-  /// @throws ConfigRefused if something is unknown or not served
+  /// @throws ConfigRefused if a flag is unknown or unsupported
   static Settings read(List<String> arguments, Map<String, String> environment, Machine machine) {
     Collector flags = new Collector();
     CommandLine.parse(arguments, flags);
@@ -81,7 +81,7 @@ record Settings(Map<Flag, String> values, List<String> warnings) {
       return fromFile.toSettings();
     }
     addEnvironment(environment, flags);
-    // A file that names the first alone keeps the other's default.
+    // A configuration file is exempt from this check, and keeps the default advertise URLs.
     if (flags.has(Flag.LISTEN_CLIENT_URLS.key()) && !flags.has(Flag.ADVERTISE_CLIENT_URLS.key())) {
       throw new ConfigRefused(
           "--advertise-client-urls is required when --listen-client-urls is set explicitly");
@@ -92,7 +92,7 @@ record Settings(Map<Flag, String> values, List<String> warnings) {
   private static void addEnvironment(Map<String, String> environment, Collector into) {
     environment.keySet().stream()
         .filter(name -> name.startsWith("ETCD_"))
-        // Empty means not set, as in etcd: compose files and charts leave many so.
+        // As in etcd, an empty variable counts as unset. Compose files and Helm charts define many.
         .filter(name -> !environment.getOrDefault(name, "").isEmpty())
         .sorted()
         .forEach(name -> {
@@ -110,13 +110,14 @@ record Settings(Map<Flag, String> values, List<String> warnings) {
         });
   }
 
-  /// Takes name and value pairs; the last of a name wins, but feature gates add up.
+  /// Collects name-value pairs. The last value for a name wins, except that feature gates
+  /// accumulate.
   static final class Collector {
     private final Map<Flag, String> values = new EnumMap<>(Flag.class);
     private final Map<String, String> unserved = new java.util.TreeMap<>();
     private final List<String> warnings = new ArrayList<>();
 
-    /// Whether anything is known of such a name.
+    /// Whether the name is a known flag, supported or not.
     static boolean knows(String key) {
       return Flag.byKey(key).isPresent() || UnsupportedFlags.find(key).isPresent();
     }
@@ -133,7 +134,7 @@ record Settings(Map<Flag, String> values, List<String> warnings) {
       warnings.add(line);
     }
 
-    /// @param spelled how the person wrote the name, for messages
+    /// @param spelled the name as the user wrote it, for error messages
     void put(String key, String value, String spelled) {
       Optional<Flag> flag = Flag.byKey(key);
       if (flag.isPresent() && flag.get() == Flag.FEATURE_GATES) {
@@ -166,7 +167,7 @@ record Settings(Map<Flag, String> values, List<String> warnings) {
       }
     }
 
-    /// Go takes many words for true and false.
+    /// Normalizes Go's spellings of a boolean to `true` or `false`.
     private static String normal(String key, String value) {
       return UnsupportedFlags.isBoolean(key)
           ? GoText.parseBoolean(value).map(String::valueOf).orElse(value)

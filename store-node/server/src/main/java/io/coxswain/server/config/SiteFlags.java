@@ -39,7 +39,8 @@ final class SiteFlags {
     return Site.Role.valueOf(word.replace('-', '_').toUpperCase(Locale.ROOT));
   }
 
-  /// Other sites reach a loopback address only through a local proxy, which can encrypt.
+  /// Rejects a plaintext peer URL. Loopback addresses are exempt, because other sites reach them
+  /// only through a local proxy, which can encrypt.
   private static void requireTls(URI url) {
     if (url.getScheme().equals("http")
         && Endpoint.of(url).map(Endpoint::host).filter(SiteFlags::isLoopback).isEmpty()) {

@@ -2,23 +2,23 @@ package io.coxswain.server.config;
 
 import java.time.Duration;
 
-/// Quota of a member, and the history that it keeps while it leads.
+/// A member's storage quota, and the auto-compaction that it runs as the leader.
 ///
-/// @param quotaBytes size of the data that raises NOSPACE; 0 = none does
+/// @param quotaBytes the data size that raises NOSPACE; 0 means no quota
 public record SpaceSettings(long quotaBytes, CompactionMode compaction) {
   private static final int ROOM_PERCENT = 80;
 
-  /// Whether the data fit so well that writes may go on after they were refused.
+  /// Whether the data is far enough below the quota to resume writes after NOSPACE.
   public boolean leaveRoomFor(long usedBytes) {
     return quotaBytes == 0 || usedBytes < quotaBytes / 100.0 * ROOM_PERCENT;
   }
 
-  /// Whether these allow more than `before`.
+  /// Whether the quota is larger than that of `before`, or has been removed.
   public boolean allowMoreThan(SpaceSettings before) {
     return before.quotaBytes != 0 && (quotaBytes == 0 || quotaBytes > before.quotaBytes);
   }
 
-  /// In the words of `coxswain.admin.v1`.
+  /// Converts to the `coxswain.admin.v1` message.
   public io.coxswain.api.admin.SpaceSettings toWire() {
     var wire = io.coxswain.api.admin.SpaceSettings.newBuilder().setQuotaBytes(quotaBytes);
     switch (compaction) {
@@ -30,7 +30,7 @@ public record SpaceSettings(long quotaBytes, CompactionMode compaction) {
     return wire.build();
   }
 
-  /// @throws IllegalArgumentException if they are none, with what is wrong
+  /// @throws IllegalArgumentException if the settings are invalid
   public static SpaceSettings of(io.coxswain.api.admin.SpaceSettings wire) {
     if (wire.getQuotaBytes() < 0) {
       throw new IllegalArgumentException("the quota exceeds 2^63 bytes");

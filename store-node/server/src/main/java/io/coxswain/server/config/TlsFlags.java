@@ -36,11 +36,12 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Reads the flags of TLS, and checks them as etcd does, in its words (`client/pkg/transport`, `server/embed/config.go`).
+/// Reads the TLS flags, with etcd's validation and error messages (`client/pkg/transport`,
+/// `server/embed/config.go`).
 final class TlsFlags {
   private static final List<String> VERSIONS = List.of("TLS1.2", "TLS1.3");
 
-  /// Go takes these without the hash that the RFC has in their names.
+  /// Go also accepts the ChaCha20 suite names without their `_SHA256` suffix.
   private static final String SHORT_CHACHA = "_CHACHA20_POLY1305";
 
   private final Settings settings;
@@ -110,7 +111,7 @@ final class TlsFlags {
         protocols());
   }
 
-  /// @param refusal what is said of the first https URL if there is none
+  /// @param refusal builds the error message from the first https URL if no certificate is given
   private static void requireCertificate(
       Optional<KeyPair> given, List<URI> listening, Function<URI, String> refusal) {
     Optional<URI> secure = listening.stream().filter(Endpoint::isTls).findFirst();
@@ -138,7 +139,8 @@ final class TlsFlags {
     return Optional.of(new SelfSigned(hosts, Integer.parseInt(years)));
   }
 
-  /// Everything else that was said of this side has no meaning, as in etcd.
+  /// Settings for a self-signed certificate. As in etcd, the side's other certificate flags are
+  /// ignored.
   private TlsSettings selfSigned(String side, SelfSigned selfSigned) {
     String directory = "%s/fixtures/%s/".formatted(dataDir, side);
     return new TlsSettings(
@@ -164,7 +166,7 @@ final class TlsFlags {
         "ClientKeyFile and ClientCertFile must both be present or both absent: key: %s, cert: %s]");
   }
 
-  /// @param half what is said of one without the other
+  /// @param half the error message format for when only one of the two files is set
   private Optional<KeyPair> pair(Flag certFile, Flag keyFile, String half) {
     String cert = settings.get(certFile);
     String key = settings.get(keyFile);
@@ -213,7 +215,8 @@ final class TlsFlags {
     return VERSIONS.indexOf(version);
   }
 
-  /// Those of TLS 1.3 can't be chosen; they stay.
+  /// Validates the requested cipher suites. The TLS 1.3 suites are not configurable, and are added
+  /// whenever TLS 1.3 is enabled.
   private static List<String> suites(List<String> wanted, boolean newest) {
     Set<String> suites = new LinkedHashSet<>();
     for (String given : wanted) {

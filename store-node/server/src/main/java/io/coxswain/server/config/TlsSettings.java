@@ -3,16 +3,17 @@ package io.coxswain.server.config;
 import java.util.List;
 import java.util.Optional;
 
-/// TLS of one side of a member: of its clients, or of its peers. Files are read again while the member runs.
+/// A member's TLS settings for either client or peer connections. The files are reloaded while the
+/// member runs.
 ///
-/// @param own certificate and key that this member shows; empty: this side has no TLS
-/// @param selfSigned makes what `own` names if it isn't there
-/// @param calling those it shows where it calls others, if not `own`
-/// @param trustedCaFile certificates of the CAs that callers are checked against; empty = the system's
-/// @param demandsCertificate whether a caller needs a certificate
-/// @param allowedNames host names of which a caller's certificate must have one; empty = any
-/// @param allowedCommonNames common names of which it must have one; empty = any
-/// @param crlFile serial numbers in it are refused; empty = none
+/// @param own the certificate and key that this member presents; empty disables TLS
+/// @param selfSigned if present, the files of `own` are generated when they are missing
+/// @param calling the certificate and key for outgoing connections, if different from `own`
+/// @param trustedCaFile the CA bundle that verifies callers; empty selects the system's CAs
+/// @param demandsCertificate whether callers must present a certificate (mTLS)
+/// @param allowedNames a caller's certificate must match one of these host names; empty allows any
+/// @param allowedCommonNames it must have one of these common names; empty allows any
+/// @param crlFile the certificate revocation list, or empty
 public record TlsSettings(
     Optional<KeyPair> own,
     Optional<SelfSigned> selfSigned,
@@ -28,21 +29,23 @@ public record TlsSettings(
     allowedCommonNames = List.copyOf(allowedCommonNames);
   }
 
-  /// Files in PEM.
+  /// The paths of a PEM certificate and its private key.
   public record KeyPair(String certFile, String keyFile) {}
 
-  /// A certificate that a member issues to itself (`--auto-tls`). Nobody can check it, so it only encrypts.
+  /// A self-signed certificate (`--auto-tls`). It cannot be verified, so it provides only
+  /// encryption.
   ///
-  /// @param hosts that it is for
+  /// @param hosts the hosts that the certificate is valid for
   public record SelfSigned(List<String> hosts, int validYears) {
     public SelfSigned {
       hosts = List.copyOf(hosts);
     }
   }
 
-  /// Versions as the JDK names them, and cipher suites by their IANA names; none = the usual ones.
+  /// TLS versions by their JDK names, and cipher suites by their IANA names. An empty list of
+  /// suites selects the defaults.
   ///
-  /// @param omittedSuites named in `--cipher-suites`, but not supported
+  /// @param omittedSuites suites that `--cipher-suites` names but that are not supported
   public record Protocols(
       List<String> versions, List<String> cipherSuites, List<String> omittedSuites) {
     public Protocols {

@@ -6,24 +6,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// What stands for a login afterwards (`--auth-token`).
+/// The kind of authentication token that a login returns (`--auth-token`).
 ///
 /// Source: etcd `server/auth/store.go`, `NewTokenProvider`; `server/auth/options.go`.
 public sealed interface TokenSettings {
-  /// Random tokens that the members remember.
+  /// Random tokens that the members keep track of.
   ///
-  /// @param ttl after which one that isn't used is forgotten
+  /// @param ttl the time after which an unused token expires
   record Simple(Duration ttl) implements TokenSettings {}
 
-  /// Signed tokens, which nobody has to remember.
+  /// Signed tokens, which need no state on the members.
   ///
-  /// @param method as RFC 7518 calls it, `RS256` for example
-  /// @param publicKey a file; empty: that of the private key
-  /// @param privateKey a file; empty: this member gives out no tokens
+  /// @param method the signing algorithm as named in RFC 7518, such as `RS256`
+  /// @param publicKey the public key file; if empty, the key is derived from the private key
+  /// @param privateKey the private key file; if empty, this member issues no tokens
   record Jwt(String method, String publicKey, String privateKey, Duration ttl)
       implements TokenSettings {}
 
-  /// There are none: clients come with a certificate.
+  /// No tokens are issued, so clients authenticate with certificates.
   record None() implements TokenSettings {}
 
   /// Default of `ttl`.
@@ -34,8 +34,8 @@ public sealed interface TokenSettings {
           "RS256", "RS384", "RS512", "PS256", "PS384", "PS512", "ES256", "ES384", "ES512", "HS256",
           "HS384", "HS512", "EdDSA");
 
-  /// @param simpleTtl for random ones
-  /// @param warnings takes what is ignored
+  /// @param simpleTtl the TTL of simple tokens
+  /// @param warnings receives a warning for each ignored option
   static TokenSettings parse(String text, Duration simpleTtl, List<String> warnings) {
     String[] parts = text.split(",", -1);
     Map<String, String> options = new HashMap<>();

@@ -5,26 +5,26 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// etcd's flags that this member knows and does not serve: some have no meaning here (accepted with a
-/// warning), others would promise something that is not there yet (refused unless they ask for what
-/// happens anyway).
+/// The etcd flags that are recognized but not supported. Flags that are irrelevant to Coxswain are
+/// accepted with a warning. Flags that request a missing feature are rejected, unless their value
+/// matches the member's actual behaviour.
 final class UnsupportedFlags {
 
-  /// What to do with a flag that is not served.
+  /// How an unsupported flag is handled.
   sealed interface Unserved {
     String why();
 
-    /// Values that ask for what happens anyway; nothing is said about them.
+    /// The values that match the member's actual behaviour. They are accepted without a warning.
     List<String> harmless();
 
-    /// Accepted with a warning; nothing depends on it.
+    /// The flag is accepted with a warning and has no effect.
     record Ignored(String why, List<String> harmless) implements Unserved {
       public Ignored {
         harmless = List.copyOf(harmless);
       }
     }
 
-    /// Refused.
+    /// The flag is a configuration error.
     record Refused(String why, List<String> harmless) implements Unserved {
       public Refused {
         harmless = List.copyOf(harmless);
@@ -32,7 +32,8 @@ final class UnsupportedFlags {
     }
   }
 
-  /// `ignored` in etcd's `server/etcdmain/config.go`, but for `config`: who writes that means `config-file`.
+  /// The `ignored` list in etcd's `server/etcdmain/config.go`, except `config`, which is most
+  /// likely a mistake for `config-file`.
   private static final List<String> REMOVED_LONG_AGO =
       List.of(
           "cluster-active-size",
@@ -52,7 +53,7 @@ final class UnsupportedFlags {
 
   private UnsupportedFlags() {}
 
-  /// What is known about a flag that is not in [Flag].
+  /// Looks up a flag that is not in [Flag].
   static Optional<Unserved> find(String key) {
     if (key.startsWith("experimental-")) {
       return Optional.of(
@@ -66,7 +67,7 @@ final class UnsupportedFlags {
     return BY_KEY.keySet();
   }
 
-  /// Whether the flag can stand without a value, as a Go boolean does.
+  /// Whether the flag may be given without a value, like a Go boolean flag.
   static boolean isBoolean(String key) {
     return BOOLEANS.contains(key) || REMOVED_LONG_AGO.contains(key);
   }

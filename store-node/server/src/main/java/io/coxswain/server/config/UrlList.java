@@ -11,7 +11,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/// Comma-separated URLs of scheme, host and port, or of a unix socket, as etcd takes them. One that is repeated counts once.
+/// Parses comma-separated URLs as etcd does. Each is `scheme://host:port` or a Unix socket.
+/// Duplicates are dropped.
 final class UrlList {
 
   private static final Pattern ADDRESS =
@@ -33,7 +34,7 @@ final class UrlList {
     return List.copyOf(urls);
   }
 
-  /// As [#parse], for an address to bind to: only an IP or localhost can be.
+  /// Like [#parse], but for listen URLs, whose host must be an IP address or localhost.
   static List<URI> parseBindable(Flag flag, String text) {
     List<URI> urls = parse(flag, text);
     for (URI url : urls) {

@@ -7,12 +7,12 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Properties;
 
-/// Which program this is.
+/// The version of this build.
 public final class Version {
 
   private Version() {}
 
-  /// Our own version, as the build wrote it down.
+  /// Coxswain's version, as recorded by the build.
   public static String ours() {
     Properties properties = new Properties();
     try (InputStream in = requireNonNull(Version.class.getResourceAsStream("version.properties"))) {
@@ -23,9 +23,9 @@ public final class Version {
     return requireNonNull(properties.getProperty("coxswain"));
   }
 
-  /// What `--version` prints: etcd's line first, because tools look for it.
+  /// The output of `--version`. The etcd line comes first, because tools parse it.
   ///
-  /// @param etcdApi the etcd release whose API is spoken
+  /// @param etcdApi the etcd version whose API the store implements
   public static String text(String etcdApi) {
     return "etcd Version: %s%nCoxswain Store Version: %s%n".formatted(etcdApi, ours());
   }

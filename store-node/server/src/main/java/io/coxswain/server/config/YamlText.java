@@ -96,7 +96,7 @@ final class YamlText {
     };
   }
 
-  /// The last of a name wins; what is merged gives way to what the section says itself.
+  /// The last occurrence of a key wins, and a section's own keys override merged ones.
   private Section section(MappingNode node) {
     Map<String, YamlValue> merged = new LinkedHashMap<>();
     Map<String, YamlValue> own = new LinkedHashMap<>();
@@ -111,7 +111,7 @@ final class YamlText {
     return new Section(merged);
   }
 
-  /// Of several sections the first one wins.
+  /// If several merged sections have the same key, the first one wins.
   private static void merge(YamlValue named, Map<String, YamlValue> into) {
     List<YamlValue> sections = named instanceof Sequence several ? several.items() : List.of(named);
     for (YamlValue each : sections) {

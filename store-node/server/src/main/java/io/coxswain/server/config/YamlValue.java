@@ -10,16 +10,17 @@ import java.util.stream.Collectors;
 /// A value in a YAML file, as it is written there.
 sealed interface YamlValue {
 
-  /// Whether it sets nothing: left out, empty, or `false`. The TLS sections of the sample file that etcd ships do so.
+  /// Whether the value is null, empty or `false`, or contains only such values, like the TLS
+  /// sections in etcd's sample configuration file.
   boolean isEmpty();
 
-  /// As a flag's value: items are separated by commas.
+  /// The value in flag syntax, with list items separated by commas.
   String text();
 
   /// @param text empty for YAML's null
-  /// @param plain whether it stands without quotes
+  /// @param plain whether the scalar is unquoted
   record Scalar(String text, boolean plain) implements YamlValue {
-    /// Booleans of YAML 1.1, which etcd's files are.
+    /// The additional boolean spellings of YAML 1.1, which etcd's parser follows.
     private static final Map<String, String> BOOLEANS =
         Map.of(
             "y", "true", "yes", "true", "on", "true", "n", "false", "no", "false", "off", "false");
@@ -33,7 +34,7 @@ sealed interface YamlValue {
       return text.isEmpty() || booleanText().equals("false");
     }
 
-    /// `true` or `false`, if it is one of YAML's words for them.
+    /// The text in lower case, with YAML's boolean spellings normalized to `true` or `false`.
     String booleanText() {
       String word = text.toLowerCase(Locale.ROOT);
       return BOOLEANS.getOrDefault(word, word);

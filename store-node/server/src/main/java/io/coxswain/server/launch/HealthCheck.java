@@ -14,7 +14,7 @@ final class HealthCheck {
 
   private HealthCheck() {}
 
-  /// The engine's timeout bounds the wait.
+  /// Requests `/readyz`. It sets no timeout, because the container engine applies its own.
   ///
   /// @return the exit code: 0 if the member is ready, and otherwise 1
   static int run(List<String> arguments, PrintStream out) {

@@ -18,20 +18,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.StringTokenizer;
 
-/// A small Java that replaces itself by the member's. Its class path is the member's jar, in the `lib` of an installation.
+/// Runs in a small JVM that computes the member's JVM options and then execs the member's JVM. Its
+/// class path is the member's jar in the installation's `lib` directory.
 public final class Launcher {
   private static final List<String> TOOLS =
       List.of("backup", "import", "diagnose", "export", "rebuild", "feature-level", "standby");
 
   private Launcher() {}
 
-  /// @param arguments the name that it was called by, as the kernel passes it to an interpreter, and then the member's
+  /// @param arguments the path of the invoked script, which the kernel passes to an interpreter,
+  ///     followed by the member's arguments
   public static void main(String[] arguments) throws Throwable {
     List<String> given = withoutProgramName(List.of(arguments).subList(1, arguments.length));
     if (!given.isEmpty() && given.getFirst().equals("health")) {
       System.exit(HealthCheck.run(given.subList(1, given.size()), System.out));
     }
-    // The limit of the container, else the machine's memory.
+    // The container's memory limit, or the host's memory if there is no limit.
     long memoryBytes =
         ((OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean()).getTotalMemorySize();
     Path jar = Path.of(System.getProperty("java.class.path"));
@@ -47,7 +49,8 @@ public final class Launcher {
     become(command);
   }
 
-  /// etcd's image has no entrypoint, so its users begin the command with the program.
+  /// Drops a leading program name. etcd's image has no entrypoint, so commands written for it start
+  /// with one.
   static List<String> withoutProgramName(List<String> arguments) {
     return !arguments.isEmpty() && arguments.getFirst().matches("(/[^=]*/)?(etcd|coxswain-store)")
         ? arguments.subList(1, arguments.size())
@@ -112,11 +115,11 @@ public final class Launcher {
     return (bytes >> 20) + "m";
   }
 
-  /// By execv(3), which returns only if it fails.
+  /// Replaces this process using execv(3), which returns only on failure.
   @SuppressWarnings("restricted")
   private static void become(List<String> command) throws Throwable {
     Arena arena = Arena.global();
-    MemorySegment words = arena.allocate(ADDRESS, command.size() + 1L); // the last stays NULL
+    MemorySegment words = arena.allocate(ADDRESS, command.size() + 1L); // argv is NULL-terminated.
     for (int at = 0; at < command.size(); at++) {
       words.setAtIndex(ADDRESS, at, arena.allocateFrom(command.get(at)));
     }

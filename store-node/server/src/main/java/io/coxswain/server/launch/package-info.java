@@ -1,9 +1,11 @@
-/// **launch — starts a member where there is no shell.**
+/// **Starts a member in the container image, which has no shell.**
 ///
-/// Job: what `bin/coxswain-store` does on a host, for the container image: size a Java by the memory limit, and become it.
-/// Invariants: the member has the launcher's process id, so signals and the exit code need nobody to pass them on; no library is
-/// loaded, since every start waits for this.
-/// Start reading at: `Launcher`.
+/// Like `bin/coxswain-store` on a host, it sizes the JVM from the memory limit and then execs it.
+///
+/// The member keeps the launcher's process ID, so signals and the exit code need no forwarding. The
+/// launcher loads no library, because that would delay every start.
+///
+/// Start reading at `Launcher`.
 @NullMarked
 package io.coxswain.server.launch;
 

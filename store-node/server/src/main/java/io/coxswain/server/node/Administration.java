@@ -33,7 +33,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/// The administration of a running member: its meters and how consensus stands, over the wire.
+/// Builds Coxswain's own gRPC services for a running member: admin, log, import and standby.
 final class Administration {
   private final MemberCore.Running core;
   private final Meters measured;
@@ -42,7 +42,7 @@ final class Administration {
   private final Supplier<List<Link>> links;
   private final PlaintextCallers plaintextClients;
 
-  /// @param links the measured ways to the other members
+  /// @param links supplies the measurements of the peer links
   Administration(
       MemberCore.Running core,
       Meters measured,
@@ -58,10 +58,10 @@ final class Administration {
     this.plaintextClients = plaintextClients;
   }
 
-  /// Our services beside etcd's.
+  /// Creates the services that are served in addition to etcd's.
   ///
-  /// @param bootId drawn at this start
-  /// @param peerPort starts to serve its part of them
+  /// @param bootId a random ID of this process run
+  /// @param peerPort is opened here, to serve part of the admin service on the peer port
   List<ServerServiceDefinition> services(String name, long bootId, PeerAdmin peerPort) {
     ServerServiceDefinition admin = admin(name, bootId);
     peerPort.open(admin, core.monitor().caughtUp());

@@ -7,11 +7,11 @@ import io.coxswain.server.monitor.LeadershipNotifier;
 import io.coxswain.server.state.Applier;
 import io.coxswain.server.state.StateFlusher;
 
-/// Acts on what was applied: asks for flushes, tells when the leader may act, updates the addresses of peers. This
-/// very member may have been removed. On the apply lane.
+/// Reacts to applied entries: requests state flushes, informs the leadership notifier, updates peer
+/// addresses and detects this member's removal. Runs on the apply lane.
 final class ApplyListener implements Applier.Listener {
-  /// A flush is due after entries of so many bytes, too: else the log of large values outgrows the disk, and a start
-  /// takes minutes.
+  /// A flush is also requested after this many bytes of entries. Otherwise large values would fill
+  /// the disk with WAL files, and a restart would take minutes.
   private static final long FLUSH_EVERY_BYTES = 64L << 20;
 
   private final long memberId;
@@ -23,9 +23,9 @@ final class ApplyListener implements Applier.Listener {
   private long flushAskedIndex;
   private long bytesSinceFlush;
 
-  /// @param from where the state stood at the start
+  /// @param from the applied state at startup
   /// @param flushEveryEntries etcd's `--snapshot-count`
-  /// @param onRemoved told once this member is no longer one
+  /// @param onRemoved called when this member has been removed from the cluster
   ApplyListener(
       long memberId,
       AppliedMetadata from,

@@ -22,7 +22,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The ports that clients reach, and what serves them.
+/// Owns the client ports and the API that serves them.
 final class ClientServer {
   private static final Logger LOG = LoggerFactory.getLogger(ClientServer.class);
 
@@ -30,7 +30,7 @@ final class ClientServer {
   private final ClientApi api;
   private volatile boolean closing;
 
-  /// @param more services beside etcd's
+  /// @param more services to serve in addition to etcd's
   ClientServer(
       NodeConfig config,
       ApiBackend backend,
@@ -68,9 +68,9 @@ final class ClientServer {
 
   /// Opens every port.
   ///
-  /// @param tls for https URLs; empty: there are none
+  /// @param tls the TLS contexts for https URLs; empty if there are no such URLs
   /// @param ownProcessOnly whether the client URLs reject other processes
-  /// @throws io.coxswain.server.fault.StoreFault if an address is not to be had
+  /// @throws io.coxswain.server.fault.StoreFault if an address cannot be bound
   void open(NodeConfig.Urls urls, Optional<TlsContexts> tls, boolean ownProcessOnly) {
     boolean httpApart = !urls.listenClientHttp().isEmpty();
     Listening.Opening<ClientPort> opening = httpApart ? gateway::openGrpc : gateway::open;
@@ -102,14 +102,16 @@ final class ClientServer {
                 .log("listening for HTTP only"));
   }
 
-  /// Not of a member that stops: one that was removed hears no leader, but the others have one, and a client goes on there if its connection breaks.
+  /// Ends the streams that require a leader, unless this member is stopping. A removed member has
+  /// no leader although the cluster does, so its clients should see a closed connection and fail
+  /// over.
   void endStreamsThatRequireLeader() {
     if (!closing) {
       api.endStreamsThatRequireLeader();
     }
   }
 
-  /// Takes nobody in any more and lets running calls end. Blocks up to `grace`.
+  /// Stops accepting connections and waits up to `grace` for in-flight calls.
   void close(Duration grace) {
     closing = true;
     gateway.close(grace);

@@ -7,7 +7,8 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import io.coxswain.api.text.SafeText;
 
-/// One line of text per event. A stack trace follows indented, so that no text from a client can pass for an event.
+/// Formats each log event as one line of text. Stack traces are indented, so that text from a
+/// client cannot forge a log line.
 final class ConsoleLogLayout extends PatternLayout {
   ConsoleLogLayout() {
     setPattern("%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level %logger{0} %msg %kvp%nopex");

@@ -23,11 +23,13 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The program: one member of the store, until SIGTERM; or `restore`. The launchers start the other commands in `store-node/tools`.
+/// The main class of `coxswain-store`. It runs one member until SIGTERM, or the `restore` command.
+/// The launcher scripts dispatch the other commands to `store-node/tools`.
 public final class CoxswainStore {
   private static final int EXIT_FAILED = 1;
 
-  /// It is told by every peer that turns this member away.
+  /// Ensures that the removal is handled once, although every peer that rejects this member reports
+  /// it.
   private static final AtomicBoolean REMOVED = new AtomicBoolean();
 
   private CoxswainStore() {}
@@ -108,14 +110,15 @@ public final class CoxswainStore {
               "the memory limit is too low for the heap and buffers, so this member can be"
                   + " OOM-killed under load");
     }
-    // Linking the toString of its records would be a quarter of the work of a start.
+    // Debug level only: linking the records' toString methods would be a quarter of the startup
+    // work.
     log.atDebug().addKeyValue("config", config).log("all settings");
     Thread.ofPlatform().name("preload").daemon().start(CoxswainStore::preload);
     AtomicBoolean stoppable = new AtomicBoolean();
     StoreNode member =
         StoreNode.start(config, CoxswainStore::fatal, () -> removed(stoppable.get()));
     WarmUp warmUp = member.warmUp(config);
-    // A hook that halts is the one way to answer SIGTERM with exit code 0.
+    // Halting in a shutdown hook is the only way to exit with code 0 on SIGTERM.
     Runtime.getRuntime()
         .addShutdownHook(
             new Thread(
@@ -132,7 +135,8 @@ public final class CoxswainStore {
     ServiceManager.notifyReady();
     member.bindProcess();
 
-    // A StoreCluster can set neither the flag nor its variable.
+    // This variable exists because a StoreCluster can set neither the warm-up flag nor the flag's
+    // own variable.
     if (!"off".equals(System.getenv("COXSWAIN_STORE_WARM_UP"))) {
       warmUp.run();
     }
@@ -144,10 +148,10 @@ public final class CoxswainStore {
     var _ = ElectionWarmUp.run();
   }
 
-  /// Ends the process with etcd's exit code: nobody will talk to this member any more. Its clients get their answers
-  /// first, since the removal may have been asked for here.
+  /// Exits with code 0, as etcd does, after this member was removed from the cluster. In-flight
+  /// requests complete first, because one of them may be the removal request.
   ///
-  /// @param serves whether there may be any
+  /// @param serves whether the member has started, and so may have clients
   private static void removed(boolean serves) {
     if (!REMOVED.compareAndSet(false, true)) {
       return;
@@ -158,7 +162,8 @@ public final class CoxswainStore {
                 + " cannot be reused. To rejoin, add a new member (etcdctl member add) and start"
                 + " it with an empty data directory.");
     if (serves) {
-      // The lane that says so has yet to answer them, and an exit waits for the hook.
+      // Exit on another thread. System.exit blocks until the shutdown hook ends, and the calling
+      // lane still has to respond to clients.
       new Thread(() -> System.exit(0), "removed").start();
     } else {
       haltAfterLogging();
@@ -177,13 +182,13 @@ public final class CoxswainStore {
     System.err.println(refused.getMessage());
   }
 
-  /// Ends the process at once: what can't be trusted must not run on, not even to say goodbye.
-  /// One thread at a time, so the first reason is said and no other.
+  /// Logs the failure and halts without a graceful shutdown, because the member's state cannot be
+  /// trusted. It is synchronized so that only the first failure is reported.
   private static synchronized void fatal(String where, Throwable failure) {
     Logger log = LoggerFactory.getLogger(CoxswainStore.class);
     if (failure instanceof StoreFault fault) {
       if (fault.code() == FaultCode.APPLY_FAILED) {
-        // In a record of its own, so that the last one fits into a termination message.
+        // Log the cause separately, so that the final log line fits into a termination message.
         log.error("applying a Raft log entry failed", fault.getCause());
       }
       log.error(fault.getMessage());

@@ -9,7 +9,7 @@ import io.coxswain.server.state.StateFaults;
 import io.coxswain.server.world.StateStore;
 import java.util.Optional;
 
-/// Connects a member to the handling of a damaged state store (decision 086).
+/// Wires up the detection and recording of a damaged state store (decision 086).
 final class DamageHandling {
   private static final Lanes.Bounds BOUNDS = new Lanes.Bounds(2, 1, 1);
 
@@ -25,7 +25,8 @@ final class DamageHandling {
     };
   }
 
-  /// Every release responds to a feature inspection, so that serves as the probe.
+  /// Starts the damage monitor. It probes peers with a request for their features, because every
+  /// release supports that.
   static void startMonitor(ProcessWorld world, MemberCore.Running core, PeerClient peers) {
     LeadershipRequests leadership = core.leadership();
     DamageMonitor.Context context =

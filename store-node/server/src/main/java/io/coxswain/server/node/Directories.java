@@ -13,14 +13,15 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The data directory of a member and its `--wal-dir`, locked for this process. The locks last as long as this is reachable.
+/// A member's data directory and its `--wal-dir`, locked by this process. Keep a reference, because
+/// garbage collection releases the locks.
 ///
-/// @param disk both as one
+/// @param disk a single view of both directories
 record Directories(Disk disk, List<DataDirectoryLock> locks) implements Closeable {
 
-  /// Creates those that are absent.
+  /// Locks the directories, and creates them if they are missing.
   ///
-  /// @param walDir empty: the log lies in the data directory
+  /// @param walDir the WAL directory, or empty if the WAL is in the data directory
   static Directories open(Path dataDir, String walDir) throws IOException {
     List<DataDirectoryLock> locks = new ArrayList<>(List.of(DataDirectoryLock.acquire(dataDir)));
     Directories data = new Directories(new FileDisk(dataDir), locks);

@@ -6,10 +6,10 @@ import io.coxswain.server.world.Clock;
 import io.coxswain.server.world.Randomness;
 import io.coxswain.server.world.StateStore;
 
-/// The world of one member: the real one, or a simulated one.
+/// The system resources of one member, either real or simulated.
 ///
 /// @param disk rooted at the data directory
-/// @param memory what there is of it, and who has taken how much
+/// @param memory the memory budget and its current usage
 public record Environment(
     ReservedDisk disk,
     StateStore.Opener stores,

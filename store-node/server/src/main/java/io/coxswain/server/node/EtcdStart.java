@@ -59,7 +59,7 @@ final class EtcdStart implements EtcdDirectory.Converter {
     this.directory = new EtcdDirectory(data, walDir);
   }
 
-  /// Does nothing in any other directory.
+  /// Converts the data directory if it is etcd's, or resumes an interrupted conversion.
   static void convertIfNeeded(Path dataDir, NodeConfig config) throws IOException {
     Disk data = new FileDisk(dataDir);
     if (data.exists(DataLayout.ETCD_DATABASE) || data.exists(DataLayout.ETCD_FENCE)) {
@@ -80,7 +80,8 @@ final class EtcdStart implements EtcdDirectory.Converter {
     }
   }
 
-  /// The flags are compared as text, but a link or a bind mount gives a directory a second name.
+  /// Checks the real paths for overlap. Flag validation compares only text, and so misses symlinks
+  /// and bind mounts.
   private void requireSeparateWalDir() throws IOException {
     if (walDir.isEmpty()) {
       return;
@@ -102,7 +103,8 @@ final class EtcdStart implements EtcdDirectory.Converter {
     }
   }
 
-  /// etcd's files have no mark, and only its WAL has the member's ID.
+  /// Rejects the WAL of another member. etcd's files have no data directory ID, and only the WAL
+  /// holds the member ID.
   private void requireOwnWal(ReadOnlyLog log, EtcdDatabase database) throws IOException {
     MemberList members = database.members();
     long owner = log.recovered().identity().memberId();
@@ -120,7 +122,7 @@ final class EtcdStart implements EtcdDirectory.Converter {
     }
   }
 
-  /// etcd locks the last segment of its WAL.
+  /// Detects a running etcd by its lock on the last WAL segment.
   private void requireEtcdStopped() throws IOException {
     Path wal = walDir.isPresent() ? Path.of(config.walDir()) : dataDir.resolve(DataLayout.WAL);
     DataDirectoryLock.acquireFile(wal, directory.lastSegment().orElseThrow()).close();

@@ -7,10 +7,11 @@ import java.util.Map;
 /// If that fails, the election timers still run.
 
 final class FirstElection {
-  /// A bootstrap and a restore write this term, in which nobody leads.
+  /// The term that a bootstrap or a restore writes. It never has a leader.
   private static final long INITIAL_TERM = 1;
 
-  /// A peer drops a pre-vote while it is still opening its data.
+  /// The pre-vote is repeated at this interval, because a peer drops it while still opening its
+  /// data.
   private static final long REPEAT_NANOS = 100_000_000L;
 
   private final long memberId;
@@ -25,7 +26,7 @@ final class FirstElection {
 
   /// Starts a pre-vote if one is due, and returns whether to call again.
   ///
-  /// @param connected for each other member
+  /// @param connected whether each other member is connected, by ID
   boolean check(ConsensusView view, Map<Long, Boolean> connected, long nowNanos) {
     if (view.term() != INITIAL_TERM
         || nowNanos - view.leaderSinceNanos() > view.electionNanos()

@@ -36,7 +36,8 @@ final class JsonLogLayout extends LayoutBase<ILoggingEvent> {
     return line.append("}\n").toString();
   }
 
-  /// `io.coxswain.server.peer.Dialer` -> `peer`: the room says enough, and classes move.
+  /// Shortens `io.coxswain.server.peer.Dialer` to `peer`. The package is specific enough, and more
+  /// stable than the class name.
   private static String room(String loggerName) {
     int classAt = loggerName.lastIndexOf('.');
     int roomAt = loggerName.lastIndexOf('.', classAt - 1);

@@ -44,9 +44,10 @@ import java.io.IOException;
 import java.net.URI;
 import java.util.Optional;
 
-/// Makes the lanes of a member, each with the mailboxes and parts that it uses; [MemberCore] starts them.
+/// Creates a member's lanes with their mailboxes and dependencies. [MemberCore] starts them.
 final class LaneFactory {
-  /// etcd splits answers of watchers that allow it beyond the request bound and gRPC's overhead.
+  /// etcd fragments a watch response, if the watcher allows it, above the maximum request size plus
+  /// this gRPC overhead.
   private static final long WATCH_FRAGMENT_OVERHEAD_BYTES = 512 << 10;
 
   private final Environment world;
@@ -125,7 +126,7 @@ final class LaneFactory {
         pacer);
   }
 
-  /// @param space told of what is written
+  /// @param space is notified of the bytes written
   LogWriter logWriter(WriteAheadLog log, DiskSpaceMonitor space) {
     return new LogWriter(
         log,

@@ -3,18 +3,18 @@ package io.coxswain.server.node;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// A part that is made after those that talk to it: the rooms of a member know each other in circles.
-/// Set once, before anything happens. Thread-safe.
+/// A set-once reference that breaks circular dependencies between a member's components. It is set
+/// during startup. Thread-safe.
 public final class Late<T> {
   private final String name;
   private volatile @Nullable T part;
 
-  /// @param name for the message when it is asked too early
+  /// @param name identifies the value in error messages
   public Late(String name) {
     this.name = name;
   }
 
-  /// Sets the part and answers it.
+  /// Sets the value and returns it.
   public T set(T made) {
     if (part != null) {
       throw new IllegalStateException(name + " was initialized twice");
@@ -31,7 +31,7 @@ public final class Late<T> {
     return made;
   }
 
-  /// Uses it, if it is there already.
+  /// Runs the action if the value has been set.
   void ifThere(Consumer<T> use) {
     T now = part;
     if (now != null) {

@@ -4,11 +4,13 @@ import io.coxswain.server.watch.AppliedRevision;
 import io.coxswain.server.watch.WatchFeed;
 import java.util.List;
 
-/// Passes on to the watch lane what was applied. That lane reads the state, so it is made after it.
+/// Forwards applied revisions to the watch lane. The indirection is needed because that lane
+/// depends on the state, and so is created after it.
 final class LateWatchFeed implements WatchFeed {
   private final Late<WatchFeed> lane = new Late<>("the watch lane");
 
-  /// The lane starts at the current revision, so it misses nothing that was applied before.
+  /// Connects the watch lane. It starts at the current revision, so it does not need earlier
+  /// events.
   void begin(WatchFeed made) {
     lane.set(made);
   }

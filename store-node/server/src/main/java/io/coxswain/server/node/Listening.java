@@ -28,11 +28,11 @@ final class Listening {
     T at(SocketAddress address, PortSecurity security) throws IOException;
   }
 
-  /// Opens the ports of some URLs. One with http and one with https may have the same address, and share the port.
+  /// Opens a port for each URL. An http URL and an https URL with the same address share one port.
   ///
-  /// @param flag what the URLs were given by
-  /// @param tls for those with https
-  /// @param opened told of each port, and of its security
+  /// @param flag the flag that specified the URLs, for error messages
+  /// @param tls the TLS contexts for https URLs
+  /// @param opened called with each opened port and its security settings
   static <T> void onAll(
       List<URI> urls,
       String flag,
@@ -62,8 +62,8 @@ final class Listening {
 
   /// Opens the port of a URL.
   ///
-  /// @param flag what the URL was given by
-  /// @throws StoreFault `ADDRESS_UNUSABLE` if the address is not to be had
+  /// @param flag the flag that specified the URL, for error messages
+  /// @throws StoreFault `ADDRESS_UNUSABLE` if the address cannot be bound
   private static <T> T on(URI url, String flag, PortSecurity security, Opening<T> opening) {
 
     try {

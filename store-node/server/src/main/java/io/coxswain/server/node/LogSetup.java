@@ -38,14 +38,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.slf4j.LoggerFactory;
 
-/// Logging without a configuration file: etcd's levels, one line per event, on stderr unless told
-/// otherwise. Logback finds this class as its configurator; the real settings follow when they are read.
+/// Configures Logback in code: etcd's log levels, one line per event, and stderr by default.
+/// Logback discovers this class as its configurator and starts with defaults. The member's settings
+/// are applied once the flags have been parsed.
 public final class LogSetup extends ContextAwareBase implements Configurator {
-  /// Without a number of days Logback does not mind the total size.
+  /// Stands in for an unlimited age, because Logback enforces the total size cap only if a maximum
+  /// age is set.
   private static final int DAYS_MAX = 3650;
 
-  /// gRPC's own log, which would print a stack trace for every look-up of a member whose pod is away; whoever
-  /// dials says that in one line. Held here, because java.util.logging forgets loggers that nobody holds.
+  /// gRPC's logger, which is turned down because it would print a stack trace for every failed DNS
+  /// lookup of a missing pod. The dialer logs that failure in one line. The field keeps a strong
+  /// reference, because java.util.logging holds loggers weakly.
   private static final java.util.logging.Logger GRPC =
       java.util.logging.Logger.getLogger("io.grpc");
 
@@ -60,12 +63,13 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
     return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
   }
 
-  /// Switches to what the configuration asks for.
+  /// Applies the logging configuration, with synchronous outputs.
   static void apply(NodeConfig.Logging logging) {
     apply(logging, false);
   }
 
-  /// The same for a member, whose threads must not wait for a log output. Call [#stop] before the process exits.
+  /// Applies the logging configuration with asynchronous outputs, because a member's threads must
+  /// not block on logging. Call [#stop] before the process exits.
   static void applyQueued(NodeConfig.Logging logging) {
     apply(logging, true);
   }
@@ -78,7 +82,7 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
     }
   }
 
-  /// Drops all later records, and waits for the earlier ones.
+  /// Stops accepting log records and waits until the queued ones are written.
   ///
   /// @return false if an output is blocked
   static boolean stop() {
@@ -188,7 +192,8 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
     return console;
   }
 
-  /// Puts `FILE` aside as `FILE.2026-12-25.0` when it is full, or the day is over.
+  /// Creates an appender that rotates `FILE` to `FILE.2026-12-25.0` when it is full or the day
+  /// ends.
   private static OutputStreamAppender<ILoggingEvent> rolling(String file, LogRotation rotation) {
     RollingFileAppender<ILoggingEvent> appender = new RollingFileAppender<>();
     appender.setFile(file);
@@ -202,7 +207,7 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
     policy.setMaxFileSize(new FileSize(rotation.fileBytes()));
     policy.setMaxHistory(rotation.days() == 0 ? DAYS_MAX : Math.min(rotation.days(), DAYS_MAX));
     if (rotation.backups() > 0) {
-      // Each file is a line larger than the limit.
+      // Add slack, because each file exceeds the size limit by up to one line.
       policy.setTotalSizeCap(
           new FileSize(rotation.backups() * rotation.fileBytes() + rotation.fileBytes() / 2));
     }
@@ -219,7 +224,8 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
     }
   }
 
-  /// Compresses and deletes old files one task after the other. Logback's own threads overlap when files fill fast, and then delete them all.
+  /// Compresses and deletes rotated files on a single thread. When files fill quickly, Logback's
+  /// own threads race with each other and delete all of them.
   private static final class InTurn extends ContextBase {
     private final ExecutorService thread = PassingThreads.inTurn();
 

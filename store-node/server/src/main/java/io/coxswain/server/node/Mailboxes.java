@@ -14,7 +14,8 @@ import io.coxswain.server.tuning.Tuner;
 import io.coxswain.server.wal.LogCommand;
 import io.coxswain.server.watch.WatchLane;
 
-/// The mailboxes of all lanes of a member. They are there before the lanes, which offer to each other in circles.
+/// The mailboxes of all lanes of a member. They are created before the lanes, because the lanes
+/// send to each other in cycles.
 public record Mailboxes(
     Lanes.Unstarted<Lessor.Event> lessor,
     Lanes.Unstarted<WatchLane.Wake> watch,
@@ -29,12 +30,13 @@ public record Mailboxes(
     Lanes.Unstarted<Tuner.Event> tuner,
     Lanes.Unstarted<RaftStatus> health,
     Lanes.Unstarted<ConsensusEvent> consensus) {
-  /// Enough that only a stuck lane fills it.
+  /// Large enough that a mailbox fills only if its lane is stuck.
   private static final Lanes.Bounds BOUNDS = new Lanes.Bounds(1 << 16, 1 << 16, 512);
 
   private static final Lanes.Bounds FEW = new Lanes.Bounds(32, 4, 32);
 
-  /// For a member of the warm-up. A mailbox allocates all its places at once, and the usual ones take 5 MiB.
+  /// Creates small mailboxes for a warm-up member. Mailboxes preallocate their capacity, and the
+  /// normal ones take 5 MiB.
   static Mailboxes small(Lanes lanes) {
     return of(lanes, new Lanes.Bounds(1024, 1024, BOUNDS.turnMax()));
   }

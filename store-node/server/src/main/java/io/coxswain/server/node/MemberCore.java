@@ -37,30 +37,30 @@ import io.coxswain.server.wal.WriteAheadLog;
 import io.coxswain.server.watch.WatchLane;
 import java.io.IOException;
 
-/// A member without its sockets: every lane, wired to the others. What production runs on threads, the
-/// simulation runs from a seed.
+/// Wires up all lanes of a member, without its sockets. Production runs the lanes on threads, and
+/// the simulation runs the same lanes on a seeded scheduler.
 ///
 /// ```
 /// clients -> RequestProposer -> ConsensusLoop -> LogWriter
 ///                                 ^ ^  |  \-> peers  | persisted
 ///                                 | +--|-------------+
 ///                         applied |    v
-///         watch, lessor <-------- Applier -> StateFlusher (flush, let go of the log)
+///         watch, lessor <-------- Applier -> StateFlusher (flush, truncate the WAL)
 /// ```
 public final class MemberCore {
   private static final long NANOS_PER_MILLI = 1_000_000L;
 
   private MemberCore() {}
 
-  /// What lies outside of the lanes.
+  /// The collaborators that the lanes need from outside the core.
   ///
-  /// @param peers the other members
-  /// @param measured its meters are fed
-  /// @param syncs told of every sync of the log, too
-  /// @param applied told of every group that was applied
-  /// @param work told of what the state is busy with
+  /// @param peers the connections to the other members
+  /// @param measured the meters that the lanes update
+  /// @param syncs notified of every WAL fsync
+  /// @param applied notified of every applied group of entries
+  /// @param work notified of the state machine's work
   /// @param endStreamsThatRequireLeader see `ClientApi`
-  /// @param onRemoved told once the member was removed from the cluster
+  /// @param onRemoved called when this member has been removed from the cluster
   public record Outside(
       PeerLinks peers,
       Meters measured,
@@ -70,7 +70,7 @@ public final class MemberCore {
       Runnable endStreamsThatRequireLeader,
       Runnable onRemoved) {}
 
-  /// What a running member offers to its sockets.
+  /// The components of a running member that its client and peer servers use.
   public record Running(
       long memberId,
       long clusterId,
@@ -97,9 +97,9 @@ public final class MemberCore {
       Pacer pacer,
       WriteScheduler scheduler) {}
 
-  /// Recovers the member and starts every lane. From here on it takes part.
+  /// Recovers the member from disk and starts every lane, after which it participates in Raft.
   ///
-  /// @param lanes not started yet
+  /// @param lanes mailboxes whose lanes have not been started
   public static Running start(
       Environment world,
       Mailboxes lanes,
@@ -169,8 +169,8 @@ public final class MemberCore {
     return running;
   }
 
-  /// The member cannot catch up any further, so its clients need not wait for that. The flush lets
-  /// the next start serve the same state.
+  /// Serves the last applied state after damage has stalled the applier. The member cannot catch
+  /// up, so clients must not wait for that. The flush lets it serve the same state after a restart.
   private static void serveLastState(Running running, Mailboxes lanes) {
     lanes.flusher().offer(new StateFlusher.Task.Flush(running.state().standing()));
     running.monitor().caughtUp().complete(null);
@@ -192,9 +192,9 @@ public final class MemberCore {
         new ReadyHandler.Witnesses(outside.measured(), leaders, world.memory()));
   }
 
-  /// Epoch 0: what this member goes by until a leader has replicated epoch 1. Timers spread over half an
-  /// election timeout, where etcd takes a whole one: here they go off in the order of ranks, and of two that
-  /// ask at once one steps back.
+  /// The timeouts of epoch 0, which apply until a leader has replicated epoch 1. The jitter is half
+  /// an election timeout where etcd uses a whole one. Less is enough because timers expire in rank
+  /// order, and one of two simultaneous candidates yields.
   public static Timing configuredTiming(NodeConfig.Timing timing) {
     long electionNanos = timing.electionMillis() * NANOS_PER_MILLI;
     return new Timing(

@@ -46,7 +46,8 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 
-/// The figures of a member under etcd's names, computed from its state when they are asked for.
+/// Registers a member's metrics, under etcd's names where they exist. Gauges are computed from the
+/// member's state on each scrape.
 final class MemberMetrics {
   private static final double NANOS_PER_SECOND = 1e9;
 
@@ -60,7 +61,6 @@ final class MemberMetrics {
     this.links = new PeerMetrics(metrics);
   }
 
-  /// Observes syncs of the log.
   LogWriter.SyncObserver syncs() {
     DoubleConsumer seconds = metrics.observe(WAL_FSYNC);
     metrics.compute(WAL_BYTES, walBytes::doubleValue);
@@ -70,12 +70,10 @@ final class MemberMetrics {
     };
   }
 
-  /// Observes writes to the log.
   LongConsumer logWrites() {
     return nanos(WAL_WRITE);
   }
 
-  /// Observes what the state stores do.
   TimedStateStores.Witness stores() {
     metrics.compute(OPEN_READS, openViews::doubleValue);
     return new TimedStateStores.Witness(nanos(BACKEND_COMMIT), nanos(BACKEND_COPY), openViews);
@@ -86,26 +84,22 @@ final class MemberMetrics {
     return nanos -> seconds.accept(nanos / NANOS_PER_SECOND);
   }
 
-  /// Times what the state is busy with.
   WorkObserver work(Clock clock) {
     return new WorkMetrics(metrics, clock);
   }
 
-  /// Counts what is applied.
-  ///
-  /// @param slowFrom a group that takes longer is warned of
+  /// @param slowFrom a warning is logged if applying a group of entries takes longer than this
   ApplyObserver applied(Duration slowFrom, Clock clock) {
     return new ApplyMetrics(metrics, slowFrom, clock);
   }
 
-  /// Counts what the links to the other members carry.
   LinkObserver links() {
     return links;
   }
 
-  /// Binds the parts of memory, the shares of the heap, and their bounds.
+  /// Registers the usage and the limit of each memory area and each heap share.
   ///
-  /// @param rocks what RocksDB takes
+  /// @param rocks supplies RocksDB's memory usage in bytes
   void bindMemory(Ledger memory, LongSupplier rocks) {
     MemoryPlan plan = memory.plan();
     var heap = ManagementFactory.getMemoryMXBean();
@@ -134,9 +128,9 @@ final class MemberMetrics {
         .sum();
   }
 
-  /// Binds what a running member can be asked.
+  /// Registers the metrics that read from a running member.
   ///
-  /// @param links the measured ways to the others, by member id
+  /// @param links supplies the measurements of the peer links, by member ID
   void bind(
       MemberCore.Running core,
       NodeConfig config,
@@ -157,7 +151,7 @@ final class MemberMetrics {
     metrics.compute(BUILD_INFO, () -> 1, Version.ours());
   }
 
-  /// @param snapshots how many snapshots of the own state were damaged
+  /// @param snapshots supplies how many snapshots of this member's state were found damaged
   void bindDamage(LongSupplier snapshots, BooleanSupplier damaged) {
     metrics.compute(HealthMetric.DAMAGED_SNAPSHOTS, snapshots::getAsLong);
     metrics.compute(HealthMetric.STATE_DAMAGED, () -> damaged.getAsBoolean() ? 1 : 0);

@@ -112,7 +112,7 @@ record NodeFacts(
     return space.settings().quotaBytes();
   }
 
-  /// Counted alike by all members; it starts small and falls with compaction.
+  /// The logical data size, which is the same on all members and shrinks with compaction.
   @Override
   public long dbSizeBytes() {
     return state.dbSizeBytes();

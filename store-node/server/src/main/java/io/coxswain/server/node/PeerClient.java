@@ -31,7 +31,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 
-/// The other members, over the real network or a simulated one.
+/// Implements [PeerLinks] on a real or simulated network.
 public final class PeerClient implements PeerLinks {
   private final long memberId;
   private final MemberNetwork transport;
@@ -43,7 +43,7 @@ public final class PeerClient implements PeerLinks {
   private final PeerCalls asked;
   private final Mailbox<ConsensusEvent> consensus;
 
-  /// @param known whom to talk to until the member's own list holds the member itself
+  /// @param known additional peers to connect to until the applied member list includes this member
   public PeerClient(
       long memberId,
       MemberNetwork transport,
@@ -133,7 +133,7 @@ public final class PeerClient implements PeerLinks {
     transport.settling(settling);
   }
 
-  /// The figures of the links, for the administration.
+  /// The link measurements, for the admin service.
   List<Link> links() {
     return transport.figures().entrySet().stream()
         .map(entry -> link(entry.getKey(), entry.getValue()))

@@ -10,39 +10,39 @@ import io.coxswain.server.timing.Deadlines;
 import java.util.Map;
 import java.util.Set;
 
-/// The other members, as the rest of this one sees them. Thread-safe; nothing blocks.
+/// This member's interface to its peers. Thread-safe and non-blocking.
 interface PeerLinks {
 
   /// Queues a message for `message.to()`; it may be lost.
   void send(Message message);
 
-  /// Has everything read that has arrived from the others; then consensus is told
-  /// `ConsensusEvent.PeersRead`.
+  /// Asks the transport to read all peer messages that have arrived, and then to send
+  /// `ConsensusEvent.PeersRead` to the consensus lane.
   void read();
 
-  /// Sends the state to a member that is further behind than the log reaches; reports the end as
-  /// `Input.SnapshotSent`.
+  /// Sends a snapshot to a member that needs entries which the log has already dropped. The result
+  /// is reported as `Input.SnapshotSent`.
   void sendSnapshot(Ready.SnapshotRequest request);
 
   /// The index after which members that catch up from a snapshot need the log, or `Long.MAX_VALUE`.
   long logNeededAfter();
 
-  /// Talk to these members, under these addresses, and to nobody else.
+  /// Replaces the set of peers and their addresses.
   void update(MemberList members);
 
-  /// Members that have been heard from for `ReconfigCheck#HEALTHY_SECONDS` without a break.
+  /// The members that have been connected continuously for `ReconfigCheck#HEALTHY_SECONDS`.
   Set<Long> longConnected();
 
-  /// The measured ways to the others, by member id.
+  /// The measurements of the peer links, by member ID.
   Map<Long, LinkFigures> figures();
 
   /// Tells the meters at both ends of each link whether this member is starting or catching up.
   void settling(boolean settling);
 
-  /// Those of them whom this member asks something.
+  /// The client for request-response calls to peers.
   PeerCalls asked();
 
-  /// How long this member waits for them.
+  /// The timeouts of peer communication.
   Deadlines deadlines();
 
   /// The links as the health checks use them.

@@ -30,7 +30,8 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Opens the transport to the other members, for as long as it takes to ask who one is, and then for good.
+/// Creates the peer transports: a temporary one to look up this member's cluster and identity, and
+/// then the permanent one.
 final class PeerNetwork {
   private static final Logger LOG = LoggerFactory.getLogger(PeerNetwork.class);
 
@@ -41,7 +42,7 @@ final class PeerNetwork {
   private final Deadlines deadlines;
   private final PeerAdmin admin = new PeerAdmin();
 
-  /// @param tls for https URLs; empty: this member has no certificate for peers
+  /// @param tls the TLS contexts for https URLs; empty if this member has no peer certificate
   PeerNetwork(
       NodeConfig config,
       ProcessWorld process,
@@ -76,7 +77,8 @@ final class PeerNetwork {
         plan.identity().clusterId(), plan.identity().memberId(), process.bootId());
   }
 
-  /// Asks these addresses which cluster they are of, by a transport that nobody can reach.
+  /// Asks the peers at these addresses for their cluster, using a temporary transport that opens no
+  /// port.
   Bootstrap.Census.Cluster find(List<List<URI>> addresses)
       throws IOException, InterruptedException {
     PeerIdentity nobody = new PeerIdentity(0, 0, process.bootId());
@@ -105,9 +107,11 @@ final class PeerNetwork {
     }
   }
 
-  /// @param check of snapshots that arrive
-  /// @param onRemoved told, perhaps several times, that a peer says that this member was removed
-  /// @param onLost told, perhaps several times, that it follows from a call that this member has lost its data
+  /// @param check verifies incoming snapshots
+  /// @param onRemoved called, possibly more than once, when a peer reports that this member was
+  ///     removed
+  /// @param onLost called, possibly more than once, when a peer's request shows that this member
+  ///     has lost data
   PeerRequests inbox(
       Bootstrap.Plan plan, SnapshotCheck check, Runnable onRemoved, Consumer<StoreFault> onLost)
       throws IOException {

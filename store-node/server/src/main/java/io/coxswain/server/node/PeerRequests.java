@@ -24,8 +24,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Hands what comes from the other members to who deals with it: messages to the consensus lane, forwarded requests to [ForwardHandler],
-/// questions of members that bootstrap to [BootstrapAnswers], snapshots to [IncomingSnapshots].
+/// Routes incoming peer traffic: Raft messages to the consensus lane, forwarded requests to
+/// [ForwardHandler], bootstrap requests to [BootstrapAnswers] and snapshots to [IncomingSnapshots].
 public final class PeerRequests implements PeerHandler {
   private final BootstrapAnswers bootstrap;
   private final IncomingSnapshots snapshots;
@@ -36,7 +36,8 @@ public final class PeerRequests implements PeerHandler {
   private volatile Supplier<FeatureLevel> level = () -> FeatureLevel.LOWEST;
   private volatile BooleanSupplier damaged = () -> false;
 
-  /// @param onRemoved told, perhaps several times, that a peer says that this member was removed
+  /// @param onRemoved called, possibly more than once, when a peer reports that this member was
+  ///     removed
   public PeerRequests(
       BootstrapAnswers bootstrap,
       IncomingSnapshots snapshots,
@@ -48,8 +49,9 @@ public final class PeerRequests implements PeerHandler {
     this.onRemoved = onRemoved;
   }
 
-  /// From here on this member says what data it has, so that members that start together can be compared. It takes no messages yet,
-  /// nor does it lead: whom it asks for a vote is not heard.
+  /// Starts serving forwarded requests, so that members which start together can compare their data
+  /// hashes. Raft messages, including votes, are still dropped, so this member cannot become the
+  /// leader yet.
   void answerForwarded(MemberCore.Running core) {
     forwarded =
         new ForwardHandler(
@@ -62,12 +64,13 @@ public final class PeerRequests implements PeerHandler {
     level = () -> core.state().standing().features().level();
   }
 
-  /// A damaged member fails feature inspections, so that another one does not count on it.
+  /// Sets the check for a damaged state. A damaged member rejects feature inspections, so that
+  /// peers do not count it as healthy.
   void reportDamage(BooleanSupplier damaged) {
     this.damaged = damaged;
   }
 
-  /// From here on this member takes part.
+  /// Starts accepting all peer traffic, including Raft messages.
   public void open(MemberCore.Running core) {
     answerForwarded(core);
     bootstrap.open(
@@ -85,7 +88,7 @@ public final class PeerRequests implements PeerHandler {
       return;
     }
     ConsensusEvent event = new ConsensusEvent.Feed(new Input.Receive(message));
-    // A full mailbox drops the message, as a network may: the core repeats what matters.
+    // A full mailbox drops the message. Raft tolerates message loss and retries.
     switch (purpose) {
       case CONTROL -> lane.offerUrgent(event);
       case APPEND -> lane.offer(event);
@@ -125,7 +128,7 @@ public final class PeerRequests implements PeerHandler {
     if (handler != null && !(request.hasFeatureInspection() && damaged.getAsBoolean())) {
       return handler.answer(request);
     }
-    // NOT_LEADER would pass for the response of a member without feature levels.
+    // NOT_LEADER would be mistaken for the response of a release without feature levels.
     return CompletableFuture.completedFuture(
         ForwardCodec.failed(
             request.hasFeatureInspection() ? WireError.UNHEALTHY : WireError.NOT_LEADER));

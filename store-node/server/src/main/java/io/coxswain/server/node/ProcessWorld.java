@@ -31,14 +31,17 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/// The real world of one member: the data directory, which is its alone, threads, clock and memory of this process, all of them measured.
+/// The real system resources of one member, instrumented with metrics: its locked data directory,
+/// threads, clock and memory.
 ///
-/// @param whole the data directory alone, without what is held back for the log
-/// @param stores not timed
-/// @param plaintextClients those that come without TLS where it is to be had
-/// @param bootId drawn at this start
-/// @param scratch whether this is a member of the warm-up, which has little memory, no disk reserve and private ports
-/// @param resources its threads, ports and files. Only a scratch member closes them, because the others end with the process
+/// @param whole the raw data directory, without `--wal-dir` and the WAL's disk reserve
+/// @param stores the state stores, without the wrapper that times them
+/// @param plaintextClients tracks the clients that connect in plaintext to a port that offers TLS
+/// @param bootId a random ID of this process run
+/// @param scratch whether this is a warm-up member, which has little memory, no disk reserve and
+///     private ports
+/// @param resources the threads, ports and files to close. Only a scratch member closes them; for a
+///     real member the process exit does.
 record ProcessWorld(
     Environment environment,
     Directories directories,
@@ -55,7 +58,7 @@ record ProcessWorld(
   private static final MemoryPlan SCRATCH_MEMORY = MemoryPlan.of(32L << 20, 8L << 20, 8L << 20);
   private static final long SCRATCH_ROCKS_BYTES = 12L << 20;
 
-  /// @param fatal told what ends the process
+  /// @param fatal handles failures that must stop the process
   static ProcessWorld open(Path dataDir, String walDir, ThreadLanes.UncaughtFailure fatal)
       throws IOException {
     return open(dataDir, walDir, fatal, false, new Resources());
@@ -105,7 +108,8 @@ record ProcessWorld(
         resources);
   }
 
-  /// What the launcher has divided. A member that was started without it may take twice its heap and its direct memory.
+  /// The memory plan for the limits that the launcher set. Without the launcher, the limit is
+  /// assumed to be twice the heap plus the direct memory.
   static MemoryPlan planOfThisProcess() {
     long heap = Runtime.getRuntime().maxMemory();
     long direct = PlatformDependent.estimateMaxDirectMemory();
@@ -118,18 +122,19 @@ record ProcessWorld(
     return Long.getLong("coxswain.memory.mib", 0) << 20;
   }
 
-  /// The disk with a part of it held back for the log.
+  /// Wraps the disk so that some of its space is reserved for the WAL.
   private static ReservedDisk reserved(Disk whole, Randomness randomness) throws IOException {
     return new ReservedDisk(
         whole, DiskSpaceMonitor.Margin.of(whole.capacityBytes()).reserveBytes(), randomness);
   }
 
-  /// For the ports of clients; empty if there is no certificate for them.
+  /// The TLS contexts of the client ports, or empty if no certificate is configured.
   Optional<TlsContexts> clientTls(TlsSettings settings) throws IOException {
     return tls(TlsSide.CLIENTS, settings, plaintextClients);
   }
 
-  /// For the port of peers, and for calling them.
+  /// The TLS contexts of incoming and outgoing peer connections, or empty if no certificate is
+  /// configured.
   Optional<TlsContexts> peerTls(TlsSettings settings) throws IOException {
     return tls(TlsSide.PEERS, settings, new PlaintextCallers(environment.clock()));
   }

@@ -15,7 +15,8 @@ import java.util.function.Consumer;
 /// Writes the records of one log output on a thread of its own, so that a hung disk or a full pipe blocks no lane or event loop.
 /// It drops records while its queue is full, and reports their number afterwards.
 final class QueuedAppender extends UnsynchronizedAppenderBase<ILoggingEvent> {
-  /// Errors may use twice as much, so that a fatal one finds room.
+  /// The queue's capacity. Errors may fill it to twice this size, so that a fatal error is not
+  /// dropped.
   static final int QUEUE_CHARS_MAX = 1 << 20;
 
   private final Layout<ILoggingEvent> layout;

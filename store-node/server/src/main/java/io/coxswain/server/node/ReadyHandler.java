@@ -19,10 +19,11 @@ import io.coxswain.server.state.ApplierEvent;
 import io.coxswain.server.timing.Meters;
 import io.coxswain.server.wal.LogCommand;
 
-/// Hands what the core decided to the lanes that do it.
+/// Dispatches the output of the Raft core to the lanes that execute it.
 ///
-/// A lane that can't take its part is stuck for good (the bounds of the core are far below those of the
-/// mailboxes), and the order of what it would miss could not be repaired: then the member stops.
+/// The member stops if a lane's mailbox is full. The core's limits are far below the mailbox
+/// capacities, so such a lane is permanently stuck, and dropping its work would break the required
+/// ordering.
 final class ReadyHandler implements ConsensusLoop.Outlets {
   private final Mailbox<LogCommand> log;
   private final ApplierDoor applier;
@@ -31,7 +32,7 @@ final class ReadyHandler implements ConsensusLoop.Outlets {
   private final RevertMarker reverted;
   private final Witnesses witnesses;
 
-  /// Who only looks on.
+  /// Components that only observe consensus.
   record Witnesses(Meters measured, LeaderFeed leaders, Ledger memory) {}
 
   ReadyHandler(

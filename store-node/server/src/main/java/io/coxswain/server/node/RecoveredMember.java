@@ -26,11 +26,11 @@ import io.coxswain.server.wal.WriteAheadLog;
 import io.coxswain.server.watch.WatchFeed;
 import java.io.IOException;
 
-/// A member as its disk has it, before any of its lanes runs.
+/// A member's state as recovered from disk, before any lane runs.
 ///
-/// @param pending calls that will wait for entries
-/// @param ids for requests of this start
-/// @param limits quota and compaction
+/// @param pending tracks the calls that wait for their entries to be applied
+/// @param ids generates the request IDs of this process run
+/// @param limits the quota and compaction settings
 record RecoveredMember(
     long memberId,
     AppliedState state,
@@ -41,11 +41,11 @@ record RecoveredMember(
     SpaceLimits limits) {
   private static final long RETRY_READ_BYTES = 1 << 20;
 
-  /// Reads it.
+  /// Recovers the member from its WAL and state store.
   ///
-  /// @param wal not kept: it may hold megabytes of entries
-  /// @param watchers told of what is applied
-  /// @throws io.coxswain.server.fault.StoreFault if this member must not take part
+  /// @param wal the opened WAL; it is not retained, because it may hold megabytes of entries
+  /// @param watchers notified of applied revisions
+  /// @throws io.coxswain.server.fault.StoreFault if this member must not rejoin the cluster
   static RecoveredMember read(
       Environment world,
       Mailboxes lanes,

@@ -28,15 +28,15 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// `coxswain-store restore` on a real machine.
+/// Runs `coxswain-store restore` on the real file system.
 public final class RestoreCommand {
   private static final Logger LOG = LoggerFactory.getLogger(RestoreCommand.class);
 
   private RestoreCommand() {}
 
-  /// Restores, and answers what to tell the user.
+  /// Restores the snapshot and returns a summary for the user.
   ///
-  /// @throws StoreFault if it can't, with the way out
+  /// @throws StoreFault if the restore fails
   public static String run(RestoreConfig config) {
     Path root = Path.of(config.member().dataDir()).toAbsolutePath();
     boolean staged = !config.stage().isEmpty();
@@ -61,7 +61,8 @@ public final class RestoreCommand {
     }
   }
 
-  /// Returns a check that throws once the member beside which `config` stages is short of disk space. Without such a member it passes.
+  /// Returns a check that throws when a staged restore leaves the existing member too little disk
+  /// space. It does nothing if the restore is not staged or there is no such member.
   static Runnable spaceCheck(RestoreConfig config) throws IOException {
     Disk disk = new FileDisk(Path.of(config.member().dataDir()));
     return !config.stage().isEmpty() && disk.exists(DataLayout.MEMBER)
@@ -69,7 +70,8 @@ public final class RestoreCommand {
         : () -> {};
   }
 
-  /// Swaps in the staged restore of this name, if there is one. The lock keeps another restore from deleting it halfway.
+  /// Swaps in the restore that `--take-staged` names, if there is one. The lock keeps another
+  /// restore from deleting it during the swap.
   static void takeStaged(Disk disk, Path dataDir, NodeConfig config) throws IOException {
     String name = config.bootstrap().stagedRestore();
     if (!name.isEmpty() && disk.exists(DataLayout.STAGED + "/" + name + "/" + DataLayout.MEMBER)) {
@@ -120,7 +122,8 @@ public final class RestoreCommand {
         if (cancellation.isRequested()) {
           StagedRestore.discard(disk, config.stage());
         } else {
-          StagedRestore.prepare(disk, config.stage()); // frees the space, and leaves it unfinished
+          // Free the space, and leave the restore marked as unfinished.
+          StagedRestore.prepare(disk, config.stage());
         }
         throw failed;
       }

@@ -12,7 +12,7 @@ import io.coxswain.server.state.AppliedState;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/// Reports the space that a running member uses, and takes new settings for it.
+/// Reports a running member's space usage, and updates its quota and compaction settings.
 record SpaceReport(DiskSpaceMonitor watch, AppliedState state, Ledger memory)
     implements SpaceControl {
   @Override
@@ -36,7 +36,7 @@ record SpaceReport(DiskSpaceMonitor watch, AppliedState state, Ledger memory)
     return watch.configure(next);
   }
 
-  /// Empty unless NOSPACE stands in that member's name.
+  /// The details of the member's NOSPACE alarm, or empty if it has none.
   Optional<SpaceAlarm> alarmOf(long memberId) {
     return state.alarms().stream()
         .filter(alarm -> alarm.getMemberID() == memberId && alarm.getAlarm() == AlarmType.NOSPACE)

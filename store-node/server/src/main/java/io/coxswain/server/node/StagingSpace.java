@@ -25,8 +25,8 @@ final class StagingSpace implements ObservedFile.Observer {
     this.keptBytes = 2 * DiskSpaceMonitor.Margin.of(disk.capacityBytes()).bytes();
   }
 
-  /// @param name of the source, as the subject of the error message
-  /// @throws StoreFault `RESTORE_REFUSED` if the disk has no room for data of the file's size
+  /// @param name describes the source in the error message
+  /// @throws StoreFault `RESTORE_REFUSED` if the disk has no space for data of the file's size
   static Disk.File guard(Disk.File source, Disk disk, String name) throws IOException {
     StagingSpace space =
         new StagingSpace(disk, "%s of %d MiB".formatted(name, Math.ceilDiv(source.size(), MIB)));
@@ -34,9 +34,9 @@ final class StagingSpace implements ObservedFile.Observer {
     return new ObservedFile(source, space);
   }
 
-  /// For working files in another directory, which may be on the same file system.
+  /// Protects the member from working files in another directory, which may share its file system.
   ///
-  /// @return a check that throws `RESTORE_REFUSED` once the disk is short of space
+  /// @return a check that throws `RESTORE_REFUSED` once the disk is low on space
   static Runnable watch(Disk disk) throws IOException {
     StagingSpace space = new StagingSpace(disk, "The backup");
     return () -> {

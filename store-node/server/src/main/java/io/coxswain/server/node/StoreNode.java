@@ -66,7 +66,7 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// One member in the real world: its data directory, threads and ports around a [MemberCore].
+/// A production member: a [MemberCore] with a real data directory, threads and ports.
 public final class StoreNode {
   private static final Logger LOG = LoggerFactory.getLogger(StoreNode.class);
 
@@ -98,11 +98,12 @@ public final class StoreNode {
     this.peers = peers;
   }
 
-  /// Starts a member; it serves as soon as there is a leader.
+  /// Starts a member, which serves requests as soon as there is a leader.
   ///
-  /// @param fatal told what ends the process, on any thread
-  /// @param removed told, on any thread and perhaps more than once, that the cluster has removed this member
-  /// @throws io.coxswain.server.fault.StoreFault if it can't, with the way out
+  /// @param fatal handles failures that must stop the process; called on any thread
+  /// @param removed called when the cluster has removed this member, on any thread and possibly
+  ///     more than once
+  /// @throws io.coxswain.server.fault.StoreFault if the member cannot start
   public static StoreNode start(
       NodeConfig config, ThreadLanes.UncaughtFailure fatal, Runnable removed)
       throws InterruptedException {
@@ -231,7 +232,7 @@ public final class StoreNode {
         world.memberMetrics().syncs(),
         world.memberMetrics().applied(config.features().warningApplyDuration(), clock),
         world.memberMetrics().work(clock),
-        // There may be no leader for so long that nobody can have a stream yet.
+        // The no-leader timeout can expire before the client server has been created.
         () -> clients.ifThere(ClientServer::endStreamsThatRequireLeader),
         removed);
   }
@@ -345,7 +346,7 @@ public final class StoreNode {
     return world.environment().memory();
   }
 
-  /// The JIT warm-up that suits this member and yields to it.
+  /// Creates the JIT warm-up, which matches this member's configuration and yields to its load.
   WarmUp warmUp(NodeConfig config) {
     LongSupplier requests =
         () -> core.state().standing().index() + world.metrics().total(Metric.GRPC_RECEIVED);
@@ -356,7 +357,7 @@ public final class StoreNode {
         world.meters().warmingUp());
   }
 
-  /// Blocks until this member has announced itself through the log, which needs a leader.
+  /// Blocks until this member has published its attributes through Raft, which requires a leader.
   public void awaitReady() throws InterruptedException, ExecutionException {
     Clock clock = world.environment().clock();
     FirstElection election =
@@ -373,14 +374,16 @@ public final class StoreNode {
     core.monitor().published().get();
   }
 
-  /// Adds the figures of the process to `/metrics`; takes some tens of milliseconds.
+  /// Adds the process metrics to `/metrics`. It takes tens of milliseconds.
   public void bindProcess() {
     world.metrics().bindProcess();
   }
 
-  /// Transfers leadership, lets running calls end, stops. Returns within 1.5 s and six round trips.
+  /// Transfers leadership, drains in-flight calls and stops. Returns within 1.5 s plus six round
+  /// trips.
   ///
-  /// @param removed whether the cluster has removed it. If the removal was requested here, its response may take 5 s.
+  /// @param removed whether the cluster has removed this member. If this member received the
+  ///     removal request, it waits up to 5 s to send the response.
   public void stop(boolean removed) {
     LOG.info("stopping; transferring leadership first if this member is the leader");
     handOver();

@@ -49,7 +49,7 @@ public final class ToolSupport {
     return FeatureLevel.HIGHEST.format();
   }
 
-  /// The error code for data in a newer format than that.
+  /// The error code for data in a format that is too new for this build.
   public static String formatTooNewCode() {
     return FaultCode.FORMAT_TOO_NEW.name();
   }
@@ -65,7 +65,8 @@ public final class ToolSupport {
     return RestoreCommand.run(restoreConfig(arguments));
   }
 
-  /// Returns a check that throws once the member beside which these arguments stage a restore is short of disk space.
+  /// Returns a check that throws when the restore staged by these arguments leaves the existing
+  /// member too little disk space.
   public static Runnable stagingSpaceCheck(List<String> arguments) throws IOException {
     return RestoreCommand.spaceCheck(restoreConfig(arguments));
   }

@@ -6,11 +6,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// Many calls of one kind, a fixed number of them under way at any time.
+/// Runs many calls of one kind with a fixed concurrency.
 ///
-/// @param <A> the answer
+/// @param <A> the response type
 final class Burst<A> {
-  /// A slow machine ends a burst early; what it has taught by then must do.
+  /// The time limit of a burst. A slow machine keeps the JIT profiles collected until then.
   private static final long SECONDS_MAX = 20;
 
   private final int total;
@@ -21,18 +21,18 @@ final class Burst<A> {
   private final CountDownLatch ended;
   private volatile boolean over;
 
-  /// One call.
+  /// One asynchronous call.
   ///
-  /// @param <A> the answer
+  /// @param <A> the response type
   @FunctionalInterface
   interface Call<A> {
-    /// @param n counts the calls of the burst from 0
-    /// @param end takes the answer
+    /// @param n the index of the call in the burst, starting at 0
+    /// @param end receives the response
     void start(int n, StreamObserver<A> end);
   }
 
-  /// @param total calls to make
-  /// @param underWay of them at once
+  /// @param total the number of calls
+  /// @param underWay the number of calls in flight at a time
   Burst(int total, int underWay, Call<A> call) {
     this.total = total;
     this.underWay = underWay;
@@ -40,9 +40,9 @@ final class Burst<A> {
     this.ended = new CountDownLatch(underWay);
   }
 
-  /// Blocks until all were answered or the time is up.
+  /// Blocks until all calls have completed or the time limit is reached.
   ///
-  /// @return how many failed
+  /// @return the number of failed calls
   long run() throws InterruptedException {
     for (int i = 0; i < underWay; i++) {
       next();

@@ -29,8 +29,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/// The load itself: bursts of puts, transactions as Kubernetes sends them, reads of both kinds, lists,
-/// deletions, leases, snapshots, and a watcher that sees all of it.
+/// Generates the AOT training load: bursts of puts, Kubernetes-style transactions, linearizable and
+/// serializable reads, lists, deletes, lease grants and snapshots, with a watch on all keys.
 ///
 /// ```
 /// java -cp 'lib/*' io.coxswain.server.training.TrainingLoad HOST PORT
@@ -46,7 +46,7 @@ public final class TrainingLoad {
 
   private TrainingLoad() {}
 
-  /// Exits with 1 if the member refused anything.
+  /// Exits with code 1 if any call fails.
   public static void main(String[] arguments) throws InterruptedException {
     InetSocketAddress member = new InetSocketAddress(arguments[0], Integer.parseInt(arguments[1]));
     List<ManagedChannel> channels =
@@ -112,7 +112,7 @@ public final class TrainingLoad {
             .build());
   }
 
-  /// Spread over the key space, each key often.
+  /// Scatters consecutive numbers over a fixed set of keys, so that each key is used many times.
   private static ByteString key(int n) {
     return ByteString.copyFromUtf8("/training/objects/%08d".formatted(n * 7919L % KEYS));
   }
@@ -141,7 +141,8 @@ public final class TrainingLoad {
     return LeaseGrantRequest.newBuilder().setTTL(LEASE_SECONDS).build();
   }
 
-  /// Writes the key if it is not there, else reads it: the form in which Kubernetes writes.
+  /// Creates the key if it is absent and otherwise reads it, as kube-apiserver does. The comparison
+  /// always fails for odd `n`.
   private static TxnRequest createOrRead(int n) {
     return TxnRequest.newBuilder()
         .addCompare(

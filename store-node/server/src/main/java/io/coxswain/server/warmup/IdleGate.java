@@ -2,7 +2,7 @@ package io.coxswain.server.warmup;
 
 import java.time.Duration;
 
-/// Decides from the [Load] whether the warm-up may use the CPU. For one thread.
+/// Decides from the [Load] whether the warm-up may use the CPU. Not thread-safe.
 
 final class IdleGate {
   enum Verdict {
@@ -17,12 +17,13 @@ final class IdleGate {
   private static final long CPU_PATIENCE_NANOS = Duration.ofSeconds(8).toNanos();
   private static final long THROTTLED_PAUSE_NANOS = Duration.ofSeconds(3).toNanos();
 
-  /// Probes and a light load stay below this. They would take hours to warm the member.
+  /// The warm-up yields to clients above this rate. Probes and a light load stay below it, and
+  /// would take hours to warm up the member by themselves.
   private static final double REQUESTS_PER_SECOND_MAX = 60;
 
   private static final double IDLE_CORES_MIN = 0.15;
 
-  /// Starting a scratch cluster pays only on a machine that has been mostly idle for a second.
+  /// A scratch cluster is worth starting only on a host that has been mostly idle for a second.
   private static final double IDLE_CORES_TO_START = 0.5;
 
   /// The diagnosis reports a CPU shortage above 0.5.
@@ -98,7 +99,8 @@ final class IdleGate {
         || now.atNanos - idleAtNanos > CPU_PATIENCE_NANOS) {
       return Verdict.STOP;
     }
-    // Pressure decays over many seconds, and a new cluster would cost more than the wait.
+    // High pressure only pauses the warm-up. It decays over many seconds, and restarting the
+    // scratch cluster would cost more than waiting.
     return quiet && idle && load.cpuPressure() < PRESSURE_MAX ? Verdict.RUN : Verdict.PAUSE;
   }
 

@@ -1,6 +1,6 @@
 package io.coxswain.server.warmup;
 
-/// The figures that the warm-up yields to. Times and counts are cumulative.
+/// The load measurements that decide whether the warm-up may run. Times and counts are cumulative.
 public interface Load {
   /// The real member's client messages plus its applied entries.
   long requests();

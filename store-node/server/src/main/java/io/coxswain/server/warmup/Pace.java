@@ -1,6 +1,6 @@
 package io.coxswain.server.warmup;
 
-/// Lets the warm-up take its next step.
+/// Throttles the warm-up, which calls it before each step.
 @FunctionalInterface
 interface Pace {
   /// Blocks while other work has priority.

@@ -30,7 +30,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Three members inside this process, and a client connection to each. For one thread.
+/// A temporary three-member cluster inside this process, with a client connection to each member.
+/// Not thread-safe.
 public final class ScratchCluster implements Closeable {
   static final int SIZE = 3;
 
@@ -41,9 +42,9 @@ public final class ScratchCluster implements Closeable {
   @FunctionalInterface
   public interface Starter {
     /// @param preregistered whether to create the WAL without asking the other members
-    /// @param resources takes everything that the member opens, also if the start fails
-    /// @param failed told what would end the process of a real member
-    /// @return completes when the member is ready
+    /// @param resources collects everything that the member opens, even if the start fails
+    /// @param failed receives the failures that would stop a real member's process
+    /// @return a future that completes when the member is ready
     Future<?> start(
         List<String> flags, boolean preregistered, Resources resources, Consumer<Throwable> failed)
         throws IOException, InterruptedException;
@@ -112,7 +113,7 @@ public final class ScratchCluster implements Closeable {
     return channels.get(member % SIZE);
   }
 
-  /// Waits as [Pace] does.
+  /// Blocks until [Pace] allows the next step.
   ///
   /// @throws IOException if a member has failed
   void awaitTurn() throws IOException, InterruptedException {

@@ -30,7 +30,7 @@ final class ScratchTls {
     this.directory = directory;
   }
 
-  /// Writes the files that the other methods name.
+  /// Generates and writes the CA certificate and the members' certificate and key.
   void issue(String host) throws IOException {
     Instant now = Instant.ofEpochMilli(new SystemClock().wallMillis());
     Instant from = now.minus(VALIDITY);

@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// The [Load] of a real member on Linux. For one thread.
+/// The [Load] of a real member on Linux. Not thread-safe.
 public final class SystemLoad implements Load {
   private static final long HEAP_BYTES_NEEDED = 64L << 20;
   private static final int THREADS_NEEDED = 300;
@@ -48,7 +48,7 @@ public final class SystemLoad implements Load {
     return requests.getAsLong();
   }
 
-  /// Leaves the member room to double what it holds.
+  /// Reserves enough heap for the real member to double its current usage.
   @Override
   public boolean hasSpareHeap() {
     long taken = Arrays.stream(Share.values()).mapToLong(memory::taken).sum();
@@ -97,7 +97,7 @@ public final class SystemLoad implements Load {
     return mask.find() ? new BigInteger(mask.group(1).replace(",", ""), 16) : BigInteger.ZERO;
   }
 
-  /// A machine whose figures cannot be read never looks idle.
+  /// Returns an empty string for an unreadable file, so that such a host never looks idle.
   private String text(String path) {
     try {
       return new String(files.read(path), StandardCharsets.US_ASCII);

@@ -22,7 +22,8 @@ import org.slf4j.LoggerFactory;
 public final class WarmUp {
   private static final Logger LOG = LoggerFactory.getLogger(WarmUp.class);
 
-  /// A member's clients reconnect first, and a short-lived member never pays for a warm-up.
+  /// The delay before the warm-up. It lets clients reconnect first, and spares short-lived members
+  /// the cost.
   private static final Duration DELAY = Duration.ofSeconds(4);
 
   private static final Duration START_CHECK = Duration.ofSeconds(1);
@@ -72,12 +73,13 @@ public final class WarmUp {
     }
   }
 
-  /// Ends the requests, without waiting. Thread-safe.
+  /// Stops sending requests, and returns immediately. Thread-safe.
   public void cancel() {
     cancelled = true;
   }
 
-  /// For a process that is about to exit, and does not wait for the scratch cluster to stop. Thread-safe.
+  /// Deletes the scratch files without waiting for the scratch cluster to stop. Call it only just
+  /// before the process exits. Thread-safe.
   public void deleteFiles() {
     try (ScratchDirectory _ = directory) {
       cancel();
@@ -166,14 +168,15 @@ public final class WarmUp {
     }
   }
 
-  /// True until one transport has had its requests or its time, counted from this call.
+  /// Returns a condition that is true until one transport has reached its request count or its
+  /// duration, both counted from this call.
   private BooleanSupplier untilDone() {
     long endNanos = clock.nanoTime() + plan.duration().toNanos();
     int goal = requests + plan.requests();
     return () -> !cancelled && requests < goal && clock.nanoTime() - endNanos < 0;
   }
 
-  /// Follows the gate until the plan's timeout, counted from this call.
+  /// Returns a [Pace] that obeys the gate, and stops at the plan's timeout, counted from this call.
   private Pace paceBy(LongFunction<IdleGate.Verdict> gate) {
     long deadlineNanos = clock.nanoTime() + plan.timeout().toNanos();
     return () -> await(gate, deadlineNanos);

@@ -9,11 +9,11 @@ import java.util.List;
 
 /// The clusters, requests and duration of a warm-up.
 ///
-/// @param transports a scratch cluster runs for each
-/// @param parent holds the scratch directory
-/// @param requests for each transport
-/// @param duration after which a transport gets no further round of requests
-/// @param timeout after which its cluster stops, whatever it is doing
+/// @param transports the TLS combinations, each of which gets its own scratch cluster
+/// @param parent the parent of the scratch directory
+/// @param requests the number of requests per transport
+/// @param duration the time after which a transport starts no further round of requests
+/// @param timeout the time after which a scratch cluster is stopped, even during a round
 public record WarmUpPlan(
     WarmUpMode mode,
     List<ScratchCluster.Transport> transports,

@@ -48,7 +48,8 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/// Typical requests for a [ScratchCluster]. Every round has all kinds, because C2 discards its code when a branch is first taken.
+/// Sends typical requests to a [ScratchCluster]. Every round includes all request types, because C2
+/// deoptimizes compiled code when a branch is taken for the first time.
 final class Workload {
   private static final int STEPS_PER_ROUND = 200;
   private static final int BURST = 16;
@@ -91,7 +92,7 @@ final class Workload {
     headers = MetadataUtils.newAttachHeadersInterceptor(sent);
   }
 
-  /// Sends a few hundred requests under watchers, and transfers leadership.
+  /// Sends a few hundred requests while watches are open, and then transfers leadership.
   void round() throws IOException, InterruptedException {
     findLeader();
     long compactable = revision;
@@ -234,7 +235,7 @@ final class Workload {
     return response(send(member, method, request));
   }
 
-  /// Some clients set a deadline, and some do not.
+  /// Sets a deadline on some requests only, because real clients differ in this.
   private <Q, R> Future<R> send(int member, MethodDescriptor<Q, R> method, Q request) {
     CallOptions options =
         steps % 4 == 0
