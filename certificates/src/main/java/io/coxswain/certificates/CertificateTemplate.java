@@ -14,14 +14,15 @@ import javax.security.auth.x500.X500Principal;
 import org.bouncycastle.asn1.ASN1ObjectIdentifier;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 
-/// What a certificate is to say.
+/// The contents of a certificate to be issued.
 ///
-/// @param subject as in RFC 2253, such as `O=acme,CN=app`
-/// @param hosts DNS names and addresses it is valid for
-/// @param usages what for; empty: it doesn't say, and serves for anything
+/// @param subject the subject in RFC 2253 form, such as `O=acme,CN=app`
+/// @param hosts the DNS names and IP addresses that it is valid for
+/// @param usages the extended key usages; if empty, the extension is omitted and any usage is
+///     allowed
 public record CertificateTemplate(
     String subject, List<String> hosts, Set<Usage> usages, Instant from, Instant until) {
-  /// Which end of a connection it may be shown at.
+  /// An extended key usage: TLS server or TLS client authentication.
   public enum Usage {
     SERVER(KeyPurposeId.id_kp_serverAuth),
     CLIENT(KeyPurposeId.id_kp_clientAuth);
@@ -36,7 +37,7 @@ public record CertificateTemplate(
       return KeyPurposeId.getInstance(new ASN1ObjectIdentifier(oid));
     }
 
-    /// Whether a certificate may be used so: it says so, or has no extended key usage (RFC 5280, 4.2.1.12).
+    /// Whether the certificate lists this usage, or has no extended key usage (RFC 5280, 4.2.1.12).
     public boolean isAllowedBy(X509Certificate certificate) {
       try {
         List<String> allowed = certificate.getExtendedKeyUsage();
@@ -48,7 +49,7 @@ public record CertificateTemplate(
       }
     }
 
-    /// As Kubernetes and cert-manager write it, such as `server auth`.
+    /// The name that Kubernetes and cert-manager use, such as `server auth`.
     public String label() {
       return name().toLowerCase(Locale.ROOT) + " auth";
     }
@@ -74,7 +75,7 @@ public record CertificateTemplate(
         && hostsOf(certificate).equals(wanted);
   }
 
-  /// Empty if they can't be read.
+  /// The subject alternative names, or an empty set if they cannot be parsed.
   private static Set<String> hostsOf(X509Certificate certificate) {
     try {
       Collection<List<?>> names = certificate.getSubjectAlternativeNames();

@@ -7,7 +7,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// The DNS names that a certificate is valid for (RFC 6125, 6.4). As in Go, the common name is none of them.
+/// Matches hosts against a certificate's subject alternative names (RFC 6125, 6.4). As in Go, the
+/// common name is ignored.
 public final class HostNames {
   private static final int DNS_NAME = 2;
   private static final int IP_ADDRESS = 7;
@@ -19,7 +20,8 @@ public final class HostNames {
     return alternativeNames(certificate, Set.of(DNS_NAME, IP_ADDRESS));
   }
 
-  /// Whether one of them is `name`, or a wildcard for its first label. A wildcard is covered only by itself.
+  /// Whether the certificate lists `name`, or a wildcard for its first label. If `name` is a
+  /// wildcard, only the same wildcard matches.
   public static boolean covers(X509Certificate certificate, String name) {
     String wildcard = name.contains(".") ? "*" + name.substring(name.indexOf('.')) : name;
     return alternativeNames(certificate, Set.of(DNS_NAME)).stream()

@@ -30,7 +30,7 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 public final class Issuer {
   private Issuer() {}
 
-  /// A certificate that nobody but itself vouches for.
+  /// Issues a self-signed certificate.
   public static KeyedCertificate selfSigned(CertificateTemplate wanted) {
     KeyPair keys = keys();
     return made(() -> {
@@ -41,9 +41,9 @@ public final class Issuer {
     });
   }
 
-  /// A certificate authority, which may sign certificates for servers and clients but no further authority.
+  /// Creates a CA that may sign server and client certificates, but no intermediate CAs.
   ///
-  /// @param subject its name; two authorities of the same name are told apart by their keys
+  /// @param subject the CA's name; two CAs with the same name are distinguished by their keys
   public static KeyedCertificate authority(String subject, Instant from, Instant until) {
     KeyPair keys = keys();
     return made(() -> {
@@ -61,7 +61,7 @@ public final class Issuer {
     });
   }
 
-  /// A certificate signed by an authority. It ends with the authority at the latest.
+  /// Issues a certificate signed by the CA. It expires no later than the CA.
   public static KeyedCertificate issue(KeyedCertificate authority, CertificateTemplate wanted) {
     KeyPair keys = keys();
     Instant end = authority.certificate().getNotAfter().toInstant();

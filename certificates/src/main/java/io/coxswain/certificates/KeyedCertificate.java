@@ -8,9 +8,9 @@ import java.security.cert.X509Certificate;
 
 /// A certificate and its private key.
 public record KeyedCertificate(X509Certificate certificate, PrivateKey key) {
-  /// Reads both.
+  /// Parses a certificate and its private key.
   ///
-  /// @throws IOException if one of them isn't there, or can't be read
+  /// @throws IOException if either is missing or invalid
   public static KeyedCertificate of(Pem certificate, Pem key) throws IOException {
     return new KeyedCertificate(certificate.certificates().getFirst(), key.privateKey());
   }
@@ -44,7 +44,7 @@ public record KeyedCertificate(X509Certificate certificate, PrivateKey key) {
     return Pem.write(key);
   }
 
-  /// Says whose it is, and nothing of the key.
+  /// Shows the subject and omits the private key.
   @Override
   public String toString() {
     return "certificate of " + certificate.getSubjectX500Principal();

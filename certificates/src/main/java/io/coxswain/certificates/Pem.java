@@ -41,10 +41,10 @@ import org.bouncycastle.openssl.jcajce.JcaPEMKeyConverter;
 import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
 import org.bouncycastle.openssl.jcajce.JcaPKCS8Generator;
 
-/// Certificates and keys as Go programs and their tools write them.
+/// PEM text with certificates or keys, in the formats that Go programs and their tools write.
 ///
-/// @param source where it is from, for messages
-/// @param text its content, one character per byte
+/// @param source the origin of the text, for error messages
+/// @param text the content, one character per byte
 public record Pem(String source, String text) {
   private static final Pattern BLOCK =
       Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----.*?-----END \\1-----", Pattern.DOTALL);
@@ -54,9 +54,10 @@ public record Pem(String source, String text) {
     return new Pem(source, new String(content, StandardCharsets.ISO_8859_1));
   }
 
-  /// All certificates, in their order. Other PEM blocks, such as a key, are passed over. DER and PKCS #7 are read too.
+  /// All certificates, in file order. Other PEM blocks, such as keys, are skipped. DER and PKCS #7
+  /// are also accepted.
   ///
-  /// @throws IOException if there is none, or one can't be read
+  /// @throws IOException if there is no certificate, or one is malformed
   public List<X509Certificate> certificates() throws IOException {
     String blocks = blocks(type -> type.matches("(X509 |TRUSTED )?CERTIFICATE"));
     List<X509Certificate> found;
@@ -145,7 +146,7 @@ public record Pem(String source, String text) {
                     }));
   }
 
-  /// The public key that belongs to the private one.
+  /// Derives the public key from the private key.
   public PublicKey publicKeyOfPrivate() throws IOException {
     AsymmetricKeyParameter belonging =
         switch (PrivateKeyFactory.createKey(keyInfo())) {
@@ -200,13 +201,13 @@ public record Pem(String source, String text) {
     return text.toString();
   }
 
-  /// Says where it is from, and nothing of what may be a key.
+  /// Shows only the source, because the text may contain a private key.
   @Override
   public String toString() {
     return source;
   }
 
-  /// Accepts the chains that one of its certificates has signed.
+  /// Creates a trust manager that uses these certificates as its CAs.
   public X509TrustManager trustManager() throws IOException {
     try {
       KeyStore authorities = emptyStore();
@@ -222,7 +223,7 @@ public record Pem(String source, String text) {
     }
   }
 
-  /// Shows its certificates as a chain.
+  /// Creates a key manager that presents these certificates as a chain.
   public KeyManager keyManager(Pem key) throws IOException {
     try {
       char[] noPassword = {};

@@ -32,16 +32,16 @@ public final class ClientCredentials {
     this.entries = entries;
   }
 
-  /// Files, which are read anew each time.
+  /// Credentials from the files in a directory, which are read again on every use.
   ///
-  /// @param directory null: there are none
+  /// @param directory the directory, or null for no credentials
   public static ClientCredentials in(@Nullable Path directory) {
     return new ClientCredentials(
         String.valueOf(directory),
         name -> directory == null ? Optional.empty() : readFile(directory, name));
   }
 
-  /// @param origin as errors call it
+  /// @param origin describes the source in error messages
   public static ClientCredentials of(String origin, Map<String, String> entries) {
     return new ClientCredentials(origin, name -> Optional.ofNullable(entries.get(name)));
   }
@@ -55,12 +55,12 @@ public final class ClientCredentials {
         : Optional.empty();
   }
 
-  /// One entry; empty: it is missing.
+  /// Reads one entry, or returns empty if it is missing.
   public Optional<String> read(String name) throws IOException {
     return entries.read(name);
   }
 
-  /// Empty: Java's public authorities.
+  /// The trust manager for `ca.crt`, or empty to use the JDK's default CAs.
   Optional<TrustManager> trust() throws IOException {
     Optional<String> text = read(AUTHORITY);
     return text.isEmpty()
@@ -76,7 +76,7 @@ public final class ClientCredentials {
             new Pem(CERTIFICATE, text.get()).keyManager(new Pem(KEY, read(KEY).orElse(""))));
   }
 
-  /// For both ends of HTTPS.
+  /// Creates a TLS context for an HTTPS client or server.
   public SSLContext context() throws IOException {
     try {
       SSLContext context = SSLContext.getInstance("TLS");

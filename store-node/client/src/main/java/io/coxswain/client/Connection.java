@@ -16,7 +16,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 
-/// One member at a time: after a failure the next. For one thread.
+/// A connection to one member of a cluster. After a failed call it moves to the next member. Only
+/// `close` is thread-safe.
 public final class Connection implements AutoCloseable {
   private final String name;
   private final Endpoints endpoints;
@@ -29,7 +30,7 @@ public final class Connection implements AutoCloseable {
     T on(Channel member) throws IOException;
   }
 
-  /// @param name the cluster, as errors call it
+  /// @param name identifies the cluster in error messages
   public Connection(String name, Endpoints endpoints) {
     this.name = name;
     this.endpoints = endpoints;
@@ -70,7 +71,7 @@ public final class Connection implements AutoCloseable {
     return members;
   }
 
-  /// The answer of a call, or its failure as a blocking one would throw it.
+  /// Waits for an asynchronous call, and throws its failure as a blocking stub would.
   public static <T> T await(Future<T> call) throws IOException {
     try {
       return call.get();
@@ -82,7 +83,7 @@ public final class Connection implements AutoCloseable {
     }
   }
 
-  /// As `etcdctl snapshot save` does.
+  /// Streams a snapshot to `file`, like `etcdctl snapshot save`.
   public static void saveSnapshot(Channel member, OutputStream file) throws IOException {
     Iterator<SnapshotResponse> blobs =
         MaintenanceGrpc.newBlockingStub(member).snapshot(SnapshotRequest.getDefaultInstance());
@@ -91,7 +92,7 @@ public final class Connection implements AutoCloseable {
     }
   }
 
-  /// Any thread.
+  /// Closes the current channel. It may be called from any thread.
   @Override
   public void close() {
     Optional.ofNullable(channel).ifPresent(ManagedChannel::shutdownNow);

@@ -20,15 +20,16 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// Connections to the members of a cluster. Names are resolved, and certificates read, for every new one.
+/// Opens connections to the members of a cluster. Each new connection resolves the host names and
+/// reads the certificates again.
 ///
-/// @param urls a host name may stand for several members
-/// @param serverName the name that their certificates must have; null: the URL's host
+/// @param urls the client URLs; one host name may resolve to several members
+/// @param serverName the name that the members' certificates must match, or null for the URL's host
 public record Endpoints(
     List<URI> urls, ClientCredentials credentials, @Nullable String serverName) {
   private static final int CLIENT_PORT = 2379;
 
-  /// Members take a ping every 5 s.
+  /// The keepalive interval. By default, members allow at most one ping every 5 s.
   private static final long PING_SECONDS = 20;
 
   public Endpoints {
@@ -76,7 +77,7 @@ public record Endpoints(
     if (!url.getScheme().equals("https")) {
       return InsecureChannelCredentials.create();
     }
-    // Not BoringSSL, which gRPC would prefer: it accepts no P-521 or Ed25519 key of a server.
+    // Use the JDK's provider. gRPC prefers BoringSSL, which rejects P-521 and Ed25519 server keys.
     SslContextBuilder tls =
         GrpcSslContexts.configure(SslContextBuilder.forClient(), SslProvider.JDK);
     credentials.trust().ifPresent(tls::trustManager);

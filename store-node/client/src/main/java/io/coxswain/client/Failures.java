@@ -8,14 +8,14 @@ import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.util.Objects;
 
-/// Exceptions in words for people.
+/// Turns exceptions into messages for users.
 public final class Failures {
   /// The description of a call whose deadline has passed.
   public static final String TIMED_OUT = "the request timed out";
 
   private Failures() {}
 
-  /// The same from attempt to attempt, as far as can be.
+  /// Describes a failure. Where possible, the text omits details that vary between attempts.
   public static String words(Throwable failed) {
     return switch (failed) {
       case StatusRuntimeException late

@@ -16,7 +16,8 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Logs in before the first call of a channel. When the token is no longer taken, whoever uses the channel makes another.
+/// Authenticates before a channel's first call, and attaches the token to every call. The token is
+/// not refreshed, so the caller must open a new channel once it is rejected.
 final class Login implements ClientInterceptor {
   private static final Metadata.Key<String> TOKEN =
       Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
@@ -29,7 +30,7 @@ final class Login implements ClientInterceptor {
     this.request = request;
   }
 
-  /// None without a username.
+  /// Returns the login interceptor, or an empty list if the credentials have no username.
   static List<ClientInterceptor> of(ClientCredentials credentials) throws IOException {
     String password = credentials.read(ClientCredentials.PASSWORD).orElse("");
     return credentials

@@ -20,7 +20,7 @@ public record SiteLayout(MembershipStatus membership) {
         .orElse(Site.getDefaultInstance());
   }
 
-  /// Sorted by the name of the site, which is empty for voters without one.
+  /// The voters grouped and sorted by site name, which is empty for voters without a site.
   public Map<String, List<Member>> voters() {
     return membership.getMembersList().stream()
         .filter(member -> !member.getIsLearner())

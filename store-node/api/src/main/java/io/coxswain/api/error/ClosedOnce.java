@@ -5,8 +5,8 @@ import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.Status;
 
-/// A call that more than one may close: the first has the last word, and what is sent later goes nowhere. gRPC would throw at the second.
-/// Thread-safe.
+/// A server call that tolerates being closed more than once, where gRPC would throw. The first
+/// close wins, and later headers and messages are dropped. Thread-safe.
 public class ClosedOnce<Q, R> extends SimpleForwardingServerCall<Q, R> {
   private volatile boolean closed;
 

@@ -13,8 +13,9 @@ import io.grpc.StatusRuntimeException;
 import java.io.InputStream;
 import org.jspecify.annotations.Nullable;
 
-/// Refuses messages that are no protobuf of the right kind, in the words of etcd (grpc-go's `server.go` and `rpc_util.go`). Left to
-/// gRPC they are answered with `UNKNOWN`, and each writes a stack trace into the log.
+/// Rejects messages that are not valid protobuf, with etcd's error texts (grpc-go's `server.go` and
+/// `rpc_util.go`). By default, gRPC would respond with `UNKNOWN` and log a stack trace for each
+/// one.
 public final class MalformedMessages {
   private static final String WHY = "proto: cannot parse invalid wire-format data";
   private static final String REQUEST = "grpc: error unmarshalling request: " + WHY;
@@ -22,7 +23,7 @@ public final class MalformedMessages {
 
   private MalformedMessages() {}
 
-  /// The same service, which then never sees such a message. Has to be the outermost of all that is put around it.
+  /// Wraps a service so that malformed messages never reach it. This must be the outermost wrapper.
   public static ServerServiceDefinition refusedBy(ServerServiceDefinition service) {
     ServerServiceDefinition.Builder all =
         ServerServiceDefinition.builder(service.getServiceDescriptor().getName());
@@ -39,8 +40,8 @@ public final class MalformedMessages {
                 strict.getResponseMarshaller())
             .build(),
         (call, headers) -> {
-          // What is inside may answer while its call is being refused, or have refused it for a
-          // reason of its own.
+          // The wrapped handler may respond to the call, or close it, while it is being rejected
+          // here.
           ClosedOnce<Q, R> once = new ClosedOnce<>(call);
           return new Refusing<>(
               once,
@@ -49,7 +50,8 @@ public final class MalformedMessages {
         });
   }
 
-  /// The only way to tell the call: a marshaller doesn't know it.
+  /// Signals a malformed message to the listener as null, because a marshaller has no access to the
+  /// call.
   private record NullIfMalformed<T>(Marshaller<T> strict) implements Marshaller<T> {
     @Override
     public InputStream stream(T message) {
@@ -97,7 +99,7 @@ public final class MalformedMessages {
       }
     }
 
-    /// What is inside has not ended its call by itself.
+    /// Reports a rejected call as cancelled, because the wrapped handler did not complete it.
     @Override
     public void onComplete() {
       if (refused) {

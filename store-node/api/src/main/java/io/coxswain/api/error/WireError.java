@@ -10,10 +10,11 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 
-/// Every error an etcd v3 client can be answered, with the exact text: clients (etcd's own, jetcd, Patroni) recognise an error by
-/// its text, so it is as much wire format as a field number.
+/// Every error that an etcd v3 client can receive, with its exact text. Clients (etcd's own, jetcd,
+/// Patroni) recognize errors by their text, so the text is part of the wire format.
 ///
-/// Source: etcd `api/v3rpc/rpctypes/error.go`, against which `WireErrorTest` compares code and text of all of them.
+/// Source: etcd `api/v3rpc/rpctypes/error.go`. `WireErrorTest` compares every code and text with
+/// it.
 public enum WireError {
   EMPTY_KEY(Code.INVALID_ARGUMENT, "key is not provided"),
   KEY_NOT_FOUND(Code.INVALID_ARGUMENT, "key not found"),
@@ -97,14 +98,14 @@ public enum WireError {
     this(code, code, text);
   }
 
-  /// For the errors which etcd's server sends with another code than its catalogue says (`v3rpc/util.go` hands out the client's
-  /// side of them): we answer what it really sends.
+  /// For errors that etcd sends with a different code than its catalogue lists, because
+  /// `v3rpc/util.go` returns their client-side form. Coxswain sends the same code as etcd.
   WireError(Code catalogueCode, Code sentCode, String text) {
     this.catalogueCode = catalogueCode;
     this.status = sentCode.toStatus().withDescription("etcdserver: " + text);
   }
 
-  /// The code of etcd's catalogue, which its clients restore from the text.
+  /// The code in etcd's error catalogue, which etcd's clients derive from the text.
   public Code catalogueCode() {
     return catalogueCode;
   }
@@ -114,7 +115,7 @@ public enum WireError {
     return requireNonNull(status.getDescription());
   }
 
-  /// What a call is closed with.
+  /// The gRPC status that is sent to the client.
   public Status status() {
     return status;
   }
@@ -128,7 +129,7 @@ public enum WireError {
     return Optional.ofNullable(BY_TEXT.get(text));
   }
 
-  /// The error a status stands for, by its text alone.
+  /// Finds the error by the status description, ignoring the code.
   public static Optional<WireError> of(Status status) {
     return Optional.ofNullable(status.getDescription()).flatMap(WireError::ofText);
   }

@@ -4,7 +4,8 @@ import io.grpc.ClientInterceptor;
 import io.grpc.Metadata;
 import io.grpc.stub.MetadataUtils;
 
-/// Asks `HashKV` for the hash of the data as they are, not for one that was computed before the last compaction.
+/// A request header that makes `HashKV` hash the current data, instead of returning a hash that was
+/// computed before the last compaction.
 public final class FreshHash {
   public static final Metadata.Key<String> HEADER =
       Metadata.Key.of("coxswain-fresh-hash", Metadata.ASCII_STRING_MARSHALLER);

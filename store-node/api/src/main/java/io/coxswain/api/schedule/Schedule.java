@@ -9,7 +9,7 @@ import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
 
-/// When snapshots are due, in UTC.
+/// The cron schedule of backup snapshots, in UTC.
 public final class Schedule {
   private static final Map<String, String> WORDS =
       Map.of(
@@ -24,8 +24,8 @@ public final class Schedule {
 
   private final ExecutionTime times;
 
-  /// @param cron five fields, or a word such as `@daily`
-  /// @throws IllegalArgumentException if it is none, or names no day that exists
+  /// @param cron a five-field cron expression, or a macro such as `@daily`
+  /// @throws IllegalArgumentException if it is invalid or matches no existing date
   public Schedule(String cron) {
     times =
         ExecutionTime.forCron(

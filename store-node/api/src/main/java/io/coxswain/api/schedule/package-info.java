@@ -1,7 +1,8 @@
 /// **The cron schedule of backups.**
 ///
-/// The backup agent runs by it, and the operator validates `spec.backup.schedule` with it. Both declare the dependency on cron-utils, which a member
-/// lacks.
+/// The backup agent uses it to schedule snapshots, and the operator to validate
+/// `spec.backup.schedule`. Both declare the dependency on cron-utils, which is not on a member's
+/// class path.
 ///
 /// Start reading at `Schedule`.
 @NullMarked

@@ -19,7 +19,7 @@ public final class SafeText {
     return truncate(escape(truncate(text, charsMax), SafeText::isUnsafe), charsMax);
   }
 
-  /// The whole text, with its line feeds and tabs.
+  /// Escapes the text without truncating it, and keeps its line feeds and tabs.
   public static String document(String text) {
     return escape(text, point -> point != '\n' && point != '\t' && isUnsafe(point));
   }
