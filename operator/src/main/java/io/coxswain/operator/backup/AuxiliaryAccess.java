@@ -6,18 +6,21 @@ import com.google.common.hash.Hashing;
 import io.coxswain.operator.assess.Encryption;
 import io.coxswain.operator.view.ClusterView;
 
-/// How the helpers reach the members, and how they know the operator.
+/// How auxiliary pods connect to the members, and how they authenticate the operator.
 public final class AuxiliaryAccess {
   private AuxiliaryAccess() {}
 
-  /// Whether they mount the operator's certificate.
+  /// Whether auxiliary pods connect with TLS, for which they mount the operator's client
+  /// certificate.
   public static boolean usesTls(ClusterView view) {
     return Encryption.wanted(view).takesTls()
         && view.pods().values().stream()
             .allMatch(member -> member.template().transport().takesTls());
   }
 
-  /// Sent with an order: proof of that certificate's key. Without TLS, where anybody may change the store anyway, the UID only keeps strangers out.
+  /// The bearer token for requests to auxiliary pods. With TLS it is a hash of the operator's
+  /// client key. Without TLS it is the StoreCluster's UID, which is weak protection, but then any
+  /// client can modify the store anyway.
   public static String token(ClusterView view) {
     return view.access()
         .identity()

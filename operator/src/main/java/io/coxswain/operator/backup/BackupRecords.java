@@ -16,17 +16,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// The changes by which a cluster's StoreBackups come to say what is in its storage.
+/// The changes that synchronize a cluster's StoreBackups with the contents of its backup storage.
 ///
-/// @param request UIDs of those that the agent has to hear of
-/// @param create ids of scheduled snapshots, by the name of their StoreBackup
+/// @param request the UIDs of the StoreBackups to request from the agent
+/// @param create the IDs of scheduled snapshots that lack a StoreBackup, by the name to give it
 public record BackupRecords(
     List<String> request,
     Map<String, String> create,
     Map<BackupView, StoreBackupStatus> update,
     List<BackupView> delete) {
 
-  /// @param trouble why no backup is taken, as far as is known
+  /// @param trouble why backups are not being taken, or empty if no reason is known
   public static BackupRecords of(ClusterView view, String trouble) {
     BackupRecords changes =
         new BackupRecords(
@@ -52,7 +52,7 @@ public record BackupRecords(
     return changes;
   }
 
-  /// Such as `config-20261225-040000`.
+  /// The StoreBackup name for a scheduled snapshot, such as `config-20261225-040000`.
   private static String name(ClusterView view, Manifest snapshot) {
     return view.names().name() + "-" + snapshot.getId().replace('T', '-').replaceFirst("\\..*", "");
   }
@@ -115,7 +115,7 @@ public record BackupRecords(
             .build());
   }
 
-  /// Whether Kubernetes is written to.
+  /// Whether any StoreBackup must be created, updated or deleted.
   public boolean writes() {
     return !create.isEmpty() || !update.isEmpty() || !delete.isEmpty();
   }

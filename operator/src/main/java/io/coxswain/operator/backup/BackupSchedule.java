@@ -37,7 +37,8 @@ public final class BackupSchedule {
                 : spec.withSchedule(deployed(view).orElse(null)));
   }
 
-  /// An earlier release may have deployed an invalid schedule.
+  /// The schedule in the agent's Deployment, if it is valid. An earlier release may have deployed
+  /// an invalid one.
   private static Optional<String> deployed(ClusterView view) {
     ObjectView.Key agent = AuxiliaryPod.BACKUP.deployment(view.names());
     return view.objects().stream()

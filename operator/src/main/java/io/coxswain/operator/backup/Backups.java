@@ -16,11 +16,11 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// The backup agent of a cluster.
+/// Derives the state of a cluster's backup agent.
 public final class Backups {
   private Backups() {}
 
-  /// Why it does not run now; empty: it should.
+  /// Why the agent should not run, or empty if it should.
   public static Optional<String> rest(ClusterView view) {
     if (view.spec().hibernates()) {
       return Optional.of("backups are suspended while the cluster is hibernated");
@@ -37,13 +37,15 @@ public final class Backups {
         : Optional.empty();
   }
 
-  /// Tells the agent of the present spec from one that is being replaced.
+  /// A fingerprint of the agent's configuration, which distinguishes the current agent from one
+  /// that is being replaced.
   public static String revision(ClusterView view) {
     return Fingerprint.of(
         Arrays.asList(BackupSchedule.effectiveSpec(view).orElse(null), view.status().clusterId()));
   }
 
-  /// The agent of the present spec. While the spec is invalid, the previous agent is left running and counts.
+  /// The agent pod that matches the current spec. While the spec is invalid, the previous agent
+  /// keeps running and is returned instead.
   public static Optional<AuxiliaryPodView> agent(ClusterView view) {
     return view.helpers()
         .staying(AuxiliaryPod.BACKUP)
@@ -53,12 +55,13 @@ public final class Backups {
                 || found.pod().template().revision().equals(revision(view)));
   }
 
-  /// Empty: it does not answer.
+  /// The agent's report, or empty if it does not respond.
   public static Optional<AgentReport> report(ClusterView view) {
     return agent(view).flatMap(found -> found.report(AgentReport.class));
   }
 
-  /// Null only once the agent is gone: by this the operator knows that there is one to look for.
+  /// Computes `status.backup`. It is null only once the agent has been deleted, because a non-null
+  /// status tells the operator to keep observing the agent.
   public static @Nullable BackupStatus status(ClusterView view) {
     ObjectView.Key agent = AuxiliaryPod.BACKUP.deployment(view.names());
     if (view.spec().backup() == null

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The flags of a command; what the spec leaves out is left to the command's default.
+/// Builds a command line. Null and empty values are omitted, so that the command's defaults apply.
 public final class Flags {
   private final List<String> flags = new ArrayList<>();
 

@@ -7,11 +7,11 @@ import io.coxswain.operator.view.ClusterView;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// A cluster that takes over from an etcd.
+/// Derives the state of a cluster's import from etcd.
 public final class Imports {
   private Imports() {}
 
-  /// Whether it has not taken over yet, as far as status says.
+  /// Whether the cluster imports from etcd and, according to its status, has not switched over yet.
   public static boolean isFollowing(ClusterView view) {
     return view.spec().importFrom() != null && !isOpen(view);
   }
@@ -21,14 +21,14 @@ public final class Imports {
         && view.status().imported().phase() == ImportStatus.Phase.OPEN;
   }
 
-  /// Empty: the importer does not answer.
+  /// The importer's report, or empty if it does not respond.
   public static Optional<ImportReport> report(ClusterView view) {
     return view.helpers()
         .staying(AuxiliaryPod.IMPORT)
         .flatMap(found -> found.report(ImportReport.class));
   }
 
-  /// Whether the importer passes changes on, and has no trouble.
+  /// Whether the importer is replicating and reports no problems.
   public static boolean isWell(ClusterView view) {
     return report(view)
         .filter(report ->
@@ -36,7 +36,8 @@ public final class Imports {
         .isPresent();
   }
 
-  /// Where it stands, in words that don't change with every revision.
+  /// Describes the state of the import. The text omits revisions, so that it does not change with
+  /// every write.
   public static String describe(ClusterView view) {
     if (isWell(view)) {
       return "the cluster is replicating from etcd and rejects writes; to switch over, create a"

@@ -37,7 +37,7 @@ public sealed interface RestoreSource {
     }
   }
 
-  /// Nowhere, or not yet.
+  /// The source is invalid, or does not exist yet.
   record Missing(String why) implements RestoreSource {}
 
   /// The objects that name the source could not be read. The restore neither proceeds nor fails.

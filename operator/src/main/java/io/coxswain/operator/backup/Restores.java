@@ -16,7 +16,8 @@ import io.coxswain.operator.view.VolumeView;
 import java.util.Arrays;
 import java.util.Optional;
 
-/// A restore is staged on the first member's volume by a pod of its own. That member starts from it alone, and the others join as they always do.
+/// Derives the state of a cluster's restore. A restore pod stages the data on the first member's
+/// volume. That member then starts as a single-member cluster, and the others join normally.
 public final class Restores {
   private static final int ID_LETTERS = 10;
 
@@ -30,7 +31,8 @@ public final class Restores {
     return Optional.ofNullable(view.status().restore()).filter(restore -> restore.phase() == phase);
   }
 
-  /// The restore that has succeeded, until its cluster has been seen to serve.
+  /// The successfully staged restore that the first member must start from. It is empty once the
+  /// restored cluster has been seen serving.
   public static Optional<RestoreStatus> toStartFrom(ClusterView view) {
     return in(view, Phase.SUCCEEDED)
         .filter(restore ->
@@ -41,7 +43,7 @@ public final class Restores {
                     .isPresent());
   }
 
-  /// Whether a cluster was given up for the last restore, and not for a lost quorum.
+  /// Whether this recovery was started by the last restore, and not by quorum loss.
   public static boolean isOf(ClusterView view, RecoveryStatus recovery) {
     return in(view, Phase.SUCCEEDED)
         .filter(restore -> restore.startedAt().equals(recovery.startedAt()))
@@ -73,7 +75,8 @@ public final class Restores {
     return Fingerprint.of(cause).substring(0, ID_LETTERS);
   }
 
-  /// As the store's `--users` has it. Imported users stay as they are; only with TLS is the operator known among them.
+  /// The value of `coxswain-store restore --users`. An import keeps etcd's users, and accepts
+  /// enabled authentication only with TLS, because the operator authenticates by certificate.
   public static String users(ClusterView view) {
     AuthSpec auth = view.spec().auth();
     if (Imports.isFollowing(view) || auth == null) {

@@ -12,18 +12,20 @@ import java.util.Optional;
 /// The part of an in-place restore that runs while the members serve: a pod on the first member's node fetches the backup, checks it, and writes
 /// it next to that member's data.
 public final class Staging {
-  /// A later attempt can succeed, for example after a mesh proxy has started.
+  /// The number of restarts that a restore pod gets. A retry can succeed, for example after a mesh
+  /// proxy has started.
   private static final int RESTARTS_MAX = 2;
 
-  /// For a pod that Kubernetes says it cannot start.
+  /// The start timeout of a pod for which Kubernetes reports why it cannot start.
   private static final Duration BLOCKED_MAX = Duration.ofMinutes(1);
 
-  /// For a pod that is pending without a known reason.
+  /// The start timeout of a pod that is pending without a known reason.
   private static final Duration PENDING_MAX = Duration.ofMinutes(5);
 
   private Staging() {}
 
-  /// Whether clients may be served. A ready pod counts, because the operator may be unable to reach a healthy cluster.
+  /// Whether the cluster might be serving clients. A ready pod counts, because the operator may be
+  /// unable to reach a healthy cluster.
   public static boolean serves(ClusterView view) {
     return view.confirmedLeader().isPresent()
         || view.pods().values().stream().anyMatch(PodView::ready);
@@ -64,7 +66,7 @@ public final class Staging {
         || (!pod.hasSucceeded() && !pod.pod().running() && pod.pod().restarts() >= RESTARTS_MAX);
   }
 
-  /// Whether the pod has not started in the time that it gets while the members serve.
+  /// Whether the pod has exceeded the start timeout that applies while the members serve.
   public static boolean cannotStart(AuxiliaryPodView pod) {
     return !pod.hasEnded()
         && !pod.pod().running()

@@ -8,7 +8,8 @@ import io.coxswain.operator.view.ClusterView;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// A cluster that is the primary or the standby of a pair. Its role is replicated state, and never follows from the spec.
+/// Derives the state of a cluster in a primary-standby pair. Its role is replicated state in the
+/// store, and is never derived from the spec.
 public final class Standbys {
   private Standbys() {}
 
@@ -25,8 +26,9 @@ public final class Standbys {
     return role(view).filter(role -> role != Role.PRIMARY).isPresent();
   }
 
-  /// Whether the users are left as the other cluster has made them. That includes a promoted cluster without `spec.auth`, where removing
-  /// them would turn authentication off.
+  /// Whether the operator leaves the users replicated from the other cluster unchanged. That
+  /// includes a promoted cluster without `spec.auth`, where removing them would disable
+  /// authentication.
   public static boolean inheritsUsers(ClusterView view) {
     return rejectsWrites(view) || (view.spec().standby() != null && view.spec().auth() == null);
   }

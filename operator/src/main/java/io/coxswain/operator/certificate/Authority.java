@@ -11,24 +11,25 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// A certificate authority of one cluster.
+/// An operator-managed CA of one cluster.
 ///
-/// @param signer signs
-/// @param trusted it, and those before it that are still trusted
-/// @param content what its Secret is to hold
+/// @param signer the current CA certificate and key
+/// @param trusted the current CA certificate, and the previous ones that are still trusted
+/// @param content the desired content of the CA's Secret
 record Authority(KeyedCertificate signer, List<X509Certificate> trusted, SecretView content) {
-  /// Clocks may differ by so much.
+  /// The tolerated clock skew, by which certificates are backdated.
   static final Duration SKEW = Duration.ofHours(1);
 
   private static final Duration LAST_MOMENT = Duration.ofDays(10);
   private static final Duration LIFETIME = Duration.ofDays(5 * 365);
 
-  /// The authority as it should be now.
+  /// Computes the desired CA, and creates a new one if it is missing or due for renewal.
   ///
-  /// @param name what it is called, at most 50 characters
-  /// @param own the Secret that holds it; empty: none does, or no longer
-  /// @param witnesses Secrets whose holders trust it, perhaps among others, in case its own was lost
-  /// @param trustDelay how long a new one is trusted before it signs
+  /// @param name the CA's name, at most 50 characters
+  /// @param own the CA's Secret, or empty if it does not exist
+  /// @param witnesses Secrets whose bundles include this CA. If the CA's Secret was lost, its
+  ///     certificates are recovered from them.
+  /// @param trustDelay how long a new CA is trusted before it replaces existing certificates
   static Authority of(
       String name,
       Optional<SecretView> own,
@@ -39,7 +40,8 @@ record Authority(KeyedCertificate signer, List<X509Certificate> trusted, SecretV
         own.flatMap(SecretView::keyed)
             .filter(present -> !isOld(present.certificate(), now))
             .orElseGet(() ->
-                // The time keeps the names of two of them apart. X.509 has room for 64 characters.
+                // The timestamp gives successive CAs distinct names. X.509 limits a CN to 64
+                // characters.
                 Issuer.authority(
                     "CN=%s %d".formatted(name, now.getEpochSecond()),
                     now.minus(SKEW),
@@ -64,17 +66,18 @@ record Authority(KeyedCertificate signer, List<X509Certificate> trusted, SecretV
     return new Authority(signer, trusted, content);
   }
 
-  /// Whether a certificate is, or was, that of the operator's authority of this name.
+  /// Whether this is a current or previous certificate of the operator's CA with this name.
   static boolean isCalled(String name, X509Certificate certificate) {
     return certificate.getSubjectX500Principal().getName().startsWith("CN=" + name + " ");
   }
 
-  /// Whether less than a third of its life is left.
+  /// Whether less than a third of the certificate's lifetime remains.
   static boolean isOld(X509Certificate certificate, Instant now) {
     return !now.isBefore(lastPart(certificate, 3));
   }
 
-  /// From then on a certificate is replaced even by one of an authority that not everybody may have heard of: its last twelfth, 10 days at most.
+  /// The time from which a certificate is replaced even if the new CA may not be trusted everywhere
+  /// yet. It is a twelfth of the lifetime before expiry, but at most 10 days.
   static Instant lastMoment(X509Certificate certificate) {
     return Collections.max(
         List.of(
@@ -91,17 +94,17 @@ record Authority(KeyedCertificate signer, List<X509Certificate> trusted, SecretV
     return signer.certificate().getNotBefore().toInstant().plus(SKEW);
   }
 
-  /// Whether everybody has had the time to hear of it.
+  /// Whether the trust delay of the current CA has passed, or there is no previous CA.
   boolean isKnown(Duration trustDelay, Instant now) {
     return !now.isBefore(since(signer).plus(trustDelay)) || trusted.size() == 1;
   }
 
-  /// Whether the present one has signed a certificate.
+  /// Whether the current CA issued the certificate.
   boolean hasSigned(X509Certificate certificate) {
     return isFrom(certificate, signer.certificate());
   }
 
-  /// Whether those who trust this authority accept a certificate.
+  /// Whether the current CA or a still trusted previous one issued the certificate.
   boolean vouchesFor(X509Certificate certificate) {
     return trusted.stream().anyMatch(one -> isFrom(certificate, one));
   }
@@ -110,7 +113,7 @@ record Authority(KeyedCertificate signer, List<X509Certificate> trusted, SecretV
     return certificate.getIssuerX500Principal().equals(authority.getSubjectX500Principal());
   }
 
-  /// All that are trusted, as PEM.
+  /// The trusted CA certificates as PEM.
   String bundle() {
     return content.entry(SecretView.TRUSTED);
   }

@@ -16,16 +16,17 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/// The names and usages of the members' certificate on one plane, whoever signs it.
+/// The host names and key usages that the members' server or peer certificate needs, whoever issues
+/// it.
 ///
-/// @param hosts all that it should be valid for
-/// @param required those of them without which members or the operator would be refused
+/// @param hosts all hosts that it should be valid for
+/// @param required the subset without which connections from members or the operator would fail
 public record CertificateProfile(List<String> hosts, List<String> required, Set<Usage> usages) {
 
-  /// As the spec has it now.
+  /// Derives the profile from the current spec.
   public static CertificateProfile of(ClusterView view, Plane plane) {
     ClusterNames names = view.names();
-    // Each member's name is below that of their Service.
+    // Each member's DNS name is a subdomain of the peer Service's name.
     List<String> members =
         serviceNames(names, names.peerService())
             .flatMap(host -> Stream.of(host, "*." + host))
@@ -46,7 +47,8 @@ public record CertificateProfile(List<String> hosts, List<String> required, Set<
         Set.of(Usage.SERVER));
   }
 
-  /// Adds the names that other sites check, for so many pods. A member's old host stays until its peer URL has changed.
+  /// Adds the host names that other sites verify, for the given number of pods. A member's old host
+  /// name is kept until its peer URL has changed.
   private static List<String> withSite(ClusterView view, List<String> hosts, int pods) {
     if (view.site().isEmpty()) {
       return hosts;
@@ -64,7 +66,7 @@ public record CertificateProfile(List<String> hosts, List<String> required, Set<
         .toList();
   }
 
-  /// From the shortest to the longest.
+  /// The Service's DNS names, from the shortest to the fully qualified one.
   private static Stream<String> serviceNames(ClusterNames names, String service) {
     String namespaced = service + "." + names.namespace();
     return Stream.of(service, namespaced, namespaced + ".svc", namespaced + ".svc.cluster.local");

@@ -27,11 +27,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// What the Secrets of a cluster with TLS should hold now: what they hold already, unless something is missing, ends soon or names other hosts than the
-/// cluster has. One authority signs for members, the other for clients, so that a client's certificate opens no peer port. The members' certificates may
-/// also be copies of [ProvidedCertificates].
+/// Computes the desired content of a cluster's TLS Secrets. A certificate is kept unless it is due
+/// for renewal, lists the wrong hosts or comes from a replaced CA. Members and clients have
+/// separate CAs, so that a client certificate is not accepted on the peer port. The members'
+/// certificates may also be copies of [ProvidedCertificates].
 public final class Certificates {
-  /// Members warn when less than 30 days are left; a third of this is more.
+  /// Renewal starts with a third of this left, before members warn about expiry at 30 days.
   private static final Duration LIFETIME = Duration.ofDays(120);
 
   private static final Duration TRUST_DELAY = Duration.ofDays(7);
@@ -68,7 +69,8 @@ public final class Certificates {
     return Optional.ofNullable(view.secrets().get(secret));
   }
 
-  /// By name; empty: the cluster has no TLS, or it can't be seen what there is.
+  /// The desired Secrets by name. The map is empty if the cluster has no TLS, or if a required
+  /// Secret is unreadable or not owned by the cluster.
   public static SortedMap<String, SecretView> desired(ClusterView view) {
     if (!areUsed(view) || isObstructed(view)) {
       return new TreeMap<>();
@@ -76,13 +78,15 @@ public final class Certificates {
     return new Certificates(view).secrets();
   }
 
-  /// Also for a while after the spec asks for none, where the Secrets can still be seen.
+  /// Whether the cluster needs certificates. After `spec.tls` is removed, existing ones are needed
+  /// until the members stop accepting TLS.
   private static boolean areUsed(ClusterView view) {
     return view.spec().tls() != null
         || (!view.secrets().isEmpty() && Encryption.wanted(view).takesTls());
   }
 
-  /// Where one Secret is hidden, or somebody else's, the others would be made for nothing. That of a user is missed by that user alone.
+  /// Whether a required Secret is unreadable or not owned by the cluster, which makes the others
+  /// useless. A user's Secret does not count, because it affects only that user.
   private static boolean isObstructed(ClusterView view) {
     return view.unreadable().keySet().stream().anyMatch(key -> isNeeded(view, key))
         || view.objects().stream()
@@ -119,13 +123,14 @@ public final class Certificates {
     return desired;
   }
 
-  /// The members' certificate on one plane.
+  /// The members' server or peer certificate.
   ///
-  /// @param issuers the authorities that those who check it are to trust, as PEM
-  /// @param entries the record of a [Rollover]; empty while the operator's authority is the only one
+  /// @param issuers the CAs that verifiers of the certificate must trust, as PEM
+  /// @param entries the stored state of a [Rollover]; empty while only the operator's CA is
+  ///     involved
   private record MemberCertificate(SecretView shown, String issuers, Map<String, String> entries) {}
 
-  /// Empty: its source has never had a usable one.
+  /// Returns empty if the configured source has never provided a usable certificate.
   private Optional<MemberCertificate> memberCertificate(Plane plane) {
     String secret = plane.mountedSecret(view.names());
     if (plane.source(view.spec()).isPresent()) {
@@ -143,7 +148,7 @@ public final class Certificates {
         : Optional.of(new MemberCertificate(own, members.bundle(), Map.of()));
   }
 
-  /// @param wanted empty: the members keep the certificate that they have
+  /// @param wanted the certificate to move to, or empty to keep the current one
   private Optional<MemberCertificate> rolledOver(Plane plane, Optional<SecretView> wanted) {
     ClusterNames names = view.names();
     List<X509Certificate> published =
@@ -165,7 +170,8 @@ public final class Certificates {
     return present(secret).map(SiteTrust::own).orElse(List.of());
   }
 
-  /// The operator's, and the user's; those stay as they were while their Secret can't be used.
+  /// The CA bundle that verifies clients: the operator's client CA plus the user's CAs. While the
+  /// user's Secret is unusable, its last known CAs are kept.
   private String clientAuthorities() {
     ClusterNames names = view.names();
     List<X509Certificate> more =
@@ -177,7 +183,7 @@ public final class Certificates {
     return clients.bundle() + Chains.pem(more);
   }
 
-  /// @param issuers the authorities of the members' certificate, as PEM
+  /// @param issuers the CAs of the members' server certificate, as PEM
   private void putClients(Map<String, SecretView> desired, String issuers) {
     ClusterNames names = view.names();
     desired.put(names.clientSecret(), client(names.clientSecret(), owner(), issuers, Map.of()));
@@ -200,7 +206,8 @@ public final class Certificates {
         login);
   }
 
-  /// A subject without a common name: that would be taken for a user, and clients with a password of their own refused.
+  /// A subject without a common name. The store would treat a common name as a username, and reject
+  /// clients that log in with a password.
   private String owner() {
     return "O=" + view.names().name();
   }
@@ -211,7 +218,7 @@ public final class Certificates {
         subject, hosts, usages, now.minus(Authority.SKEW), now.plus(LIFETIME));
   }
 
-  /// The certificate and key of a Secret if they may stay, else new ones.
+  /// Returns the Secret's certificate and key if they can be kept, and otherwise issues new ones.
   private SecretView signed(String secret, Authority signer, CertificateTemplate template) {
     return present(secret)
         .filter(
@@ -226,7 +233,7 @@ public final class Certificates {
     SecretView complete =
         new SecretView(shown.entry(SecretView.CERTIFICATE), shown.entry(SecretView.KEY), trusted)
             .with(more);
-    // One that stays need not be parsed again.
+    // Reuse the existing instance if nothing changed, so that it is not parsed again.
     return shown.equals(complete) ? shown : complete;
   }
 
@@ -241,7 +248,8 @@ public final class Certificates {
     return fresh || (!signer.isKnown(trustDelay, now) && !urgent);
   }
 
-  /// When the first certificate of another source takes over that waits for its authority to become known; empty: none waits.
+  /// The earliest time at which the members switch to a certificate that is waiting for its CA's
+  /// trust delay, or empty if none is waiting.
   public static Optional<Instant> nextRollover(ClusterView view) {
     return Stream.of(Plane.values())
         .flatMap(plane -> Stream.ofNullable(view.secrets().get(plane.mountedSecret(view.names()))))
@@ -250,7 +258,7 @@ public final class Certificates {
         .min(Comparator.naturalOrder());
   }
 
-  /// Whether a certificate that somebody else has to renew is about to end.
+  /// Whether a certificate that cert-manager or the user must renew is about to expire.
   public static boolean renewalIsOverdue(ClusterView view, Plane plane) {
     return plane
         .source(view.spec())
@@ -260,7 +268,7 @@ public final class Certificates {
         .isPresent();
   }
 
-  /// The Secrets that are still to be made, but for those of users.
+  /// The Secrets that still have to be created, excluding those of users.
   public static List<String> missing(ClusterView view) {
     return areUsed(view)
         ? view.names().secrets().stream()
@@ -269,7 +277,7 @@ public final class Certificates {
         : List.of();
   }
 
-  /// When the first of the certificates in use ends; empty: there is none.
+  /// The earliest expiry of the certificates in use, or empty if there are none.
   public static Optional<Instant> end(ClusterView view) {
     return view.secrets().values().stream()
         .flatMap(secret -> secret.keyed().stream())

@@ -16,11 +16,12 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Paths from a certificate to its authority (RFC 5280, section 6), and bundles of authorities.
+/// Validates certificate chains (RFC 5280, section 6) and builds CA bundles.
 final class Chains {
   private Chains() {}
 
-  /// Whether somebody who trusts `authorities` accepts the certificate of a Secret, with the intermediates that follow it in `tls.crt`.
+  /// Whether the Secret's certificate chains to one of `authorities`, using the intermediates in
+  /// its `tls.crt`.
   static boolean isTrusted(SecretView shown, List<X509Certificate> authorities, Instant now) {
     List<X509Certificate> chain = shown.certificates(SecretView.CERTIFICATE);
     if (chain.isEmpty()) {
@@ -32,7 +33,7 @@ final class Chains {
       PKIXBuilderParameters search =
           new PKIXBuilderParameters(
               authorities.stream()
-                  // Go looks at the end of a root, Java does not.
+                  // Skip expired roots, which Go rejects although Java accepts them.
                   .filter(one -> one.getNotAfter().toInstant().isAfter(now))
                   .map(one -> new TrustAnchor(one, null))
                   .collect(Collectors.toSet()),
@@ -48,7 +49,7 @@ final class Chains {
     }
   }
 
-  /// Those of both lists, each once.
+  /// Concatenates the lists without duplicates.
   static List<X509Certificate> union(List<X509Certificate> first, List<X509Certificate> second) {
     return Stream.concat(first.stream(), second.stream()).distinct().toList();
   }

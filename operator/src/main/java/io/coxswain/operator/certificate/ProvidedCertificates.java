@@ -17,17 +17,20 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/// Checks the certificates that cert-manager or the user provides. One that would lock anybody out never reaches a member.
+/// Validates the certificates that cert-manager or the user provides, so that members never get a
+/// certificate that would break their connections.
 public final class ProvidedCertificates {
   private ProvidedCertificates() {}
 
-  /// Why a source can't be used.
+  /// Why a certificate source cannot be used.
   ///
-  /// @param message names the field, the Secret and the flaw
-  /// @param pending cert-manager may still deliver; otherwise a person has to act
+  /// @param message names the field, the Secret and the defect
+  /// @param pending whether cert-manager may still issue the certificate; otherwise the user must
+  ///     fix the problem
   public record Problem(String message, boolean pending) {}
 
-  /// The first problem of any source, one that needs a person before one that may pass; empty: all can be used, or there are none.
+  /// The first problem of any source, or empty if there is none. Problems that the user must fix
+  /// take precedence over pending ones.
   public static Optional<Problem> problem(ClusterView view) {
     return Stream.of(
             problem(view, Plane.SERVER), problem(view, Plane.PEER), clientAuthoritiesProblem(view))
@@ -52,7 +55,7 @@ public final class ProvidedCertificates {
                         secret -> flaw(secret, CertificateProfile.of(view, plane), view.now()))));
   }
 
-  /// The Secret of a plane's source; empty: it has none, or one with a problem.
+  /// The source Secret for this plane, or empty if none is configured or it is unusable.
   static Optional<SecretView> usable(ClusterView view, Plane plane) {
     return plane
         .sourceSecret(view.names(), view.spec())
@@ -60,7 +63,8 @@ public final class ProvidedCertificates {
         .map(view.sources().secrets()::get);
   }
 
-  /// The additional authorities of clients; empty: the Secret that should hold them has a problem.
+  /// The additional client CAs of `spec.tls.clientCASecretName`. The Optional is empty if that
+  /// Secret is unusable.
   static Optional<List<X509Certificate>> clientAuthorities(ClusterView view) {
     return clientAuthoritiesProblem(view).isPresent()
         ? Optional.empty()
@@ -81,7 +85,8 @@ public final class ProvidedCertificates {
             check(view, "spec.tls.clientCASecretName", name, ProvidedCertificates::noAuthority));
   }
 
-  /// Until then its Secret may be that of an earlier issuer, or of an earlier cluster.
+  /// Why cert-manager's Certificate is not ready, if it is not. Until it is ready, its Secret may
+  /// be left over from a previous issuer or cluster.
   private static Optional<String> notIssued(ClusterView view, String name) {
     ObjectView.Key key = new ObjectView.Key(CertificateSources.CERTIFICATE_KIND, name);
     if (view.objects().stream().noneMatch(object -> object.key().equals(key))) {

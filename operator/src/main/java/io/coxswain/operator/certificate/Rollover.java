@@ -11,13 +11,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Takes a plane from one authority to another without a refused connection: the new authority is trusted for the trust delay, then the members show its
-/// certificate, and after another delay the old authority is dropped. The state lies in the Secret of the certificate, so both change in one write.
+/// Rotates the CA of the server or peer certificate without failed connections. The new CA is first
+/// added to the trust bundles. After the trust delay the members present its certificate, and after
+/// a second delay the old CA is removed. The state is stored in the certificate's Secret, so both
+/// change atomically.
 ///
-/// @param shown holds the certificate and the key that the members show
-/// @param established the authorities that everybody has had the time to hear of
-/// @param announced those that are trusted as well, for less than the delay
-/// @param since when an authority was last announced, or the certificate last left one behind
+/// @param shown holds the certificate and key that the members present
+/// @param established the CAs whose trust delay has passed
+/// @param announced the CAs that are trusted, but are still within their trust delay
+/// @param since when a CA was last announced, or the certificate last moved to another CA
 record Rollover(
     SecretView shown,
     List<X509Certificate> established,
@@ -27,12 +29,12 @@ record Rollover(
   private static final String ANNOUNCED = "next-issuers.crt";
   private static final String SINCE = "issuers-changed";
 
-  /// With nothing under way.
+  /// The state in which no rotation is in progress.
   static Rollover settled(SecretView shown, List<X509Certificate> authorities) {
     return new Rollover(shown, authorities, List.of(), Instant.EPOCH);
   }
 
-  /// As a Secret records it; empty: it has no record that can be read.
+  /// Reads the state from a Secret. Returns empty if it is absent or invalid.
   static Optional<Rollover> in(SecretView secret) {
     if (!secret.data().containsKey(SINCE) || secret.keyed().isEmpty()) {
       return Optional.empty();
@@ -49,7 +51,7 @@ record Rollover(
     }
   }
 
-  /// The record, as entries of the Secret.
+  /// The state as entries of the Secret.
   Map<String, String> entries() {
     Map<String, String> entries =
         new HashMap<>(Map.of(ESTABLISHED, Chains.pem(established), SINCE, since.toString()));
@@ -59,15 +61,15 @@ record Rollover(
     return entries;
   }
 
-  /// The authorities that those who check the certificate are to trust.
+  /// The CAs that verifiers of the certificate must trust.
   List<X509Certificate> trusted() {
     return Chains.union(established, announced);
   }
 
-  /// One step towards another certificate.
+  /// Advances the rotation by one step.
   ///
-  /// @param wanted a valid certificate, its key, and its authorities in `ca.crt`
-  /// @param published the authorities that the Secrets of those who check hold by now
+  /// @param wanted the target: a valid certificate, its key, and its CAs in `ca.crt`
+  /// @param published the CAs that the verifiers' Secrets already contain
   Rollover towards(
       SecretView wanted, List<X509Certificate> published, Duration delay, Instant now) {
     List<X509Certificate> unknown =
@@ -86,12 +88,14 @@ record Rollover(
     if (!Chains.isTrusted(wanted, established, now)) {
       return new Rollover(shown, established, unknown, since);
     }
-    // A renewal by the same authority must not keep an older one trusted for ever.
+    // A renewal by the same CA does not restart the delay, or frequent renewals would keep an old
+    // CA trusted forever.
     return new Rollover(
         wanted, established, unknown, Chains.isTrusted(shown, wanted.trusted(), now) ? since : now);
   }
 
-  /// When the certificate of an announced authority takes over at the latest; empty: none is announced.
+  /// The latest time at which the members switch to the announced CA's certificate, or empty if no
+  /// CA is announced.
   Optional<Instant> due(Duration delay) {
     return announced.isEmpty()
         ? Optional.empty()

@@ -19,7 +19,8 @@ public final class SiteTrust {
 
   private SiteTrust() {}
 
-  /// A site's entry with this site's CAs; empty until its Secrets have them.
+  /// Adds this site's CAs to its entry in the shared record. Returns empty until its Secrets
+  /// contain them.
   public static Optional<RegisteredSite.Builder> publish(
       ClusterView view, RegisteredSite.Builder site) {
     ClusterNames names = view.names();
@@ -80,7 +81,8 @@ public final class SiteTrust {
     return Chains.pem(Chains.union(content.trusted(), others));
   }
 
-  /// The CAs of those who connect to the holder of this Secret, or to whom it connects.
+  /// The other site's CAs that this Secret must trust: peer CAs for the peer Secret, client CAs for
+  /// the server Secret, and server CAs for a client's Secret.
   private static String bundle(ClusterNames names, String secret, RegisteredSite site) {
     if (secret.equals(names.peerSecret())) {
       return site.getPeerCa();

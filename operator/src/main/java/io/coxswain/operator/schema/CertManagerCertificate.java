@@ -24,7 +24,7 @@ public final class CertManagerCertificate extends CustomResource<JsonNode, JsonN
 
   private static final long serialVersionUID = 1L;
 
-  /// Why its Secret does not hold what its present spec asks for; empty: it does.
+  /// Why the Certificate is not ready for its current generation, or empty if it is ready.
   public Optional<String> pendingReason() {
     long generation = Objects.requireNonNullElse(getMetadata().getGeneration(), 0L);
     Optional<JsonNode> ready =

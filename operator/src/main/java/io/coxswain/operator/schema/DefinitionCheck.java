@@ -9,15 +9,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Holds the definition of StoreClusters in a Kubernetes cluster against the one that this operator was built with. Helm upgrades the one
-/// and not the other, and the API server drops fields that it doesn't know, mostly without a word.
+/// Compares the installed StoreCluster CRD with the one that this operator was built with. Helm
+/// upgrades the operator but not its CRDs, and the API server prunes unknown fields, usually
+/// silently.
 public final class DefinitionCheck {
-  /// What to do about it.
+  /// The advice for a user whose CRDs are outdated.
   public static final String REMEDY =
       "helm upgrade does not update CRDs; run kubectl apply --server-side --force-conflicts -f"
           + " helm/coxswain/crds, then restart the operator";
 
-  /// Everybody who may log in may read it; definitions themselves need a right for the whole cluster.
+  /// Any authenticated user may read the OpenAPI schema, whereas reading the CRD needs cluster-wide
+  /// RBAC permissions.
   private static final String SCHEMAS =
       "/openapi/v3/apis/%s/v1alpha1".formatted(StoreCluster.GROUP);
 
@@ -25,7 +27,8 @@ public final class DefinitionCheck {
 
   private DefinitionCheck() {}
 
-  /// The fields that the API server does not know, such as `spec.clientService`. None if it doesn't say.
+  /// The fields that the installed CRD lacks, such as `spec.clientService`. The list is empty if
+  /// the schema cannot be fetched.
   public static List<String> unknownFields(KubernetesClient client) {
     List<String> unknown = new ArrayList<>();
     published(client).ifPresent(schema -> compare("", SchemaCheck.CLUSTER, schema, unknown));

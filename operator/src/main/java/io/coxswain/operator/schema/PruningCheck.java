@@ -11,8 +11,9 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/// Finds the fields that an older CRD has pruned from a spec. A user who removes a field raises the
-/// generation, and does so under a CRD that has the field. Any other loss of a field is pruning.
+/// Finds the fields that an older CRD has pruned from a spec. A field counts as removed by the user
+/// only if the generation has changed and the installed CRD has the field. Any other loss of a
+/// field is pruning.
 public final class PruningCheck {
   private static final JSONSchemaProps SPEC =
       Objects.requireNonNull(SchemaCheck.CLUSTER.getProperties().get("spec"));

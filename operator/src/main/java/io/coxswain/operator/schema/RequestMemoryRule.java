@@ -8,8 +8,8 @@ import io.fabric8.kubernetes.api.model.Quantity;
 import java.math.BigDecimal;
 import java.util.Optional;
 
-/// Keeps `store.maxRequestBytes` within the members' memory. A member holds several copies of a JSON request, and one that is too
-/// large for its heap ends it with an `OutOfMemoryError`.
+/// Checks that `store.maxRequestBytes` fits the members' memory limit. A member holds several
+/// copies of a JSON request, so an oversized request would crash it with an `OutOfMemoryError`.
 final class RequestMemoryRule {
   private static final long MEMORY_PER_REQUEST_BYTE = 128;
   private static final long MIB = 1 << 20;

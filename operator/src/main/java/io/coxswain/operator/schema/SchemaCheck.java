@@ -20,8 +20,8 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Holds JSON against the schema that this operator was built with, as the API server would, and takes out
-/// whatever breaks it: what is left can be typed.
+/// Validates JSON against the CRD schema that this operator was built with, as the API server
+/// would. It removes the invalid fields, so that the rest can be deserialized.
 final class SchemaCheck {
   static final JSONSchemaProps CLUSTER = load(StoreCluster.class);
   static final JSONSchemaProps TASK = load(StoreTask.class);
@@ -32,11 +32,11 @@ final class SchemaCheck {
 
   private SchemaCheck() {}
 
-  /// Takes out of one part of a resource what breaks the schema.
+  /// Removes the fields that violate the schema from a spec or a status.
   ///
   /// @param root the schema of the resource
   /// @param part `spec` or `status`
-  /// @return each broken field with its value and what it should be
+  /// @return one message per violation, with the field, its value and what was expected
   static List<String> prune(JSONSchemaProps root, String part, ObjectNode json) {
     SchemaCheck check = new SchemaCheck();
     check.object(part, Objects.requireNonNull(root.getProperties().get(part), part), json);
@@ -101,10 +101,10 @@ final class SchemaCheck {
     return true;
   }
 
-  /// How a value must be instead; empty: it may be as it is.
+  /// Describes what the value must be, or returns empty if it is valid.
   private static Optional<String> wrong(JSONSchemaProps schema, JsonNode value) {
     if (Boolean.TRUE.equals(schema.getXKubernetesIntOrString())) {
-      // Every such field of ours is a quantity.
+      // Every int-or-string field in Coxswain's CRDs is a quantity.
       return unless(
           value.isNumber() || Quantities.amount(value.asText("")).isPresent(),
           "a quantity such as 500m, 2 or 1.5Gi, or be omitted");

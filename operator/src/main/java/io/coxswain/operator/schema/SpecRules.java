@@ -16,14 +16,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The rules between fields, which the definition states in CEL, for a spec that was stored under an older
-/// definition. Only those that the operator rests on: it would fail, or do harm, if they were broken.
+/// Rechecks the CRD's cross-field CEL rules, because a spec may have been stored under an older
+/// CRD. It covers only the rules whose violation would make the operator fail or do harm.
 final class SpecRules {
   private static final Quantity MEMORY_LIMIT_MIN = new Quantity(PodSpec.MEMORY_LIMIT_MIN);
 
   private SpecRules() {}
 
-  /// The messages of the broken rules.
+  /// One message per violated rule.
   static List<String> broken(StoreClusterSpec spec) {
     List<String> broken = new ArrayList<>();
     if (spec.wantedReplicas() % 2 == 0 && !spec.hibernates() && spec.site() == null) {

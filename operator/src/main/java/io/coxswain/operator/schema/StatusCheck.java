@@ -17,8 +17,9 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// Takes out of a status whatever nobody can go by: another operator's words, a half of something, a time
-/// that is none. The rest is as sound as the records of the model promise.
+/// Removes the unusable parts of a status, such as enum values of another operator version,
+/// incomplete objects and invalid timestamps. The rest satisfies the constraints of the model's
+/// records.
 final class StatusCheck {
   private static final Set<String> TIMES =
       Set.of(
@@ -30,7 +31,7 @@ final class StatusCheck {
           "supportedSince",
           "raiseAt");
 
-  /// A later one can't be reckoned with.
+  /// Later timestamps are rejected, because arithmetic on them could overflow.
   private static final Instant LAST_TIME = Instant.parse("9999-12-31T23:59:59Z");
 
   private static final Pattern CLUSTER_ID = Pattern.compile("[0-9a-f]{1,16}");
@@ -39,14 +40,14 @@ final class StatusCheck {
 
   private StatusCheck() {}
 
-  /// Answers what was taken out.
+  /// Prunes a StoreCluster's status, and returns a message for each removed part.
   static List<String> prune(ClusterNames names, ObjectNode status) {
     StatusCheck check = new StatusCheck();
     check.dropped.addAll(SchemaCheck.prune(SchemaCheck.CLUSTER, "status", status));
     check.complete("status", StoreClusterStatus.class, status);
     Predicate<JsonNode> ours = pod -> names.ordinal(pod.asText()).isPresent();
     check.keep(status, "clusterId", id -> CLUSTER_ID.matcher(id.asText()).matches());
-    // Half a list of first members would be another birth.
+    // Keep all initial members or none, because a partial list would bootstrap a different cluster.
     check.keep(status, "genesis", pods -> !pods.isEmpty() && pods.valueStream().allMatch(ours));
     check.keep(status, "operation", operation -> ours.test(operation.path("member")));
     if (status.get("members") instanceof ArrayNode members) {
@@ -55,7 +56,7 @@ final class StatusCheck {
     return List.copyOf(check.dropped);
   }
 
-  /// The same for a StoreBackup, of which nobody is told.
+  /// Prunes a StoreBackup's status, without reporting what was removed.
   static void pruneBackup(ObjectNode status) {
     var _ = SchemaCheck.prune(SchemaCheck.BACKUP, "status", status);
     var _ = new StatusCheck().complete("status", StoreBackupStatus.class, status);
@@ -78,7 +79,8 @@ final class StatusCheck {
     }
   }
 
-  /// Whether an object has all that its record can't do without, once its unsound parts are gone.
+  /// Removes an object's invalid fields, and returns whether all required components of its record
+  /// remain.
   private boolean complete(String path, Class<?> type, ObjectNode json) {
     boolean complete = true;
     for (RecordComponent component : type.getRecordComponents()) {
@@ -99,7 +101,7 @@ final class StatusCheck {
   private boolean sound(String path, RecordComponent component, JsonNode value) {
     Class<?> type = component.getType();
     if (value instanceof ObjectNode object) {
-      // Else it is a map, which the schema has checked.
+      // An object that is not a record is a map, which the schema check has covered.
       return !type.isRecord() || complete(path, type, object);
     }
     if (value instanceof ArrayNode list) {

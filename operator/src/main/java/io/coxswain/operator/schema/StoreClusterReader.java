@@ -16,8 +16,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Types the spec and the status of one StoreCluster. Never fails: whatever an older definition, a newer
-/// operator or a stray hand left there is reported or dropped.
+/// Deserializes the spec and the status of a StoreCluster. It never throws: invalid content from an
+/// older CRD, a newer operator or a manual edit is reported or dropped.
 public final class StoreClusterReader {
   static final JsonMapper JSON =
       JsonMapper.builder().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).build();
@@ -27,10 +27,10 @@ public final class StoreClusterReader {
 
   private StoreClusterReader() {}
 
-  /// A spec, as far as it can be understood.
+  /// The result of parsing a spec.
   ///
-  /// @param spec without the fields that break a rule
-  /// @param problems those fields, each with its value and what it should be; empty: the spec is sound
+  /// @param spec the spec without the fields that violate the schema
+  /// @param problems one message per violation; empty if the spec is valid
   public record Reading(StoreClusterSpec spec, List<String> problems) {}
 
   public static Reading spec(@Nullable JsonNode raw) {
@@ -40,7 +40,8 @@ public final class StoreClusterReader {
     if (!site.has("name")
         || !site.has("peerURL")
         || (site.has("join") && !site.path("join").has("endpoints"))) {
-      // The members are observed by these fields even while the spec is invalid.
+      // Drop an incomplete site, because the operator uses these fields to observe the members even
+      // while the spec is invalid.
       json.remove("site");
     }
     StoreClusterSpec spec = NOTHING_WANTED;
@@ -55,14 +56,15 @@ public final class StoreClusterReader {
     return new Reading(spec, List.copyOf(problems));
   }
 
-  /// A status, as far as it can be understood.
+  /// The result of parsing a status.
   ///
-  /// @param status without the parts that nobody can go by
-  /// @param dropped those parts; empty: the status is sound
+  /// @param status the status without its invalid parts
+  /// @param dropped one message per dropped part; empty if the status is valid
   public record StatusReading(StoreClusterStatus status, List<String> dropped) {}
 
-  /// Status is ours, and whatever is lost of it is found again by looking at the world. One that has lost
-  /// something speaks of no generation, so that it is written anew.
+  /// Parses a status and drops its invalid parts, which the operator rebuilds by observing the
+  /// cluster. If anything is dropped, `observedGeneration` is cleared so that the status is
+  /// rewritten.
   public static StatusReading status(ClusterNames names, @Nullable JsonNode raw) {
     ObjectNode json = object(raw);
     List<String> dropped = StatusCheck.prune(names, json);
@@ -78,7 +80,7 @@ public final class StoreClusterReader {
     }
   }
 
-  /// A copy of a spec or a status; empty where it is absent or no object.
+  /// Copies a spec or a status. Returns an empty object if it is absent or not an object.
   static ObjectNode object(@Nullable JsonNode raw) {
     return raw instanceof ObjectNode object
         ? object.deepCopy()

@@ -28,7 +28,7 @@ public final class StoreTaskReader {
     ObjectMeta metadata = task.getMetadata();
     List<String> problems = new ArrayList<>();
     StoreTaskSpec spec = spec(task.getSpec(), problems);
-    // Nobody knows what was done already for a task whose status somebody has changed.
+    // An invalid status is also a problem, because the task's progress is then unknown.
     StoreTaskStatus status = status(task.getStatus(), problems);
     return new TaskView(
         metadata.getNamespace(),

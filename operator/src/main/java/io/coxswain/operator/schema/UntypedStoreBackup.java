@@ -10,7 +10,7 @@ import io.fabric8.kubernetes.model.annotation.Plural;
 import io.fabric8.kubernetes.model.annotation.Singular;
 import io.fabric8.kubernetes.model.annotation.Version;
 
-/// A StoreBackup whose spec and status are JSON still, for the same reason as in [UntypedStoreCluster].
+/// A StoreBackup with its spec and status as raw JSON. [UntypedStoreCluster] explains why.
 @Group(StoreCluster.GROUP)
 @Version("v1alpha1")
 @Kind("StoreBackup")

@@ -10,9 +10,10 @@ import io.fabric8.kubernetes.model.annotation.Plural;
 import io.fabric8.kubernetes.model.annotation.Singular;
 import io.fabric8.kubernetes.model.annotation.Version;
 
-/// A StoreCluster whose spec and status are JSON still. The API server may hold what no schema of ours
-/// has checked; were lists and watches typed, one such resource would end them for all namespaces.
-/// [SpecReader] and [StatusReader] type one resource at a time.
+/// A StoreCluster with its spec and status as raw JSON. The API server may hold resources that this
+/// operator's schema never validated, and a single one that fails to deserialize would break a
+/// typed list or watch for all namespaces. [StoreClusterReader] deserializes each resource
+/// separately.
 @Group(StoreCluster.GROUP)
 @Version("v1alpha1")
 @Kind("StoreCluster")

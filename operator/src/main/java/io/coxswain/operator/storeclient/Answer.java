@@ -2,33 +2,35 @@ package io.coxswain.operator.storeclient;
 
 import java.util.Optional;
 
-/// What came of a question. Unknown is not unhealthy is not absent, so these are four things.
+/// The outcome of a request to a member. The cases are distinct so that callers do not mistake an
+/// unknown state for an unhealthy or absent member.
 public sealed interface Answer<T> {
-  /// It answered.
+  /// The request succeeded.
   record Answered<T>(T value) implements Answer<T> {}
 
-  /// It answered no.
+  /// The member rejected the request.
   record Refused<T>(Refusal refusal, String why) implements Answer<T> {}
 
-  /// No answer came in time: it may be down, cut off, or slow; the call may even have taken effect.
+  /// No response arrived in time. The member may be down, partitioned or slow, and the request may
+  /// still have taken effect.
   record Unreachable<T>(String why) implements Answer<T> {}
 
-  /// It was not asked, for example because its pod has no address yet.
+  /// No request was sent, for example because the pod has no IP address yet.
   record NotAsked<T>(String why) implements Answer<T> {}
 
-  /// Kinds of no.
+  /// Why a member rejected a request.
   enum Refusal {
-    /// What the question rested on has changed: look again.
+    /// The request was based on outdated state. The caller must observe the cluster again.
     STALE,
-    /// Not now: a precondition is missing.
+    /// A precondition is not met yet.
     NOT_NOW,
-    /// This member does not know the call.
+    /// The member does not implement the call.
     UNSUPPORTED,
-    /// Any other no.
+    /// Any other error.
     OTHER
   }
 
-  /// The value, if it answered.
+  /// The response, or empty if the request did not succeed.
   default Optional<T> answer() {
     return switch (this) {
       case Answered<T>(T value) -> Optional.of(value);
@@ -36,7 +38,7 @@ public sealed interface Answer<T> {
     };
   }
 
-  /// Why there is no answer; empty if there is one.
+  /// Why the request did not succeed, or an empty string if it did.
   default String silence() {
     return switch (this) {
       case Answered<T> _ -> "";

@@ -4,38 +4,38 @@ import java.util.Optional;
 
 /// One change of users and roles.
 public sealed interface AuthChange {
-  /// Make a role that grants nothing yet.
+  /// Creates a role without permissions.
   record AddRole(String role) implements AuthChange {}
 
-  /// Remove a role; everybody who holds it loses it.
+  /// Deletes a role, which also revokes it from all users.
   record DeleteRole(String role) implements AuthChange {}
 
-  /// Have a role grant a right, in place of the one to the same keys.
+  /// Grants a permission to a role, replacing any permission for the same key range.
   record Grant(String role, Permission permission) implements AuthChange {}
 
-  /// Take a right from a role.
+  /// Revokes a permission from a role.
   record Revoke(String role, Permission permission) implements AuthChange {}
 
-  /// Make a user.
+  /// Creates a user.
   ///
-  /// @param password empty: it comes with a certificate
+  /// @param password empty for a user that authenticates with a client certificate
   record AddUser(String user, Optional<String> password) implements AuthChange {
-    /// Names the user, and keeps the password.
+    /// Omits the password.
     @Override
     public String toString() {
       return "AddUser " + user;
     }
   }
 
-  /// Remove a user.
+  /// Deletes a user.
   record DeleteUser(String user) implements AuthChange {}
 
-  /// Give a user a role.
+  /// Grants a role to a user.
   record GrantRole(String user, String role) implements AuthChange {}
 
-  /// Take a role from a user.
+  /// Revokes a role from a user.
   record RevokeRole(String user, String role) implements AuthChange {}
 
-  /// Judge callers from now on, or no longer.
+  /// Enables or disables authentication.
   record Enable(boolean enabled) implements AuthChange {}
 }

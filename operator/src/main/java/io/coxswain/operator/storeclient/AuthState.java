@@ -3,10 +3,10 @@ package io.coxswain.operator.storeclient;
 import java.util.List;
 import java.util.Map;
 
-/// All users and roles of a cluster at one moment.
+/// A snapshot of a cluster's users and roles.
 ///
-/// @param users by name
-/// @param roles what each of them grants, by name
+/// @param users the users by name
+/// @param roles the permissions of each role, by role name
 public record AuthState(
     Summary summary, Map<String, User> users, Map<String, List<Permission>> roles) {
   public AuthState {
@@ -14,24 +14,24 @@ public record AuthState(
     roles = Map.copyOf(roles);
   }
 
-  /// By which one hears that something has changed.
+  /// A summary for detecting changes without reading all users and roles.
   ///
-  /// @param enabled whether callers are judged
-  /// @param revision grows with every change of users and roles
+  /// @param enabled whether authentication is enabled
+  /// @param revision the auth revision, which increases with every change of users or roles
   public record Summary(boolean enabled, long revision) {
-    /// That of a cluster in which nobody has ever made a user.
+    /// The summary of a cluster that has never had a user or role.
     public static final Summary UNTOUCHED = new Summary(false, 1);
   }
 
-  /// A user.
+  /// A user and its roles.
   ///
-  /// @param hasPassword else it comes with a certificate only
+  /// @param hasPassword false if the user can authenticate only with a client certificate
   public record User(List<String> roles, boolean hasPassword) {
     public User {
       roles = List.copyOf(roles);
     }
   }
 
-  /// The state of such a cluster.
+  /// The state of a cluster that has never had a user or role.
   public static final AuthState UNTOUCHED = new AuthState(Summary.UNTOUCHED, Map.of(), Map.of());
 }

@@ -21,11 +21,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// Users and roles, from the wire's words and back.
+/// Converts users and roles to and from their protocol messages.
 final class AuthWire {
   private AuthWire() {}
 
-  /// A method of etcd's Auth service, and what it is asked.
+  /// A method of etcd's Auth service and its request.
   record Call<Q extends Message, R extends Message>(MethodDescriptor<Q, R> method, Q request) {}
 
   static AuthState.Summary summary(AuthSummary summary) {

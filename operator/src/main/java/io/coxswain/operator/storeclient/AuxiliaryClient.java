@@ -16,9 +16,10 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Speaks with the pods that back up, restore, import and replicate. Thread-safe, and never fails.
+/// The HTTP client for the backup, restore, import and replication pods. Thread-safe. Failures are
+/// reported through return values, not exceptions.
 public final class AuxiliaryClient {
-  /// Where they listen.
+  /// The HTTP port of these pods.
   public static final int PORT = 2382;
 
   private static final Logger LOG = LoggerFactory.getLogger(AuxiliaryClient.class);
@@ -31,7 +32,7 @@ public final class AuxiliaryClient {
 
   private AuxiliaryClient() {}
 
-  /// Fills in its report; empty: it doesn't answer.
+  /// Fetches the pod's status into `report`. Returns empty if there is no valid response.
   public static <B extends Message.Builder> Optional<B> report(String address, B report) {
     return send(to(address, "/status"))
         .flatMap(json -> {
@@ -48,7 +49,8 @@ public final class AuxiliaryClient {
         });
   }
 
-  /// Orders a backup, a switch or a promotion, which is carried out once for each name. Answers whether it was heard.
+  /// Requests a backup, switchover or promotion, which the pod runs once per `name`. Returns
+  /// whether the pod accepted the request.
   public static boolean request(String address, String token, String name) {
     return send(to(address, "/requests/" + name)
             .header("Authorization", "Bearer " + token)

@@ -15,22 +15,25 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/// One connection per member, kept while it is used. A pod that comes back has a new address, so old
-/// entries are only ever dropped: the least recently used beyond [#CHANNELS_MAX].
+/// An LRU cache of at most [#CHANNELS_MAX] gRPC channels, one per endpoint. A recreated pod has a
+/// new address, so its old entry is never updated and is eventually evicted.
 final class Channels implements AutoCloseable {
-  /// The members of three thousand clusters. With more members than channels, each call would cost another one its connection.
+  /// Enough for 3,000 three-member clusters. With more members than this, every call would evict
+  /// another member's connection.
   static final int CHANNELS_MAX = 9 * 1024;
 
   /// An idle channel closes its connection and reconnects at the next call.
   private static final long IDLE_SECONDS = 60;
 
-  /// A member whose machine is gone says no goodbye, and a stream on which it would tell of a new leader waits for ever. Members take a ping every 5 s.
+  /// The keepalive interval. A failed host does not close its connections, so a leader watch would
+  /// otherwise hang forever. Members allow at most one ping every 5 s.
   private static final long PING_SECONDS = 30;
 
-  /// Describes of large clusters stay far below this.
+  /// The size limit of a response. Describe responses stay far below it, even for large clusters.
   static final int INBOUND_BYTES_MAX = 4 << 20;
 
-  /// Its value differs in every call, so it would fill each connection's HPACK table, which takes 10 KiB of heap.
+  /// This header is not HPACK-indexed. Its value differs in every call, so it would fill each
+  /// connection's HPACK table, which takes 10 KiB of heap.
   private static final Metadata.Key<String> TIMEOUT_HEADER =
       Metadata.Key.of("grpc-timeout", Metadata.ASCII_STRING_MARSHALLER);
 
@@ -51,14 +54,14 @@ final class Channels implements AutoCloseable {
     return channel;
   }
 
-  /// The next call resolves the name and connects again.
+  /// Closes the endpoint's channel, so that the next call resolves the name and connects again.
   synchronized void drop(Endpoint endpoint) {
     Optional.ofNullable(open.remove(endpoint)).ifPresent(ManagedChannel::shutdownNow);
   }
 
   private ManagedChannel connect(Endpoint endpoint) {
     return secured(endpoint)
-        // Members are in this cluster, whatever proxy the process was told to use.
+        // Always connect to members directly, even if the process has a proxy configured.
         .proxyDetector(_ -> null)
         .idleTimeout(IDLE_SECONDS, TimeUnit.SECONDS)
         .keepAliveTime(PING_SECONDS, TimeUnit.SECONDS)

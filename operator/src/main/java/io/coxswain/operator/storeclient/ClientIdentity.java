@@ -1,13 +1,14 @@
 package io.coxswain.operator.storeclient;
 
-/// What a connection with TLS needs at the client's end, as PEM.
+/// The client-side TLS material for connections to members, as PEM.
 ///
-/// @param serverName a DNS name that the member's certificate must have, whatever address it is called at
-/// @param trusted authorities that may have signed it
-/// @param certificate the client's own
-/// @param key its private key
+/// @param serverName the DNS name that the member's certificate must match, whichever address is
+///     dialled
+/// @param trusted the CA bundle that verifies the member's certificate
+/// @param certificate the client certificate
+/// @param key the client's private key
 public record ClientIdentity(String serverName, String trusted, String certificate, String key) {
-  /// Says whom it is for, and nothing of the key.
+  /// Shows the server name and omits the private key.
   @Override
   public String toString() {
     return "identity for " + serverName;

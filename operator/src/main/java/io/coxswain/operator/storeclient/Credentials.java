@@ -14,8 +14,9 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// What a client with a password logs in with. The username is the name of its user in the spec and the time at which the password was made, so that
-/// the one before goes on until everybody has the new one.
+/// A generated username and password. The username is the user's name in the spec plus a creation
+/// timestamp. Each rotation therefore creates a new store user, and the old password keeps working
+/// until all clients have the new one.
 public record Credentials(String username, String password) {
   private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuuMMddHHmmss");
   private static final Pattern USERNAME = Pattern.compile("(.+)-(2[0-9]{13})");
@@ -25,9 +26,9 @@ public record Credentials(String username, String password) {
   private static final int CHECK_LETTERS = 6;
   private static final SecureRandom RANDOM = new SecureRandom();
 
-  /// New ones.
+  /// Generates new credentials.
   ///
-  /// @param user the name in the spec
+  /// @param user the user's name in the spec
   public static Credentials make(String user, Instant now) {
     String username = user + "-" + TIME.format(now.atZone(ZoneOffset.UTC));
     String letters =
@@ -38,7 +39,8 @@ public record Credentials(String username, String password) {
     return new Credentials(username, letters + check(username, letters));
   }
 
-  /// The last letters of a password tell whether it was changed by hand: then the store doesn't know it.
+  /// The checksum at the end of a password. It reveals a manually edited password, which the store
+  /// would not accept.
   private static String check(String username, String letters) {
     try {
       byte[] hash =
@@ -50,14 +52,15 @@ public record Credentials(String username, String password) {
     }
   }
 
-  /// Whether they were made for that user, and not changed since.
+  /// Whether these credentials were generated for that user and have not been edited.
   public boolean areOf(String user) {
     return isNameOf(user, username)
         && password.length() == RANDOM_LETTERS + CHECK_LETTERS
         && password.endsWith(check(username, password.substring(0, RANDOM_LETTERS)));
   }
 
-  /// Whether a user of the store is, or was, what a user of the spec logs in as with a password.
+  /// Whether `username` has the form of a generated username, current or past, of the spec's
+  /// `user`.
   public static boolean isNameOf(String user, String username) {
     Matcher parts = USERNAME.matcher(username);
     return parts.matches() && parts.group(1).equals(user) && madeAt(username).isPresent();
@@ -74,12 +77,12 @@ public record Credentials(String username, String password) {
     }
   }
 
-  /// When they were made.
+  /// The creation time, which is part of the username.
   public Instant since() {
     return madeAt(username).orElseThrow();
   }
 
-  /// Names the user, and keeps the password.
+  /// Omits the password.
   @Override
   public String toString() {
     return "credentials of " + username;

@@ -2,9 +2,9 @@ package io.coxswain.operator.storeclient;
 
 import java.util.Optional;
 
-/// Where a member's client port is.
+/// The address at which the operator calls a member.
 ///
-/// @param identity what the operator shows there; empty: it takes connections without TLS
+/// @param identity the operator's TLS identity, or empty for a plaintext connection
 public record Endpoint(String host, int port, Optional<ClientIdentity> identity) {
   public Endpoint {
     if (host.isBlank() || port < 1 || port > 65_535) {
@@ -12,7 +12,7 @@ public record Endpoint(String host, int port, Optional<ClientIdentity> identity)
     }
   }
 
-  /// One that takes connections without TLS.
+  /// Creates a plaintext endpoint.
   public Endpoint(String host, int port) {
     this(host, port, Optional.empty());
   }

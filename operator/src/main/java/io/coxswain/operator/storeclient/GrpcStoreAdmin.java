@@ -31,13 +31,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/// [StoreAdmin] over gRPC: etcd's KV service for the confirming read, `coxswain.admin.v1` for the
-/// rest. Safe for any number of threads.
+/// Implements [StoreAdmin] over gRPC. It uses etcd's KV service for linearizable reads, etcd's Auth
+/// service to change users and roles, and Coxswain's own services for the rest. Thread-safe.
 public final class GrpcStoreAdmin implements StoreAdmin {
   private final Channels channels;
   private final MemberDeadlines deadlines;
 
-  /// @param interceptors of all calls
+  /// @param interceptors applied to every gRPC call
   public GrpcStoreAdmin(MemberDeadlines deadlines, ClientInterceptor... interceptors) {
     this(new Channels(List.of(interceptors)), deadlines);
   }
@@ -258,7 +258,8 @@ public final class GrpcStoreAdmin implements StoreAdmin {
     });
   }
 
-  /// Not as a guest: what comes as JSON has no user without a token.
+  /// Calls the Auth service without the JSON fallback, because its JSON requests are authenticated
+  /// only by token and not by client certificate.
   private <Q extends Message, R extends Message> R once(
       Endpoint member, AuthWire.Call<Q, R> asked) {
     return ClientCalls.blockingUnaryCall(
@@ -273,8 +274,9 @@ public final class GrpcStoreAdmin implements StoreAdmin {
     channels.close();
   }
 
-  /// Calls once more as a guest if the member hangs up. An act that was carried out all the same is refused then, for it names what it
-  /// rests on.
+  /// Makes a gRPC call, and retries it once through [JsonFallback] if the member closes the
+  /// connection. If the first attempt of a conditional change took effect, the retry is rejected
+  /// because its expected index or epoch is outdated.
   private <Q extends Message, R extends Message> R call(
       Endpoint member, Duration patience, MethodDescriptor<Q, R> method, Q request) {
     Deadline deadline = Deadline.after(patience.toMillis(), TimeUnit.MILLISECONDS);

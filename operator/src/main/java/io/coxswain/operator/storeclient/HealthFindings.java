@@ -60,15 +60,18 @@ public final class HealthFindings {
         : List.of(finding.getCulprit().split(" to ", -1));
   }
 
-  /// A member whose connections a quorum refuses suspects both itself and the others. If a leader works, a firewall rejects the member.
-  /// Otherwise it has survived a lost quorum.
+  /// Drops the findings that other members' reports disprove. A member whose connections a quorum
+  /// refuses reports both that it is cut off and that the others are unreachable. If a leader
+  /// works, only the first is true: a firewall blocks the member. Otherwise the member is the
+  /// survivor of a lost quorum.
   private static Stream<Finding> credible(Health view, boolean leaderWorks) {
     String disproved = leaderWorks ? MEMBER_UNREACHABLE : MEMBER_CUT_OFF;
     return view.getFindingsList().stream()
         .filter(one -> !(view.getQuorumRefuses() && one.getCause().equals(disproved)));
   }
 
-  /// A member that says that it is cut off explains why the others do not hear it.
+  /// The key for deduplication. A member's own report that it is cut off supersedes the others'
+  /// reports that it is unreachable.
   private static List<String> identity(Finding finding) {
     String cause = finding.getCause();
     return List.of(cause.equals(MEMBER_UNREACHABLE) ? MEMBER_CUT_OFF : cause, finding.getCulprit());

@@ -26,17 +26,18 @@ import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 
-/// Calls in JSON over HTTP/1.1, each on a connection of its own. A member with as many clients as it has memory for takes no more
-/// connections of gRPC's, but answers guests who come this way.
+/// Calls a member with JSON over HTTP/1.1, on a new connection each time. A member that has reached
+/// its memory limit for client connections rejects new gRPC connections, but still serves these
+/// one-off requests.
 final class JsonFallback {
   private static final JsonFormat.Parser JSON = JsonFormat.parser().ignoringUnknownFields();
 
   private JsonFallback() {}
 
-  /// The member's answer.
+  /// Sends the request and returns the response.
   ///
-  /// @throws StatusRuntimeException if it says no
-  /// @throws IOException if it says nothing that can be understood
+  /// @throws StatusRuntimeException if the member returns an error
+  /// @throws IOException if there is no valid response
   @SuppressWarnings("unchecked") // the prototype is of that type
   static <Q extends Message, R extends Message> R call(
       Endpoint member, MethodDescriptor<Q, R> method, Q request, Deadline deadline)
@@ -62,7 +63,8 @@ final class JsonFallback {
     return (R) read.build();
   }
 
-  /// By its full name: on etcd's own paths a certificate names no user.
+  /// Uses the full gRPC method name as the path, because etcd's `/v3/` paths do not authenticate
+  /// users by client certificate.
   private static URI uri(Endpoint member, MethodDescriptor<?, ?> method) throws IOException {
     String path = "/" + method.getFullMethodName();
     try {

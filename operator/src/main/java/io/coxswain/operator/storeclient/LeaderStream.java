@@ -10,7 +10,7 @@ import io.grpc.stub.ClientCalls;
 import io.grpc.stub.StreamObserver;
 import java.util.function.Consumer;
 
-/// One member's notices of who leads.
+/// Receives one member's stream of leader changes.
 final class LeaderStream implements StreamObserver<WatchLeaderResponse> {
   private final Consumer<Lead> told;
   private final Runnable lost;
@@ -21,7 +21,7 @@ final class LeaderStream implements StreamObserver<WatchLeaderResponse> {
     this.lost = lost;
   }
 
-  /// @return stops it
+  /// @return an action that cancels the stream
   static Runnable open(Channel member, Consumer<Lead> told, Runnable lost) {
     LeaderStream stream = new LeaderStream(told, lost);
     ClientCall<WatchLeaderRequest, WatchLeaderResponse> call =

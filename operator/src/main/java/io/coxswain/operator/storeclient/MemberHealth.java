@@ -9,7 +9,7 @@ import java.time.Duration;
 ///
 /// @param reported empty for a member of release 0.3 or earlier, so a missing sickness or finding proves nothing
 public record MemberHealth(Health reported, Duration uptime) {
-  /// A finding that begins this early in a member's life belongs to its start.
+  /// A finding that begins within this time of a member's start is attributed to the startup.
   private static final Duration START = Duration.ofSeconds(15);
 
   /// Peers may dial the previous address of a restarted pod until its DNS record expires.

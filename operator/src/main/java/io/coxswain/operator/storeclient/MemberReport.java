@@ -8,26 +8,27 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/// What one member says of itself and its peers at one moment.
+/// One member's report of its own state and its view of its peers.
 ///
-/// @param clusterId the cluster it belongs to
-/// @param memberId itself
-/// @param name its name in the store: its pod
-/// @param version Coxswain's version it runs
-/// @param featureLevel what it supports, and what is in force at it
-/// @param raft its view of consensus
-/// @param links what it measured of its links, one per other member
-/// @param syncP99Nanos of its log's disk syncs
-/// @param pauseP99Nanos of its own standstills
-/// @param tuning its leader's assessment; empty: its version makes none
-/// @param timing the timing in force at it
-/// @param membership the member list it has applied
-/// @param space how much it holds; empty: its version does not say
-/// @param auth by which one hears of changed users and roles; empty: its version does not say
-/// @param hasTenants whether the cluster has any limits
-/// @param plaintextClients addresses of those that came without TLS of late, although it takes TLS as well
+/// @param clusterId the ID of the member's cluster
+/// @param memberId the member's ID
+/// @param name the member's name, which is also its pod's name
+/// @param version the Coxswain version that it runs
+/// @param featureLevel its supported and active feature levels
+/// @param raft its Raft state
+/// @param links its link measurements, one per peer
+/// @param syncP99Nanos the p99 of its WAL fsyncs
+/// @param pauseP99Nanos the p99 of its process pauses
+/// @param tuning the leader's assessment; empty if the member's version does not report it
+/// @param timing its current timeouts
+/// @param membership the member list that it has applied
+/// @param space its storage usage; empty if its version does not report it
+/// @param auth reveals changes of users and roles; empty if its version does not report it
+/// @param hasTenants whether the cluster has any tenants
+/// @param plaintextClients the addresses of recent plaintext clients on a port that also accepts
+///     TLS
 /// @param warmingUp its uptime, if its JIT warm-up is running
-/// @param role of its cluster
+/// @param role the role of its cluster, such as primary or standby
 public record MemberReport(
     MemberId clusterId,
     MemberId memberId,
@@ -54,23 +55,23 @@ public record MemberReport(
     plaintextClients = List.copyOf(plaintextClients);
   }
 
-  /// The part that only a cluster in several sites uses.
+  /// The data that only multi-site clusters use.
   ///
   /// @param bootId changes at every start of the member
-  /// @param record as far as the member has applied its Raft log
+  /// @param record the sites' shared record, as of the member's applied index
   /// @param placement the leader's measurements
   public record ForSites(long bootId, SiteRecord record, Placement placement) {}
 
-  /// Both levels are at least 1.
+  /// A member's feature levels, both at least 1.
   ///
-  /// @param inForce as far as the member has applied its Raft log
+  /// @param inForce the cluster's active level, as of the member's applied index
   public record FeatureLevel(int supported, int inForce) {}
 
-  /// A member's view of consensus. `progress` is the leader's only, one per other member.
+  /// A member's Raft state. Only the leader reports `progress`, with one entry per peer.
   ///
-  /// @param leaderId 0: it knows none
-  /// @param lastIndex the last entry of its log
-  /// @param lastTerm the term of that entry; 0: its version does not say
+  /// @param leaderId 0 if the member knows no leader
+  /// @param lastIndex the index of its last log entry
+  /// @param lastTerm the term of that entry; 0 if its version does not report it
   public record Raft(
       boolean leading,
       long term,
@@ -84,23 +85,23 @@ public record MemberReport(
     }
   }
 
-  /// How far a member is, as the leader knows it.
+  /// A follower's replication progress, as tracked by the leader.
   ///
-  /// @param matchIndex highest entry known to be on its disk
-  /// @param recentlyActive heard of within one election timeout
+  /// @param matchIndex the highest index known to be on the follower's disk
+  /// @param recentlyActive whether it has responded within one election timeout
   public record Progress(
       MemberId memberId, long matchIndex, boolean recentlyActive, boolean learner) {}
 
-  /// A link to one other member.
+  /// The measurements of the link to one peer.
   ///
-  /// @param samples round trips that the rest rests on; at 0 it means nothing
+  /// @param samples the number of measured round trips; the percentiles are meaningless if it is 0
   public record Link(
       MemberId memberId, boolean connected, long samples, long p50Nanos, long p99Nanos) {}
 
-  /// The timing in force.
+  /// A member's current heartbeat interval and election timeout.
   ///
-  /// @param acknowledged leader only: which member has acknowledged which epoch
-  /// @param contactGapP999Nanos how long it was out of touch with a quorum when it led
+  /// @param acknowledged the epoch that each member has acknowledged; only the leader reports it
+  /// @param contactGapP999Nanos the p99.9 of its gaps in quorum contact while it was the leader
   public record TimingInForce(
       long epoch,
       long heartbeatNanos,
@@ -112,36 +113,37 @@ public record MemberReport(
       acknowledged = List.copyOf(acknowledged);
     }
 
-    /// In whole milliseconds.
+    /// The timeouts, rounded to whole milliseconds.
     public Timing millis() {
       return Timing.ofNanos(heartbeatNanos, electionNanos, jitterNanos);
     }
   }
 
-  /// A member has acknowledged an epoch.
+  /// The timing epoch that a member has acknowledged.
   public record Acknowledgement(MemberId memberId, long epoch) {}
 
   /// The member list.
   ///
-  /// @param index log index of the change that made it; a change names it as what it rests on
-  /// @param changing a change is in the log and not applied yet
+  /// @param index the log index of the last membership change, which a request for the next change
+  ///     must pass as its expected index
+  /// @param changing whether a membership change is in the log but not applied yet
   public record Membership(long index, List<Listed> members, boolean changing) {
     public Membership {
       members = List.copyOf(members);
     }
   }
 
-  /// One member of the list.
+  /// An entry of the member list.
   ///
-  /// @param name empty until it has started once
-  /// @param site its name is empty if the member has not published one
+  /// @param name empty until the member has started for the first time
+  /// @param site has an empty name if the member has not published a site
   public record Listed(
       MemberId memberId, String name, List<String> peerUrls, boolean learner, Site site) {
     public Listed {
       peerUrls = List.copyOf(peerUrls);
     }
 
-    /// Its name, or its ID until it has started.
+    /// The member's name, or its ID if it has never started.
     public String label() {
       return started() ? name : memberId.toString();
     }
@@ -150,25 +152,28 @@ public record MemberReport(
       return site.getName().equals(siteName);
     }
 
-    /// Whether it votes and serves clients.
+    /// Whether the member is a voter and not a tie-breaker.
     public boolean canLead() {
       return !learner && site.getRole() != Site.Role.TIE_BREAKER;
     }
 
-    /// Whether it has started once: its publication is committed.
+    /// Whether the member has ever started and published its name through Raft.
     public boolean started() {
       return !name.isEmpty();
     }
   }
 
-  /// How much a member holds.
+  /// A member's storage usage.
   ///
-  /// @param usedBytes size of the data, the same at all members; what the quota is compared with
-  /// @param growthBytesPerHour going by the last hour; empty: too early to say
-  /// @param diskIsLow its disk is nearly full: it takes no writes
-  /// @param keys what the keys take of the memory there is for them
-  /// @param fullMembers in whose names the NOSPACE alarm stands, which stops the writes of all
-  /// @param corruptMembers the same for the CORRUPT alarm; the ID 0 means that no majority has equal data
+  /// @param usedBytes the logical data size, which is equal on all members and counts against the
+  ///     quota
+  /// @param growthBytesPerHour the growth rate over the last hour; empty if there is too little
+  ///     history
+  /// @param diskIsLow whether its disk is nearly full, so that it rejects writes
+  /// @param keys the memory usage and limit of the key index
+  /// @param fullMembers the members with a NOSPACE alarm, which blocks writes in the whole cluster
+  /// @param corruptMembers the members with a CORRUPT alarm; ID 0 means that no majority has equal
+  ///     data
   public record Space(
       SpaceSettings settings,
       long usedBytes,
@@ -183,11 +188,11 @@ public record MemberReport(
     }
   }
 
-  /// So much of a whole.
+  /// A usage and its limit.
   ///
-  /// @param bytesMax 0: unknown
+  /// @param bytesMax the limit, or 0 if it is unknown
   public record Part(long bytes, long bytesMax) {
-    /// 100 and more: it is used up.
+    /// The usage as a percentage of the limit, which may exceed 100.
     public long percent() {
       return bytesMax == 0 ? 0 : (long) (100.0 * bytes / bytesMax);
     }

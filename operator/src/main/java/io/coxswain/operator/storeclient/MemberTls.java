@@ -12,8 +12,8 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 import javax.net.ssl.X509TrustManager;
 
-/// The client's end of TLS with members. They are called at the addresses of their pods, which no certificate names: so it is asked for the name of their
-/// cluster's Service instead.
+/// Verifies members' server certificates. The operator dials pod IP addresses, which no certificate
+/// lists, so the certificate is checked against the name of the cluster's Service instead.
 final class MemberTls extends X509ExtendedTrustManager {
 
   private final X509TrustManager path;
@@ -24,7 +24,7 @@ final class MemberTls extends X509ExtendedTrustManager {
     this.serverName = serverName;
   }
 
-  /// Both ends' managers.
+  /// The key manager and trust manager of one client identity.
   record Managers(KeyManager key, TrustManager trust) {}
 
   /// @throws IOException if the identity can't be used

@@ -1,16 +1,16 @@
 package io.coxswain.operator.storeclient;
 
-/// A change of the member list, one at a time.
+/// A single-member change of the cluster's membership.
 public sealed interface MembershipChange {
   /// Adds a member that receives the log and doesn't vote.
   record AddLearner(String peerUrl) implements MembershipChange {}
 
-  /// Lets a learner vote.
+  /// Promotes a learner to a voter.
   record Promote(MemberId memberId) implements MembershipChange {}
 
-  /// Changes the URL under which the others call a member.
+  /// Changes a member's peer URL.
   record ChangePeerUrl(MemberId memberId, String peerUrl) implements MembershipChange {}
 
-  /// Removes a member for good; its id never comes back.
+  /// Removes a member permanently. Its ID cannot be reused.
   record Remove(MemberId memberId) implements MembershipChange {}
 }

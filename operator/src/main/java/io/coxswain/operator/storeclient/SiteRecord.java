@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /// The record that the operators of all sites share through the store. Changes keep the version that they are based on, and the store
 /// rejects them if it is outdated. The content stays a protobuf message, so that the fields of a newer operator survive a change.
 public record SiteRecord(long version, Coordination content) {
-  /// The feature level at which members store it.
+  /// The feature level that members need to store the record.
   public static final int FEATURE_LEVEL = 2;
 
   /// Content that is unreadable or belongs to another cluster counts as empty, and the sites register again.
@@ -38,7 +38,7 @@ public record SiteRecord(long version, Coordination content) {
     return content.getSitesList().stream().filter(site -> site.getName().equals(name)).findFirst();
   }
 
-  /// The other sites, without those that were given up.
+  /// The other sites, except those marked `given_up`, which must not add members again.
   public Stream<RegisteredSite> sitesOtherThan(String name) {
     return content.getSitesList().stream()
         .filter(site -> !site.getName().equals(name) && !site.getGivenUp());
@@ -65,7 +65,7 @@ public record SiteRecord(long version, Coordination content) {
     return new SiteRecord(version, content.toBuilder().setOwner(site).build());
   }
 
-  /// Ends the turn if that site has it.
+  /// Releases the turn, the cross-site lock on disruptive operations, if this site holds it.
   public SiteRecord withoutTurnOf(String site) {
     Turn turn = content.getTurn();
     return turn.getSite().equals(site)

@@ -15,10 +15,10 @@ public interface StoreAdmin extends AutoCloseable {
   /// @param electionMillis 0 if it is not known
   StoreAdmin following(long electionMillis);
 
-  /// Everything the member knows of itself and its peers.
+  /// Fetches the member's report on itself and its peers.
   Answer<MemberReport> describe(Endpoint member);
 
-  /// Serves a linearizable read at the member, which proves that its leader still leads.
+  /// Performs a linearizable read on the member, which proves that its leader still has a quorum.
   Answer<ReadProof> confirm(Endpoint member);
 
   /// [#describe] at the peer port of a member that has a site.
@@ -30,28 +30,31 @@ public interface StoreAdmin extends AutoCloseable {
   /// Replaces the sites' record if its version is current, and returns the new version.
   Answer<Long> updateSites(Endpoint member, SiteRecord changed);
 
-  /// Tells who leads, as the member sees it: at once and at every change, until it is stopped or the member is lost. Does not block.
+  /// Watches the member's view of the leader, until the watch is cancelled or the connection is
+  /// lost. It does not block.
   ///
-  /// @param told hears each notice, on a thread that others wait for
-  /// @param lost runs once if the member is lost, or was never reached
-  /// @return stops it
+  /// @param told called with the current leader and after every change; it runs on a shared thread
+  ///     and must not block
+  /// @param lost called once if the connection is lost or cannot be established
+  /// @return an action that cancels the watch
   Runnable watchLeader(Endpoint member, Consumer<Lead> told, Runnable lost);
 
-  /// Changes the member list, if it still is the one of the expected index and the leader's own
-  /// gates allow it. Answers the new list. After [Answer.Unreachable] it may have happened.
+  /// Changes the membership if its index is still the expected one and the leader's safety checks
+  /// pass. Returns the new member list. After [Answer.Unreachable] the change may have been
+  /// applied.
   Answer<MemberReport.Membership> change(
       Endpoint leader, long expectedMembershipIndex, MembershipChange change);
 
-  /// Hands the lead to a voter and answers when that one leads.
+  /// Transfers leadership to a voter, and returns once that voter is the leader.
   Answer<MemberId> transferLeadership(Endpoint leader, MemberId target);
 
-  /// Sets the timing, if the epoch in force still is the expected one. Answers the new epoch.
+  /// Sets the timeouts if the current epoch is still the expected one. Returns the new epoch.
   Answer<Long> setTiming(Endpoint member, long expectedEpoch, Timing timing);
 
-  /// Tells the leader whether and how to tune; answers what was set.
+  /// Sets the leader's timeout tuning policy, and returns it.
   Answer<Tuning.Policy> setTimingPolicy(Endpoint leader, Tuning.Policy policy);
 
-  /// Sets what the member may hold, live. Answers what is in force then.
+  /// Sets the member's quota and retention without a restart. Returns the resulting settings.
   Answer<SpaceSettings> configureSpace(Endpoint member, SpaceSettings settings);
 
   /// Raises the cluster's feature level, which cannot be undone. Returns the level in force afterwards.
@@ -64,7 +67,8 @@ public interface StoreAdmin extends AutoCloseable {
   /// All users and roles.
   Answer<AuthState> auth(Endpoint member);
 
-  /// Changes users or roles. Answers what was changed; after [Answer.Unreachable] it may have happened.
+  /// Changes users or roles, and returns the change. After [Answer.Unreachable] it may have been
+  /// applied.
   Answer<AuthChange> change(Endpoint member, AuthChange change);
 
   /// All tenants.

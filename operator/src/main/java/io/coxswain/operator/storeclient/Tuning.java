@@ -6,13 +6,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/// The leader's assessment of timing and health (decision 032).
+/// The leader's assessment of timeouts and health (decision 032).
 ///
-/// @param target the timing that suits; empty: nothing was assessed yet
-/// @param change the last that the leader has asked for
-/// @param settlesIn until the last step down; empty: none is to come
-/// @param findings the most harmful first
-/// @param unfit voters that should not lead
+/// @param target the recommended timeouts; empty before the first assessment
+/// @param change the last timeout change that the leader proposed
+/// @param settlesIn the time until the timeouts are lowered; empty if no decrease is pending
+/// @param findings the findings, most harmful first
+/// @param unfit the voters that are ineligible to lead
 /// @param complete whether every voter has reported
 public record Tuning(
     Policy policy,
@@ -23,16 +23,17 @@ public record Tuning(
     List<MemberId> leftOut,
     List<MemberId> unfit,
     boolean complete) {
-  /// The most that a status holds.
+  /// The maximum number of findings in a StoreCluster's status.
   public static final int FINDINGS_MAX = 16;
 
-  /// Whether and within which bounds the leader tunes; a bound of 0 is the standard one.
+  /// Whether the leader tunes the timeouts, and within which bounds. A bound of 0 selects the
+  /// default.
   public record Policy(
       boolean automatic, boolean fast, long minHeartbeatMillis, long maxElectionMillis) {}
 
-  /// A timing, and why.
+  /// Proposed timeouts and the reason for them.
   ///
-  /// @param epoch that it would begin
+  /// @param epoch the timing epoch that the change would start
   public record Proposal(
       int heartbeatMillis, int electionMillis, String binding, String reason, long epoch) {
     public boolean sameBeat(Timing timing) {
@@ -41,7 +42,7 @@ public record Tuning(
     }
   }
 
-  /// @param cause as a reason is spelt; a newer member may know others
+  /// @param cause a CamelCase name like a condition reason; newer members may report unknown causes
   public record Finding(
       String cause, String culprit, boolean harmful, Instant since, String message) {
     public static Finding of(io.coxswain.api.telemetry.Finding wire) {

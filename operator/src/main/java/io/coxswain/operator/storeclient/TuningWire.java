@@ -12,7 +12,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// [Wire] for assessments. Everything is cut to what a status takes, which would else be refused as a whole.
+/// Converts assessments from their protocol messages. Text and lists are truncated to the CRD's
+/// limits, because the API server would otherwise reject the whole status.
 final class TuningWire {
   private static final int WORD_MAX = 64;
   private static final int CULPRIT_MAX = 140;

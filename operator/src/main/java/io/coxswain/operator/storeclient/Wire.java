@@ -28,14 +28,14 @@ import java.util.Optional;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
-/// Wire types to ours and back; the only place that knows both.
+/// Converts between the admin protocol's messages and the operator's types.
 final class Wire {
   private static final long NANOS_PER_MILLI = 1_000_000;
 
-  /// A status with a longer one would be refused as a whole.
+  /// The CRD's limit. The API server would reject the whole status if the version were longer.
   private static final int VERSION_CHARACTERS_MAX = 64;
 
-  /// How the store's errors begin, as etcd's do.
+  /// The prefix of the store's error messages, as in etcd.
   private static final String STORE = "etcdserver: ";
 
   private Wire() {}
@@ -145,7 +145,8 @@ final class Wire {
         figure(link.getRttP99Nanos()));
   }
 
-  /// Counts and durations are never negative. One that is means nothing, and must not cost the rest.
+  /// Treats an invalid negative count or duration as 0, so that the rest of the report stays
+  /// usable.
   private static long figure(long measured) {
     return Math.max(0, measured);
   }
@@ -217,7 +218,7 @@ final class Wire {
         .build();
   }
 
-  /// gRPC's codes, turned into an answer once, here.
+  /// Maps a gRPC failure to an [Answer].
   static <T> Answer<T> failure(StatusRuntimeException failure) {
     Status status = failure.getStatus();
     String why = describe(status);
@@ -240,21 +241,21 @@ final class Wire {
     };
   }
 
-  /// Whether the connection was taken, and then ended without a word of the store's.
+  /// Whether the connection was accepted and then closed without an error message from the member.
   static boolean isHangUp(Status status) {
     return status.getCode() == Status.Code.UNAVAILABLE
         && said(status).isEmpty()
         && !(status.getCause() instanceof ConnectException);
   }
 
-  /// The member's own words; empty: the client library made them up.
+  /// The member's own error message, or empty if gRPC or a proxy generated the status.
   private static Optional<String> said(Status status) {
     return Optional.ofNullable(status.getDescription())
         .filter(said -> !said.isBlank())
         .filter(said -> said.startsWith(STORE) || !madeUp(status.getCode()));
   }
 
-  /// For people.
+  /// Describes the failure for users.
   private static String describe(Status status) {
     return said(status).orElseGet(() -> inOurWords(status));
   }
@@ -282,7 +283,7 @@ final class Wire {
     };
   }
 
-  /// Whether gRPC itself gives this code, for what happens to connections and for the pages of proxies.
+  /// Whether gRPC itself can generate this code, for a connection failure or a proxy's error page.
   private static boolean madeUp(Status.Code code) {
     return switch (code) {
       case OK,

@@ -10,7 +10,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// Finds the changes that lead from the stored tenants to the wanted ones, although two tenants can never have the same prefix or user.
+/// Computes the changes from the stored tenants to the desired ones. No two tenants may share a
+/// prefix or a user at any step.
 final class TenantComparison {
   private final List<Tenant> wanted;
   private final List<Tenant> stored;
@@ -45,7 +46,8 @@ final class TenantComparison {
         changes, conflicts.entrySet().stream().map(TenantComparison::describe).toList());
   }
 
-  /// Repeats, because a tenant in conflict keeps its stored prefixes, which another one may want.
+  /// Iterates to a fixed point, because a conflicting tenant keeps its stored prefixes, which can
+  /// block another tenant in turn.
   private void findConflicts() {
     int before;
     do {
@@ -63,7 +65,8 @@ final class TenantComparison {
     } while (conflicts.size() > before);
   }
 
-  /// Such a tenant's limits can still be changed while a later entry asks for the same prefix.
+  /// Whether the stored tenant already owns all its desired prefixes. Its limits can then be
+  /// changed even if another entry requests one of those prefixes.
   private boolean holdsItsPrefixes(Tenant tenant) {
     return stored.stream()
             .anyMatch(own ->

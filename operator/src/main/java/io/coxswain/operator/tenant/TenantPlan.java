@@ -11,7 +11,8 @@ import java.util.Optional;
 
 /// The difference between the limits in the spec and those in the store.
 ///
-/// @param changes the store accepts each of them now, in any order; more may follow
+/// @param changes changes that can be applied immediately and in any order; a later plan may have
+///     more
 /// @param conflicts why entries of the spec cannot be applied
 public record TenantPlan(List<TenantChange> changes, List<String> conflicts) {
   public TenantPlan {

@@ -93,7 +93,8 @@ final class WantedTenants {
         spec.mode() == LimitsSpec.Mode.OBSERVE);
   }
 
-  /// Users that write under the same prefix can still have their own limits on leases and watchers, and their own weights.
+  /// Whether the tenant's limits depend on its prefixes. Limits on leases and watchers, and
+  /// weights, do not, so users that share a prefix can each have their own.
   private static boolean needsItsPrefixes(Tenant tenant) {
     return tenant.name().startsWith(PREFIX)
         || tenant.limits().bytes() > 0

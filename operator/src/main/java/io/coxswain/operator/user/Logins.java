@@ -9,14 +9,16 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/// What the users of the spec log in with. The store learns a user before its Secret is made: whoever finds a Secret can use it.
+/// Determines the credentials of the users in the spec. A user is created in the store before its
+/// Secret, so that a Secret works as soon as it exists.
 public final class Logins {
   private static final String USERNAME = "username";
   private static final String PASSWORD = "password";
 
   private Logins() {}
 
-  /// The passwords that are to come into Secrets. Until then they are only remembered: if they are forgotten, others are made.
+  /// The generated passwords that are not in a Secret yet, by user. They exist only in the
+  /// operator's memory, and new ones are generated if they are lost.
   public static Map<String, Credentials> toCome(ClusterView view) {
     Map<String, Credentials> all = new HashMap<>();
     view.spec().wantedUsers().stream()
@@ -27,7 +29,8 @@ public final class Logins {
     return all;
   }
 
-  /// Under a name that is new to the store: an operator that has died a moment ago may have made one with another password.
+  /// Generates credentials with a username that the store does not have. An operator that has just
+  /// crashed may have created the same username with another password.
   private static Credentials make(ClusterView view, UserSpec user) {
     Instant time = view.now();
     Credentials made = Credentials.make(user.name(), time);
@@ -42,7 +45,7 @@ public final class Logins {
     return Optional.ofNullable(view.memory().passwords().get(user.name()));
   }
 
-  /// One of that name that somebody else has made is none of ours.
+  /// The user's Secret, or empty if it is missing or the cluster does not own it.
   static Optional<SecretView> secret(ClusterView view, UserSpec user) {
     String name = view.names().userSecret(user.name());
     return Optional.ofNullable(view.secrets().get(name))
@@ -58,17 +61,18 @@ public final class Logins {
         .filter(found -> found.areOf(user.name()));
   }
 
-  /// With what a user with a password logs in; empty: that is not made yet.
+  /// The credentials of a password user, or empty if they have not been generated yet.
   static Optional<Credentials> of(ClusterView view, UserSpec user) {
     return inSecret(view, user).or(() -> remembered(view, user));
   }
 
-  /// Whether the Secret of a user has all it needs.
+  /// Whether the user's Secret exists and, for a password user, holds valid credentials.
   static boolean isHandedOut(ClusterView view, UserSpec user) {
     return user.hasPassword() ? inSecret(view, user).isPresent() : secret(view, user).isPresent();
   }
 
-  /// What a user's Secret holds beside a certificate; empty: the store doesn't know the user yet.
+  /// The entries of a user's Secret other than the certificate. The Optional is empty until the
+  /// user exists in the store.
   public static Optional<Map<String, String>> entries(ClusterView view, UserSpec user) {
     if (!user.hasPassword()) {
       return secret(view, user).isPresent() || isKnown(view, user.name())

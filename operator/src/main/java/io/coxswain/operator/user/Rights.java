@@ -8,11 +8,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/// What the role of a user is to grant.
+/// Computes the permissions of a user's role from the spec.
 final class Rights {
   private Rights() {}
 
-  /// Rights to the same keys are one right: a role can't hold two.
+  /// Merges permissions for the same key range, because a role can hold only one per range.
   static List<Permission> of(UserSpec user) {
     List<Permission> all = new ArrayList<>();
     for (PermissionSpec wanted : user.wantedPermissions()) {

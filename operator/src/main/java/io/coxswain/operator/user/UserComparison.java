@@ -18,15 +18,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The users of the spec beside those of the store.
+/// Compares the users in the spec with those in the store, and builds a [UserPlan].
 final class UserComparison {
-  /// A role that grants nothing: the operator has switched authentication on, and may switch it off. What a person has switched on stays on.
+  /// An empty marker role which records that the operator enabled authentication, and so may
+  /// disable it. Without the marker, the operator never disables authentication.
   private static final String SWITCHED_ON = "coxswain";
 
-  /// How the roles begin that the operator has made; the rest is the user's name.
+  /// The prefix of operator-managed roles, which is followed by the user's name.
   private static final String OURS = "coxswain:";
 
-  /// A password that was replaced is good for so long.
+  /// How long the previous password stays valid after a rotation.
   private static final Duration GRACE = Duration.ofDays(1);
 
   private final ClusterView view;
@@ -40,10 +41,10 @@ final class UserComparison {
     this.store = store;
   }
 
-  /// What a client shows or sends to be this user.
+  /// The credentials with which a client authenticates as a user.
   ///
-  /// @param password empty: it shows a certificate
-  /// @param since when that was made
+  /// @param password empty if the client presents a certificate
+  /// @param since when the password or certificate was created
   private record Login(String username, Optional<String> password, Instant since) {}
 
   private Optional<Login> login(UserSpec user) {
@@ -90,7 +91,8 @@ final class UserComparison {
     }
   }
 
-  /// Last: from then on whoever has no user is refused, and so would be an operator without a certificate.
+  /// Enables authentication once everything else is ready. Enabling it earlier would lock out
+  /// clients whose users are missing, and the operator on members without TLS.
   private void switchOn() {
     if (store.summary().enabled() && store.roles().containsKey(SWITCHED_ON)) {
       return;
@@ -137,7 +139,8 @@ final class UserComparison {
     }
   }
 
-  /// One without any role may be the operator's own: it is made before it is given one.
+  /// Whether a user that the operator did not create has this username. A user without roles may be
+  /// the operator's own, because roles are granted after a user is created.
   private boolean isTaken(UserSpec user, Login login) {
     AuthState.User there = store.users().get(login.username());
     if (there == null) {
@@ -183,7 +186,7 @@ final class UserComparison {
         .forEach(role -> changes.add(new AuthChange.RevokeRole(username, role)));
   }
 
-  /// The user by whose certificate the operator is known.
+  /// Ensures that the `root` user exists, as which the operator authenticates with its certificate.
   private void addOperator(List<AuthChange> changes) {
     if (!store.users().containsKey(UserSpec.ROOT)) {
       changes.add(new AuthChange.AddUser(UserSpec.ROOT, Optional.empty()));
@@ -217,7 +220,7 @@ final class UserComparison {
         .orElse(List.of());
   }
 
-  /// What a user of the spec is, or was, called in the store.
+  /// The current and previous store usernames of a user in the spec.
   static Stream<String> usernames(AuthState store, String user) {
     return store.users().entrySet().stream()
         .filter(entry -> entry.getValue().roles().contains(OURS + user))
@@ -236,7 +239,7 @@ final class UserComparison {
         && operator.roles().equals(List.of(UserSpec.ROOT))) {
       changes.add(new AuthChange.DeleteUser(UserSpec.ROOT));
     }
-    // Last: by its role it is known that there is something to remove.
+    // Delete the role last, because it tells the next reconcile that the removal is unfinished.
     changes.add(new AuthChange.DeleteRole(OURS + user));
     tasks.add(new Task(Optional.of(user), "deleting user " + user, changes, true));
   }

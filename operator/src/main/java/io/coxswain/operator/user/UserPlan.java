@@ -7,17 +7,18 @@ import io.coxswain.operator.view.LeaderView;
 import java.util.List;
 import java.util.Optional;
 
-/// What is still to be done until the store has the users that the spec asks for.
+/// The remaining changes that make the store's users match the spec.
 ///
-/// @param tasks in this order
-/// @param taken users of the spec whose names somebody in the store has whom the operator has not made
-/// @param awaited what has to be there before
+/// @param tasks the tasks, in execution order
+/// @param taken the users in the spec whose names collide with store users that the operator did
+///     not create
+/// @param awaited descriptions of the missing prerequisites, such as Secrets
 public record UserPlan(List<Task> tasks, List<String> taken, List<String> awaited) {
-  /// Changes that belong together.
+  /// A group of related changes.
   ///
-  /// @param user whom they are about; empty: everybody
-  /// @param text what they are for
-  /// @param forgets whether the user is no longer wanted, and its Secret goes first
+  /// @param user the affected user, or empty for a cluster-wide change
+  /// @param text describes the task in messages
+  /// @param forgets whether the task deletes the user, whose Secret must be deleted first
   public record Task(
       Optional<String> user, String text, List<AuthChange> changes, boolean forgets) {
     public Task {
@@ -31,7 +32,7 @@ public record UserPlan(List<Task> tasks, List<String> taken, List<String> awaite
     awaited = List.copyOf(awaited);
   }
 
-  /// Empty: it can't be seen who is there now.
+  /// Computes the plan, or returns empty if the store's current users are unknown.
   public static Optional<UserPlan> of(ClusterView view) {
     return view.confirmedLeader().flatMap(LeaderView::auth).map(store -> of(view, store));
   }
@@ -41,7 +42,7 @@ public record UserPlan(List<Task> tasks, List<String> taken, List<String> awaite
     return UserComparison.usernames(store, user).toList();
   }
 
-  /// @param store the users and roles that it has, or had
+  /// @param store the store's current or last known users and roles
   public static UserPlan of(ClusterView view, AuthState store) {
     return new UserComparison(view, store).plan();
   }
