@@ -5,17 +5,19 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.http.Interceptor;
 
-/// The way to the API server: as the pod or a kubeconfig says, and never through a proxy.
+/// Opens a Kubernetes client that uses the in-cluster configuration or a kubeconfig, but never a
+/// proxy.
 ///
-/// Administrators give every pod `HTTPS_PROXY` and `NO_PROXY` for the sake of others. The client would
-/// read them, refuse to start over a missing port or a blank, and otherwise send the operator's token to a
-/// machine outside of the cluster.
+/// Administrators often inject `HTTPS_PROXY` and `NO_PROXY` into every pod. By default the client
+/// reads them: it fails to start on a missing port or a space, and otherwise sends the operator's
+/// token to a machine outside the cluster.
 public final class DirectClient {
-  /// An admission webhook that is silent for 10 s, as long as Kubernetes waits by default, is named in the API
-  /// server's answer; less would cut that off.
+  /// Longer than the default admission webhook timeout of 10 s, so that the operator receives the
+  /// API server's error, which names the webhook that timed out.
   private static final int ANSWER_MILLIS_MAX = 12_000;
 
-  /// Every pass tries again by itself, and has to tell of what is refused with a 500 within half a minute.
+  /// One retry is enough, because reconciles are retried too. More would keep the operator from
+  /// reporting an HTTP 500 within half a minute.
   private static final int RETRIES = 1;
 
   private DirectClient() {}
@@ -24,9 +26,9 @@ public final class DirectClient {
     return open(Config.autoConfigure(null), interceptors);
   }
 
-  /// The same for an API server that is known already.
+  /// Opens a client for the given configuration.
   ///
-  /// @param interceptors of all requests
+  /// @param interceptors applied to every request
   public static KubernetesClient open(Config config, Interceptor... interceptors) {
     config.setHttpProxy(null);
     config.setHttpsProxy(null);

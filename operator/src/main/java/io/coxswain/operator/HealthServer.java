@@ -10,15 +10,16 @@ import java.util.concurrent.Executors;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/// Answers the kubelet: `/healthz` while the process runs, `/readyz` once it is started. Answers Prometheus: `/metrics`.
+/// Serves the probes and `/metrics`. `/healthz` succeeds while the process runs, and `/readyz` once
+/// the operator has started.
 final class HealthServer implements AutoCloseable {
   private static final int OK = 200;
   private static final int UNAVAILABLE = 503;
 
   private final HttpServer server;
 
-  /// @param ready whether the operator does, or could take over, its work
-  /// @param metrics in the Prometheus text format
+  /// @param ready whether this replica is reconciling or could take over
+  /// @param metrics supplies the metrics in the Prometheus text format
   HealthServer(int port, BooleanSupplier ready, Supplier<String> metrics) throws IOException {
     server = HttpServer.create(new InetSocketAddress(port), 0);
     server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());

@@ -31,8 +31,8 @@ final class LeaderElection {
   private final CompletableFuture<Boolean> elected = new CompletableFuture<>();
   private volatile boolean stopping;
 
-  /// @param lease empty: this operator is the only one
-  /// @param identity who holds the lease
+  /// @param lease the Lease to compete for; empty disables leader election
+  /// @param identity this replica's holder identity
   LeaderElection(Optional<Rights.Lease> lease, String identity, OperatorMetrics metrics) {
     this.lease = lease;
     this.identity = identity;
@@ -60,7 +60,7 @@ final class LeaderElection {
     var _ = elected.thenRun(action);
   }
 
-  /// Declares that the election is about to be stopped on purpose, so its end is no lost Lease.
+  /// Announces a deliberate shutdown, so that the end of leadership is not treated as a lost Lease.
   void expectStop() {
     stopping = true;
   }
@@ -93,7 +93,7 @@ final class LeaderElection {
     }
   }
 
-  /// @param leader null: the Lease was released
+  /// @param leader the new holder, or null if the Lease was released
   private void tell(@Nullable String leader) {
     if (identity.equals(leader)) {
       LOG.info("acquired the leader election Lease");

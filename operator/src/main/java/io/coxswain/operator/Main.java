@@ -56,7 +56,7 @@ public final class Main {
     try {
       run(settings);
     } catch (IOException | InterruptedException | RuntimeException failure) {
-      // Other threads would keep a process alive that does nothing.
+      // Exit explicitly, because other threads would keep the useless process alive.
       LOG.error("the operator failed to start and is exiting", failure);
       System.exit(1);
     }
@@ -72,7 +72,7 @@ public final class Main {
             MemberDeadlines.IN_CLUSTER, new MetricCollectingClientInterceptor(metrics.registry()));
     AtomicBoolean mayBegin = new AtomicBoolean();
     AtomicBoolean started = new AtomicBoolean();
-    // A standby watches, too, and is ready to take over.
+    // A standby replica also runs its informers, so it reports ready too.
     HealthServer health =
         new HealthServer(
             settings.healthPort(),
@@ -122,7 +122,7 @@ public final class Main {
     }
   }
 
-  /// Says what is missing, and goes on by itself once it is given.
+  /// Logs the missing RBAC permissions and blocks until they are granted.
   private static void awaitRights(Rights rights) throws InterruptedException {
     List<String> before = List.of();
     for (List<String> missing = missing(rights); !missing.isEmpty(); missing = missing(rights)) {
@@ -150,7 +150,8 @@ public final class Main {
     overrider
         .withKubernetesClient(client)
         .withUseSSAToPatchPrimaryResource(true)
-        // A right that is taken away while the operator starts comes back some time.
+        // Informers keep retrying, because a permission revoked during startup may be granted
+        // again.
         .withStopOnInformerErrorDuringStartup(false);
     election.configure(overrider);
     GracefulShutdown.configure(overrider);

@@ -14,14 +14,14 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 
-/// What the environment settles.
+/// The operator's settings, read from environment variables.
 ///
-/// @param watchNamespaces served namespaces; empty: all
-/// @param lease by which one operator of several is chosen; empty: this is the only one
-/// @param identity who holds the lease
-/// @param healthPort where /healthz, /readyz and /metrics answer; 0: any free port
-/// @param userIds who chooses the UID and fsGroup of pods
-/// @param plan what is settled for all clusters
+/// @param watchNamespaces the namespaces to watch; empty means all
+/// @param lease the leader election Lease; empty disables leader election
+/// @param identity this replica's holder identity in the Lease
+/// @param healthPort the port for /healthz, /readyz and /metrics; 0 picks a free port
+/// @param userIds whether the operator or the platform chooses the UID and fsGroup of pods
+/// @param plan the planner settings, which apply to all clusters
 record OperatorSettings(
     Set<String> watchNamespaces,
     Optional<Rights.Lease> lease,
@@ -37,10 +37,10 @@ record OperatorSettings(
   static final String HEALTH_PORT = "COXSWAIN_HEALTH_PORT";
   static final String JOIN_DEADLINE_SECONDS = "COXSWAIN_JOIN_DEADLINE_SECONDS";
 
-  /// How log lines look; `logback.xml` reads it, too.
+  /// Selects text or JSON logs. `logback.xml` also reads this variable.
   static final String LOG_FORMAT = "COXSWAIN_LOG_FORMAT";
 
-  /// Operators with the same lease work one at a time.
+  /// Names the leader election Lease. Of the operators that share a Lease, only one is active.
   static final String LEASE_NAME = "COXSWAIN_LEASE_NAME";
 
   static final String POD_NAMESPACE = "POD_NAMESPACE";
@@ -112,7 +112,7 @@ record OperatorSettings(
       return Optional.ofNullable(environment.get(variable)).filter(value -> !value.isBlank());
     }
 
-    /// Separated by commas; each word once.
+    /// Parses a comma-separated list and drops duplicates.
     List<String> list(String variable) {
       return Arrays.stream(text(variable).orElse("").split(",", -1))
           .map(String::strip)
@@ -132,7 +132,7 @@ record OperatorSettings(
           return value;
         }
       } catch (NumberFormatException notANumber) {
-        // told below
+        // Reported by the exception below.
       }
       throw new IllegalArgumentException(
           "%s is '%s', but must be a whole number from %d to %d"

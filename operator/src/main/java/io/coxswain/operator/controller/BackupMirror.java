@@ -18,7 +18,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Keeps StoreBackups in step with the storage. They have no owner: a restore needs them when the cluster is gone. What is refused holds nobody up. Thread-safe.
+/// Keeps the StoreBackup resources in sync with the snapshots in backup storage. They have no owner
+/// reference, because a restore needs them after the cluster is deleted. A failed write is logged
+/// and does not fail the reconcile. Thread-safe.
 final class BackupMirror {
   private static final Logger LOG = LoggerFactory.getLogger(BackupMirror.class);
 
@@ -29,7 +31,7 @@ final class BackupMirror {
     this.kubernetes = kubernetes;
   }
 
-  /// Answers whether the view is outdated by it.
+  /// Applies the pending changes. Returns whether it attempted a write, which makes the view stale.
   boolean update(ClusterView view) {
     if (view.spec().backup() == null
         || !view.specProblems().isEmpty()

@@ -9,16 +9,19 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// How many StoreClusters are available, and the like: counted at every scrape in what the informer holds, so that a
-/// deleted one is gone at once, and one that no pass has reached yet is `Unknown`. One that hibernates is not counted:
-/// nobody need be called for it. Nor is one for `BackupReady` that asks for no backups, or for `ReplicationHealthy` without `spec.standby`,
-/// or for `SitesHealthy` without `spec.site`.
+/// Gauges that count StoreClusters by condition and status. Each scrape counts the informer's
+/// cache, so a deleted cluster disappears immediately, and one that has not been reconciled yet is
+/// `Unknown`.
+///
+/// Hibernating clusters are excluded, so that they raise no alerts. `BackupReady` counts only
+/// clusters that take backups, `ReplicationHealthy` those with `spec.standby`, and `SitesHealthy`
+/// those with `spec.site`.
 final class ConditionCounts {
   private static final String BACKUP = "BackupReady";
   private static final String REPLICATION = "ReplicationHealthy";
   private static final String SITES = "SitesHealthy";
 
-  /// Those by which a person is called.
+  /// The conditions that alerts use.
   private static final List<String> CONDITIONS =
       List.of("Available", "Ready", "Degraded", "Stalled", BACKUP, REPLICATION, SITES);
 

@@ -17,13 +17,14 @@ import java.time.Clock;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/// Observes and plans as a pass does, and changes nothing: for `kubectl coxswain plan`, which runs outside of the operator.
+/// Observes and plans like a reconcile, but changes nothing. `kubectl coxswain plan` runs it
+/// outside the operator.
 public final class DryRun {
 
   private DryRun() {}
 
-  /// @param cluster as it is, or as the API server says that it would be
-  /// @param route from a pod's endpoint to one that can be reached from here
+  /// @param cluster the current StoreCluster, or the result of a server-side dry run
+  /// @param route maps a pod's endpoint to one that the caller can reach
   public static List<Forecast.Stage> of(
       UntypedStoreCluster cluster,
       KubernetesClient client,

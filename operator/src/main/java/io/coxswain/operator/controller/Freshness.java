@@ -13,22 +13,23 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/// For how long the passes over a cluster may go by Kubernetes' objects as they were read, if no watch tells of a change. The members are asked
-/// each time.
+/// Decides how long reconciles may reuse the last read of a cluster's Kubernetes objects, provided
+/// that no watch reports a change. Members are polled in every reconcile regardless.
 final class Freshness {
   /// No watch covers ServiceAccounts, and the watch of PVCs is optional.
   private static final Duration AT_REST = Duration.ofMinutes(20);
 
-  /// While only its members keep it waiting, it is looked at every second. A thousand clusters that start together would each have a
-  /// dozen questions then, and keep the others from their turn.
+  /// A cluster that is waiting for its members is reconciled every second, and a live read takes a
+  /// dozen API requests. Without caching, a thousand clusters starting together would starve the
+  /// rest.
   private static final Duration MEMBERS_AWAITED = Duration.ofSeconds(10);
 
-  /// No watch covers Secrets either, and others renew those that certificates are copied from.
+  /// Secrets are not watched, and external certificates can be renewed at any time.
   private static final Duration WITH_SOURCES = Duration.ofMinutes(2);
 
   private Freshness() {}
 
-  /// @param status what the pass over it has written
+  /// @param status the status that the reconcile produced
   static Duration of(ClusterView view, Decision decision, StoreClusterStatus status) {
     if (decision instanceof Decision.Act || Sites.turn(view).isPresent() || !isSettled(view)) {
       return Duration.ZERO;
@@ -37,8 +38,8 @@ final class Freshness {
     return decision instanceof Decision.Rest && isReady(status) ? atRest : MEMBERS_AWAITED;
   }
 
-  /// Whether all that may change unseen has come to its end: Events that tell why a pod is missing, the claims of volumes, NetworkPolicies, of which
-  /// one that was deleted is to come back at once.
+  /// Whether no unwatched change is expected. Such changes are Events that explain a missing pod,
+  /// PVC updates, and the deletion of a NetworkPolicy, which must be recreated promptly.
   private static boolean isSettled(ClusterView view) {
     return !view.spec().wantedNetworkPolicy().wanted()
         && areHelpersSettled(view)
@@ -48,7 +49,7 @@ final class Freshness {
         && view.volumes().values().stream().allMatch(Freshness::isSettled);
   }
 
-  /// No watch covers their pods.
+  /// Helper pods are not watched.
   private static boolean areHelpersSettled(ClusterView view) {
     return Restores.running(view).isEmpty()
         && view.helpers().of(AuxiliaryPod.RESTORE).findAny().isEmpty()

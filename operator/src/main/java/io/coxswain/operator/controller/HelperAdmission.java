@@ -40,7 +40,8 @@ final class HelperAdmission {
     return wanted.edit().editSpec().withTemplate(sized).endSpec().build();
   }
 
-  /// In doubt the agent keeps its request. Its own pod may be what exhausts a ResourceQuota.
+  /// If the dry run is inconclusive, only the agent's current storage request counts as admitted.
+  /// The agent's own pod may be what exhausts a ResourceQuota.
   private boolean isAdmitted(Deployment wanted, PodTemplateSpec candidate) {
     try {
       client.resource(pod(wanted.getMetadata(), candidate)).dryRun().create();
@@ -58,12 +59,13 @@ final class HelperAdmission {
         fit(
             wanted.getMetadata(),
             new PodTemplateSpec(wanted.getMetadata(), wanted.getSpec()),
-            // Both forms fail, or the API server does: every policy accepts a read-only root.
+            // If the dry runs are inconclusive, use a read-only root, which every policy accepts.
             () -> true);
     return wanted.edit().withMetadata(template.getMetadata()).withSpec(template.getSpec()).build();
   }
 
-  /// @param readOnlyInDoubt decides if the dry runs do not, for example under an exhausted quota
+  /// @param readOnlyInDoubt the fallback if the dry runs are inconclusive, for example under an
+  ///     exhausted quota
   private PodTemplateSpec fit(
       ObjectMeta object, PodTemplateSpec wanted, BooleanSupplier readOnlyInDoubt) {
     if (!ScratchVolumes.usesWritableLayer(wanted.getSpec())) {

@@ -54,8 +54,9 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Every write to Kubernetes. Forced server-side apply under one field manager never conflicts, so it
-/// is no lock: whatever must not happen twice carries a UID or a resourceVersion.
+/// Performs the controller's writes to Kubernetes. A forced server-side apply under one field
+/// manager never conflicts, so it gives no mutual exclusion. Writes that must not happen twice
+/// carry a UID or resourceVersion precondition.
 final class KubernetesWriter {
   private static final Logger LOG = LoggerFactory.getLogger(KubernetesWriter.class);
   private static final String FIELD_MANAGER = "coxswain-operator";
@@ -66,7 +67,8 @@ final class KubernetesWriter {
           .withForce(true)
           .build();
 
-  /// What one manager no longer names is removed; this one has never named more than an owner.
+  /// Adoption uses its own field manager, because an apply removes the fields that its manager set
+  /// earlier and omits. This manager only ever sets ownership.
   private static final PatchContext TAKE_OVER =
       new PatchContext.Builder()
           .withPatchType(PatchType.SERVER_SIDE_APPLY)
@@ -80,7 +82,8 @@ final class KubernetesWriter {
           .withFieldManager(FIELD_MANAGER)
           .build();
 
-  /// An operator that starts applies everything once, of all its clusters: asked for in the same moment, most of it would be answered too late.
+  /// Limits how many clusters apply their objects concurrently. At startup the operator reapplies
+  /// all objects of all clusters, and most requests would time out if sent together.
   private static final int APPLIED_AT_ONCE = 10;
 
   private final ReadLimiter turns = new ReadLimiter(APPLIED_AT_ONCE);
@@ -95,11 +98,11 @@ final class KubernetesWriter {
     this.admission = new HelperAdmission(client);
   }
 
-  /// Brings everything but the StatefulSet to what it should be. Applying what is so already changes
-  /// nothing, not even the resourceVersion.
+  /// Applies the desired objects, except the StatefulSet. Applying an unchanged object does not
+  /// change its resourceVersion.
   ///
-  /// All are written at once, and one that is refused, or that a webhook keeps waiting, keeps no other from
-  /// being applied.
+  /// The writes run concurrently, so one that is rejected or delayed by a webhook does not block
+  /// the others.
   Applied apply(ClusterView view, DesiredObjects desired) {
     return desired.isNothing()
         ? new Applied(Map.of(), new RefusedObjects(view.unreadable()))
@@ -140,10 +143,10 @@ final class KubernetesWriter {
     }
   }
 
-  /// What came of bringing objects to what they should be.
+  /// The result of applying the desired objects.
   ///
   /// @param versions the resourceVersion of each applied object
-  /// @param refused what the API server did not take, or did not even show
+  /// @param refused the objects that could not be written or read
   record Applied(Map<ObjectView.Key, String> versions, RefusedObjects refused) {}
 
   private String apply(HasMetadata object) {
@@ -170,7 +173,7 @@ final class KubernetesWriter {
     accept(client.resource(set).create());
   }
 
-  /// Fails if there is one.
+  /// Creates an object, and fails if it already exists.
   void createPlain(HasMetadata object) {
     client.resource(object instanceof Pod helper ? admission.fit(helper) : object).create();
   }
@@ -183,12 +186,12 @@ final class KubernetesWriter {
         onlyIf(backup.uid()));
   }
 
-  /// Changes nothing but the number of pods, and only if nobody changed anything since it was read.
+  /// Sets the replica count, provided that the StatefulSet is unchanged since it was read.
   void resize(ClusterNames names, StatefulSetView present, int replicas) {
     var _ = patchSet(names, present.uid(), unchanged(present), "/spec/replicas", "" + replicas);
   }
 
-  /// Changes what its next pods are made from, under the same condition.
+  /// Replaces the pod template, provided that the StatefulSet is unchanged since it was read.
   void retemplate(ClusterNames names, StatefulSetView present, PodTemplateSpec template) {
     accept(
         patchSet(
@@ -221,7 +224,8 @@ final class KubernetesWriter {
         .patch(JSON_PATCH, patch);
   }
 
-  /// An admission webhook may have given it another image, such as one from a mirror. That is not somebody's edit.
+  /// Updates the container fingerprint if an admission webhook changed the container, for example
+  /// to use a registry mirror. Otherwise the change would be taken for a manual edit.
   private void accept(StatefulSet written) {
     Optional<String> given =
         Optional.ofNullable(written.getSpec())
@@ -248,7 +252,7 @@ final class KubernetesWriter {
     return new PodAdmission(client).rejection(names, pod);
   }
 
-  /// Refused with 429 while the disruption budget has no room for it.
+  /// Fails with HTTP 429 while the PDB allows no disruption.
   void evict(ClusterNames names, PodView pod) {
     client.raw(
         path(names, pod) + "/eviction",
@@ -265,7 +269,7 @@ final class KubernetesWriter {
   void delete(ClusterNames names, PodView pod) {
     DeleteOptions options = onlyIf(pod.uid());
     if (pod.deleting()) {
-      // Its node has not confirmed the first time.
+      // Force the deletion, because the kubelet has not confirmed the first one.
       options.setGracePeriodSeconds(0L);
     }
     client.raw(path(names, pod), "DELETE", options);
@@ -275,7 +279,8 @@ final class KubernetesWriter {
     return "/api/v1/namespaces/%s/pods/%s".formatted(names.namespace(), pod.name());
   }
 
-  /// @param propagation `Foreground`: it goes when its pods are gone, so that the next one meets none of them; `Orphan`: they stay
+  /// @param propagation `Foreground` deletes the pods first, so that the next StatefulSet finds
+  ///     none of them; `Orphan` keeps them
   void delete(ClusterNames names, StatefulSetView present, String propagation) {
     DeleteOptions options = onlyIf(present.uid());
     options.setPropagationPolicy(propagation);
@@ -304,7 +309,7 @@ final class KubernetesWriter {
     client.raw(path.formatted(names.namespace(), surplus.name()), "DELETE", onlyIf(surplus.uid()));
   }
 
-  /// One that somebody else has made stays.
+  /// Deletes a Secret only if it belongs to this StoreCluster or to one whose volumes it adopted.
   void deleteSecret(ClusterView view, String name) {
     Secret present = client.secrets().inNamespace(view.names().namespace()).withName(name).get();
     boolean ours =
@@ -325,8 +330,8 @@ final class KubernetesWriter {
     }
   }
 
-  /// Writes the status, if the StoreCluster is still the one that was read: a second operator, or an
-  /// edit of the spec in between, makes it fail and the pass start over.
+  /// Writes the status, provided that the StoreCluster is unchanged since it was read. A concurrent
+  /// spec edit or a second operator makes the write fail, and the reconcile is retried.
   ///
   /// @return the StoreCluster with the new status
   UntypedStoreCluster writeStatus(ClusterView view, StoreClusterStatus status) {
@@ -362,7 +367,7 @@ final class KubernetesWriter {
         status);
   }
 
-  /// Writes the status of a task, if it is still the one that was read.
+  /// Writes a StoreTask's status, provided that the task is unchanged since it was read.
   void writeStatus(TaskView task, StoreTaskStatus status) {
     var _ =
         applyStatus(
@@ -371,7 +376,7 @@ final class KubernetesWriter {
             status);
   }
 
-  /// The same for a StoreBackup.
+  /// Writes a StoreBackup's status, provided that the backup is unchanged since it was read.
   void writeStatus(BackupView backup, StoreBackupStatus status) {
     var _ =
         applyStatus(

@@ -20,15 +20,17 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Hears from every member who leads, and wakes a pass when that has changed, or when a member is lost or is back. That is how a leader's move is in
-/// status within two seconds, and members at rest cost nothing.
+/// Keeps a leader watch open on every member, and triggers a reconcile when the leader changes or a
+/// member disconnects or reconnects. A leader change therefore reaches the status within two
+/// seconds, without frequent polling of idle members.
 final class LeaderWatcher {
   private static final Logger LOG = LoggerFactory.getLogger(LeaderWatcher.class);
 
-  /// How often members that are not heard are called again.
+  /// How often broken watches are reopened.
   private static final Duration PERIOD = Duration.ofMillis(500);
 
-  /// Every cluster has a pass far more often; one that had none for so long is gone.
+  /// A cluster that was not reconciled for this long is assumed to be deleted. Existing clusters
+  /// are reconciled far more often.
   private static final long FORGOTTEN_AFTER_MILLIS = 10 * 60_000;
 
   private final Members members;
@@ -36,34 +38,34 @@ final class LeaderWatcher {
   private final LongSupplier upMillis;
   private final Map<ClusterNames, Patient> patients = new ConcurrentHashMap<>();
 
-  /// As [io.coxswain.operator.storeclient.StoreAdmin#watchLeader].
+  /// See [io.coxswain.operator.storeclient.StoreAdmin#watchLeader].
   interface Members {
     Runnable watchLeader(Endpoint member, Consumer<Lead> told, Runnable lost);
   }
 
-  /// Who hears of it.
+  /// Receives the watcher's notifications.
   interface Listener {
-    /// Something has changed.
+    /// Called when the leader or a member's reachability has changed.
     void wake(ClusterNames names);
 
-    /// The cluster had no pass for so long that it must be gone.
+    /// Called when a cluster has not been reconciled for so long that it must have been deleted.
     void forgotten(ClusterNames names);
   }
 
-  /// @param upMillis a clock that never jumps, in milliseconds
+  /// @param upMillis a monotonic clock, in milliseconds
   LeaderWatcher(Members members, Listener listener, LongSupplier upMillis) {
     this.members = members;
     this.listener = listener;
     this.upMillis = upMillis;
   }
 
-  /// Beats until the scheduler is shut down or the answer is cancelled.
+  /// Renews the watches periodically, until the scheduler shuts down or the future is cancelled.
   ScheduledFuture<?> start(ScheduledExecutorService scheduler) {
     return scheduler.scheduleWithFixedDelay(
         this::beatAgain, PERIOD.toMillis(), PERIOD.toMillis(), TimeUnit.MILLISECONDS);
   }
 
-  /// An exception would end the beating without a word.
+  /// An uncaught exception would silently cancel the periodic task.
   private void beatAgain() {
     try {
       beat();
@@ -72,7 +74,7 @@ final class LeaderWatcher {
     }
   }
 
-  /// From now on the members of this view are heard.
+  /// Sets the members to watch for a cluster.
   void watch(ClusterView view) {
     StoreAccess access = view.access();
     patients
@@ -101,7 +103,7 @@ final class LeaderWatcher {
     });
   }
 
-  /// One cluster.
+  /// The watches of one cluster.
   private final class Patient {
     private final ClusterNames names;
     private final Map<Endpoint, Pulse> pulses = new HashMap<>();
@@ -112,8 +114,8 @@ final class LeaderWatcher {
       this.names = names;
     }
 
-    /// @param present where its members are
-    /// @param lead what the last pass has seen
+    /// @param present the members' current endpoints
+    /// @param lead the leader and term that the last reconcile observed
     synchronized void follow(Set<Endpoint> present, Optional<Lead> lead) {
       known = lead;
       watchedMillis = upMillis.getAsLong();
@@ -134,7 +136,7 @@ final class LeaderWatcher {
     }
   }
 
-  /// One member.
+  /// The watch on one member.
   private final class Pulse {
     private final Patient patient;
     private boolean called;

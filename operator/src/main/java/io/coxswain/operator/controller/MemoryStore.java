@@ -12,11 +12,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// What is remembered of each cluster from one pass to the next.
+/// Holds each cluster's [ClusterMemory] between reconciles.
 final class MemoryStore {
   private final Map<ClusterNames, Entry> byCluster = new ConcurrentHashMap<>();
 
-  /// A later cluster of the same name is another one.
+  /// The UID keeps a recreated cluster from inheriting its predecessor's memory.
   private record Entry(String uid, ClusterMemory recollection) {}
 
   ClusterMemory of(ClusterNames names, String uid) {
@@ -26,13 +26,14 @@ final class MemoryStore {
         .orElse(ClusterMemory.EMPTY);
   }
 
-  /// Notes who is well, before anything is written: what comes next may fail, and a voter that was missing meanwhile would not count.
+  /// Records the members' health. This runs before any write, because a failed write aborts the
+  /// reconcile, and an unhealthy voter would then go unrecorded.
   void note(ClusterView view) {
     ClusterMemory next = MemoryUpdate.of(view, Map.of());
     byCluster.put(view.names(), new Entry(view.uid(), next));
   }
 
-  /// Notes what came of the whole pass.
+  /// Records the result of a reconcile: the applied objects and the outcome of its step.
   void remember(
       ClusterView view, Map<ObjectView.Key, String> applied, Decision decision, Outcome outcome) {
     ClusterMemory next = MemoryUpdate.of(view, applied);

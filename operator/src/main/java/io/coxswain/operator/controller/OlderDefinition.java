@@ -12,10 +12,12 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 
-/// What a definition that is older than this operator doesn't know: helm upgrades the one and not the other. Server-side apply refuses an
-/// object as a whole for one such field, and names it, after the client library has tried for 20 s: so it is remembered. Thread-safe.
+/// Tracks the status fields that an outdated CRD lacks. Helm upgrades the operator but not its
+/// CRDs. Server-side apply rejects the whole object for one unknown field and names that field, but
+/// only after the client's retries, so the fields are remembered. Thread-safe.
 final class OlderDefinition {
-  /// As structured-merge-diff writes them: `.status.members[name="config-0"].zone: field not declared in schema`.
+  /// Matches the error from structured-merge-diff, such as
+  /// `.status.members[name="config-0"].zone: field not declared in schema`.
   private static final Pattern UNKNOWN_FIELD =
       Pattern.compile("\\.status\\.([^\\s:]+): field not declared in schema");
 
@@ -23,7 +25,8 @@ final class OlderDefinition {
 
   private final Set<String> unknown = ConcurrentHashMap.newKeySet();
 
-  /// Takes in why a status was refused. Answers whether the next try is another one.
+  /// Records the unknown fields that an error names. Returns true if any is new, so that a retry
+  /// may succeed.
   boolean learns(String refusal) {
     return UNKNOWN_FIELD
             .matcher(refusal)
@@ -49,7 +52,7 @@ final class OlderDefinition {
             .status();
   }
 
-  /// In every entry where a list is on the way.
+  /// Removes the field at `path`, descending into every element of the arrays along the path.
   private static void remove(JsonNode from, List<String> path) {
     if (from.isArray()) {
       from.forEach(entry -> remove(entry, path));

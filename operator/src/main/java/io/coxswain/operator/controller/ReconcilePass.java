@@ -29,13 +29,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
 
-/// One pass over one cluster:
+/// One reconcile of one cluster:
 ///
-/// 1. observe: the world, read once, live;
-/// 2. keep Services, ConfigMaps and the like as they should be (idempotent, no act);
-/// 3. plan: one decision;
-/// 4. act: at most one step;
-/// 5. report: status, if it differs enough, and that of open StoreTasks; and come again.
+/// 1. Observe the cluster's state once.
+/// 2. Apply the Services, ConfigMaps and similar objects. This is idempotent and is not a step.
+/// 3. Plan one decision.
+/// 4. Execute at most one step.
+/// 5. Write the status if it changed enough, update the unfinished StoreTasks, and requeue.
 final class ReconcilePass {
   private static final Logger LOG = LoggerFactory.getLogger(ReconcilePass.class);
 
@@ -43,10 +43,12 @@ final class ReconcilePass {
   private static final Duration AFTER_A_REFUSAL = Duration.ofSeconds(2);
   private static final Duration WITHOUT_A_LEADER = Duration.ofSeconds(1);
 
-  /// A conflict or a restarting API server fails a pass or two; the next one makes it good.
+  /// The number of consecutive failures at which the status reports them. A conflict or an API
+  /// server restart fails one or two reconciles and resolves itself.
   private static final int FAILURES_UNTOLD = 3;
 
-  /// A pass that gets no answers takes long to fail.
+  /// Failures are also reported after this long, because a reconcile whose requests time out fails
+  /// slowly.
   private static final Duration TROUBLE_UNTOLD = Duration.ofSeconds(10);
 
   private final PlanSettings settings;
@@ -62,9 +64,9 @@ final class ReconcilePass {
   private final MemoryStore memories = new MemoryStore();
   private final Map<ClusterNames, Trouble> troubles = new ConcurrentHashMap<>();
 
-  /// Passes that failed in a row.
+  /// A streak of failed reconciles.
   ///
-  /// @param sinceNanos when the first of them began
+  /// @param sinceNanos when the first of them started
   private record Trouble(int failures, long sinceNanos) {
     Trouble more() {
       return new Trouble(failures + 1, sinceNanos);
@@ -76,7 +78,7 @@ final class ReconcilePass {
     }
   }
 
-  /// What a pass works with.
+  /// The dependencies of a reconcile.
   record Tools(
       PlanSettings settings,
       Observer observer,
@@ -99,13 +101,14 @@ final class ReconcilePass {
     this.taskWriter = new TaskStatusWriter(tools.kubernetes());
   }
 
-  /// What a pass found.
+  /// The result of a reconcile.
   ///
-  /// @param view the world it saw
-  /// @param comeAgain when the next pass is due if nothing happens
+  /// @param view the observed state
+  /// @param comeAgain the delay until the next reconcile, unless an event triggers one sooner
   record Result(ClusterView view, Duration comeAgain) {}
 
-  /// Runs one pass; empty: the cluster is gone. A pass that fails again and again is told in status.
+  /// Runs one reconcile, and returns empty if the cluster was deleted. Persistent failures are
+  /// reported in the status.
   Optional<Result> run(ClusterNames names) {
     long began = System.nanoTime();
     try {
@@ -135,12 +138,12 @@ final class ReconcilePass {
     }
   }
 
-  /// Something of a cluster has changed, as a watch tells.
+  /// Discards the cached read of a cluster's objects.
   void changed(ClusterNames names) {
     observer.changed(names);
   }
 
-  /// A watch shows the StoreCluster in this version.
+  /// Discards the cached read if the informer has another version of the StoreCluster.
   void seen(ClusterNames names, String resourceVersion) {
     observer.seen(names, resourceVersion);
   }
@@ -189,13 +192,14 @@ final class ReconcilePass {
         new Result(view, soon ? AFTER_A_REFUSAL : comeAgain(view, decision, outcome, status)));
   }
 
-  /// There is something to do: by what is so now, not by what was read before.
+  /// Restarts the reconcile with live reads, because changes must not be based on cached objects.
   private Optional<Result> lookAnew(ClusterNames names) {
     changed(names);
     return look(names);
   }
 
-  /// Some steps are nothing but the status write. If it fails for ever, the others must have their turn.
+  /// Treats a step that consists only of the status write as refused when that write fails. The
+  /// step then backs off and cannot starve the other rules.
   private static Outcome afterLostStatus(
       Decision decision, Outcome outcome, KubernetesClientException unwritten) {
     return decision instanceof Decision.Act act && act.step().isStatusWrite()
@@ -225,7 +229,7 @@ final class ReconcilePass {
     }
   }
 
-  /// The cluster is gone.
+  /// Drops all state of a deleted cluster.
   void forget(ClusterNames names) {
     changed(names);
     troubles.remove(names);

@@ -11,10 +11,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// The rights without which the operator can't begin. JOSDK would end the process over each of them, and
-/// name one at most. Every other right is missed by a pass, which says so in status.
+/// Checks the RBAC permissions that the operator needs to start. Without this check, JOSDK would
+/// exit and name at most one missing permission. A reconcile that lacks any other permission
+/// reports it in the status.
 public final class Rights {
-  /// What the informers of `StoreClusterReconciler` watch.
+  /// The resources that the informers of `StoreClusterReconciler` watch.
   static final List<Kind> WATCHED =
       List.of(
           new Kind(StoreCluster.GROUP, "storeclusters"),
@@ -24,14 +25,14 @@ public final class Rights {
           new Kind("", "configmaps"),
           new Kind("policy", "poddisruptionbudgets"));
 
-  /// Watched only where that is allowed.
+  /// PVCs are watched only if RBAC allows it.
   static final Kind VOLUMES = new Kind("", "persistentvolumeclaims");
 
   private final KubernetesClient client;
   private final List<ResourceAttributes> needed;
 
-  /// @param namespaces served namespaces; empty: all
-  /// @param lease where the lease is, and its name; empty: no leader election
+  /// @param namespaces the watched namespaces; empty for all
+  /// @param lease the leader election Lease; empty if leader election is off
   public Rights(KubernetesClient client, Set<String> namespaces, Optional<Lease> lease) {
     this.client = client;
     Set<String> scopes = namespaces.isEmpty() ? Set.of("") : namespaces;
@@ -42,13 +43,13 @@ public final class Rights {
             .toList();
   }
 
-  /// A kind of objects.
+  /// An API resource type.
   ///
-  /// @param group empty: the core group
+  /// @param group its API group; empty for the core group
   /// @param resource its plural name
   record Kind(String group, String resource) {}
 
-  /// The lease by which one operator of several is chosen.
+  /// Identifies the leader election Lease.
   public record Lease(String namespace, String name) {}
 
   private static Stream<ResourceAttributes> toWatch(String namespace) {
@@ -76,7 +77,7 @@ public final class Rights {
         .build();
   }
 
-  /// Those that the API server does not grant now, in the words of `kubectl auth can-i`.
+  /// The missing permissions, in the terms of `kubectl auth can-i`.
   public List<String> missing() {
     return needed.stream()
         .filter(right -> !isGranted(client, right))

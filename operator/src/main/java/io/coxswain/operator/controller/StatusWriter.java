@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// Writes the status, and limits how often: new figures six times an hour, and a new judgement of the heartbeats four times.
-/// [StatusChange] says which changes are written at once.
+/// Writes the status, with rate limits: six times an hour for changed measurements, and four times
+/// for a changed heartbeat assessment. [StatusChange] says which changes are written immediately.
 final class StatusWriter {
   private static final long NUMBERS_EVERY_MILLIS = 10 * 60_000;
   private static final long HOUR_MILLIS = 60 * 60_000;
@@ -25,9 +25,9 @@ final class StatusWriter {
     this.kubernetes = kubernetes;
   }
 
-  /// Writes the status if it differs enough.
+  /// Writes the status if it has changed and the rate limit allows it.
   ///
-  /// @return the StoreCluster as it is then; empty: nothing was written
+  /// @return the updated StoreCluster; empty if nothing was written
   Optional<UntypedStoreCluster> write(ClusterView view, StoreClusterStatus status) {
     Ledger ledger = ledgers.computeIfAbsent(view.names(), _ -> new Ledger());
     // A field that an outdated CRD drops would otherwise be a change at every reconcile.
@@ -40,7 +40,8 @@ final class StatusWriter {
     ledgers.remove(names);
   }
 
-  /// When one cluster's status was written. Passes of one cluster never overlap.
+  /// The rate limiter for one cluster. It needs no lock, because reconciles of one cluster never
+  /// overlap.
   static final class Ledger {
     private long writtenMillis = -NUMBERS_EVERY_MILLIS;
     private final Deque<Long> judgements = new ArrayDeque<>();

@@ -31,7 +31,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// Carries out one step, with the preconditions it names. It decides nothing.
+/// Executes one step with its preconditions. It makes no decisions.
 final class StepRunner {
   private final KubernetesWriter kubernetes;
   private final StoreAdmin store;
@@ -41,19 +41,20 @@ final class StepRunner {
     this.store = store;
   }
 
-  /// This is not a step, because it changes no state and must not wait for one.
+  /// Lets unready members close their client connections. This is not a step, because it changes no
+  /// state and must not wait behind one.
   void drainClients(ClusterView view) {
     ClientDrain.pods(view)
         .forEach(pod -> view.access().endpoint(pod).ifPresent(store(view)::drainClients));
   }
 
-  /// What came of it. A refusal is an outcome, not an exception: the next look decides anew.
+  /// Executes a step. A refusal is returned instead of thrown, and the next reconcile plans again.
   Outcome run(ClusterView view, Step step) {
     try {
       return switch (step) {
         case Step.LatchBirth(var genesis, VersionStatus version) ->
             new Outcome.Latched(genesis, version);
-        // The status write at the end of this pass is the act.
+        // These steps take effect through the status write at the end of the reconcile.
         case Step.BeginOperation _, Step.BeginRecovery _, Step.SetRestore _ -> new Outcome.Done();
         case Step.CreateFirstVolume _ ->
             done(() -> kubernetes.createPlain(StatefulSets.firstClaim(view)));
@@ -128,7 +129,7 @@ final class StepRunner {
     }
   }
 
-  /// The Event a step leaves behind; empty: it leaves none.
+  /// The reason of the Event to emit after a step; empty if the step has none.
   static Optional<Reason> event(Step step) {
     return switch (step) {
       case Step.CreateStatefulSet _ -> Optional.of(Reason.CLUSTER_CREATED);
@@ -175,7 +176,7 @@ final class StepRunner {
     return done(() -> kubernetes.create(StatefulSets.desired(view, version, replicas)));
   }
 
-  /// A member is not stopped for a pod template from which no pod can be created.
+  /// Evicts a pod, unless a dry run shows that admission would reject its updated replacement.
   private Outcome evict(ClusterView view, PodView pod) {
     return view.statefulSet()
         .filter(set -> !set.template().equals(pod.template()))
@@ -200,7 +201,8 @@ final class StepRunner {
         view, leader -> store(view).change(leader, expectedIndex, change), _ -> new Outcome.Done());
   }
 
-  /// One after the other, until one is refused. What is left is found by the next look.
+  /// Applies the changes in order, and stops at the first refusal. The next reconcile plans the
+  /// rest.
   private Outcome changeUsers(ClusterView view, UserPlan.Task task) {
     if (task.forgets()) {
       kubernetes.deleteSecret(view, view.names().userSecret(task.user().orElseThrow()));

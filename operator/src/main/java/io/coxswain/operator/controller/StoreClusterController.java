@@ -29,7 +29,7 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The controller of StoreClusters, wired: by hand, in one screen.
+/// Wires the parts of the StoreCluster controller together.
 public final class StoreClusterController implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(StoreClusterController.class);
   private static final Duration RIGHTS_RECHECK = Duration.ofMinutes(1);
@@ -101,9 +101,9 @@ public final class StoreClusterController implements AutoCloseable {
     wakes.propagateEvent(new ResourceID(names.name(), names.namespace()));
   }
 
-  /// Makes the operator run it.
+  /// Registers the reconciler with JOSDK, and starts the leader and node watches.
   ///
-  /// @param namespaces served namespaces; empty: all
+  /// @param namespaces the watched namespaces; empty for all
   public void register(Operator operator, Set<String> namespaces) {
     if (mayWatchVolumes(namespaces)) {
       reconciler.watchVolumes();
@@ -137,7 +137,7 @@ public final class StoreClusterController implements AutoCloseable {
     }
   }
 
-  /// Nodes are read where that is allowed, and from the moment on when it is.
+  /// Starts the node informer if RBAC allows it, and otherwise checks again later.
   private void watchNodes() {
     try {
       if (Rights.mayWatch(client, new Rights.Kind("", "nodes"), "")) {
@@ -154,9 +154,10 @@ public final class StoreClusterController implements AutoCloseable {
             TimeUnit.MILLISECONDS);
   }
 
-  /// Starts to check StoreTasks and StoreBackups. Only the leader may, because a check can reject one.
+  /// Starts checking StoreTasks and StoreBackups. Only the elected operator may call this, because
+  /// a check can reject a request.
   ///
-  /// @param namespaces served namespaces; empty: all
+  /// @param namespaces the watched namespaces; empty for all
   public void watchTasks(Set<String> namespaces) {
     tasks.start(namespaces);
   }

@@ -40,8 +40,8 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Runs a pass when JOSDK says that something may have changed. What changed is never looked at:
-/// every pass looks at everything.
+/// Runs a [ReconcilePass] whenever JOSDK reports a possible change. Reconciles are level-triggered:
+/// they examine the whole cluster, regardless of the event.
 @ControllerConfiguration(
     name = StoreClusterReconciler.NAME,
     informer =
@@ -61,7 +61,8 @@ import org.slf4j.LoggerFactory;
 final class StoreClusterReconciler implements Reconciler<UntypedStoreCluster> {
   static final String NAME = "storecluster";
 
-  /// Whole objects, which a start reads page by page: all at once, thousands of them would end it.
+  /// The page size of informer lists. Listing thousands of full objects at once would exhaust the
+  /// heap.
   static final long LISTED_AT_ONCE = 100;
 
   private static final Logger LOG = LoggerFactory.getLogger(StoreClusterReconciler.class);
@@ -72,7 +73,7 @@ final class StoreClusterReconciler implements Reconciler<UntypedStoreCluster> {
   private final SimpleInboundEventSource<UntypedStoreCluster> wakes;
   private final OperatorMetrics metrics;
 
-  /// What was last logged of a cluster that can't be looked after.
+  /// The last logged error of each cluster whose reconcile is failing.
   private final Map<ClusterNames, String> told = new ConcurrentHashMap<>();
 
   private boolean watchesVolumes;
@@ -110,7 +111,7 @@ final class StoreClusterReconciler implements Reconciler<UntypedStoreCluster> {
     return sources;
   }
 
-  /// Wakes the cluster whose name is on the object's label.
+  /// An informer that triggers a reconcile of the cluster named in an object's label.
   private <R extends HasMetadata> InformerEventSource<R, UntypedStoreCluster> informer(
       Class<R> kind, EventSourceContext<UntypedStoreCluster> context) {
     return new InformerEventSource<>(
@@ -185,9 +186,9 @@ final class StoreClusterReconciler implements Reconciler<UntypedStoreCluster> {
     pass.forget(names);
   }
 
-  /// In one line, and once: the API server's words say what to do, a trace of our calls does not. A
-  /// StoreCluster that was changed or deleted during the pass is no trouble at all; there is no later pass
-  /// that would find a deleted one gone.
+  /// Logs an API error once and without a stack trace, because only the API server's message is
+  /// actionable. A StoreCluster that was changed or deleted during the reconcile is not an error. A
+  /// deleted one is forgotten here, because it gets no further reconcile.
   private void tell(ClusterNames names, KubernetesClientException refusal) {
     String words = ApiErrors.describe(refusal);
     if (refusal.getCode() == HttpURLConnection.HTTP_NOT_FOUND) {

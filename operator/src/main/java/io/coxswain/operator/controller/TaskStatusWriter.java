@@ -10,20 +10,20 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Tells StoreTasks how far they are. One that can't be told holds nobody up; the next look tries again. Thread-safe.
+/// Writes the status of StoreTasks. A failed write is logged and left to the next reconcile.
+/// Thread-safe.
 final class TaskStatusWriter {
   private static final Logger LOG = LoggerFactory.getLogger(TaskStatusWriter.class);
 
   private final KubernetesWriter kubernetes;
 
-  /// The refusal that was last logged.
   private final AtomicReference<String> told = new AtomicReference<>("");
 
   TaskStatusWriter(KubernetesWriter kubernetes) {
     this.kubernetes = kubernetes;
   }
 
-  /// Writes the status of a task, if it says something new.
+  /// Writes a task's status if it has changed.
   void write(TaskAnswer answer, Instant now) {
     StoreTaskStatus status = TaskStatuses.of(answer, now);
     if (status.equals(answer.task().status())) {

@@ -82,7 +82,7 @@ final class VolumeWriter {
 
   /// Annotates a PVC with its member, and sets or removes its owner.
   void mark(ClusterView view, VolumeMark mark) {
-    // The StatefulSet is what makes the claim; a second controller would puzzle it.
+    // Not a controller reference, which would conflict with the StatefulSet that creates the PVC.
     List<OwnerReference> owners =
         mark.goesWithTheCluster()
             ? List.of(Ownership.owner(view).edit().withController(null).build())

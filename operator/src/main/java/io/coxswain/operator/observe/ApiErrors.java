@@ -5,7 +5,7 @@ import java.net.ConnectException;
 import java.net.HttpURLConnection;
 import java.util.stream.Stream;
 
-/// What the API server answered instead of doing what it was asked, for people.
+/// Classifies API server errors and describes them for users.
 public final class ApiErrors {
   /// All that the API server says when a `test` of a JSON patch fails. The operator uses those as preconditions.
   private static final String PATCH_TEST_FAILED =
@@ -13,13 +13,13 @@ public final class ApiErrors {
 
   private ApiErrors() {}
 
-  /// Whether what was to be changed is gone, or is no longer what was read.
+  /// Whether the object was deleted or modified after it was read.
   public static boolean isOutdated(KubernetesClientException failure) {
     return failure.getCode() == HttpURLConnection.HTTP_NOT_FOUND
         || failure.getCode() == HttpURLConnection.HTTP_CONFLICT;
   }
 
-  /// Its own words, or ours where it said nothing.
+  /// The API server's message, or an explanation if it sent no useful one.
   public static String describe(KubernetesClientException failure) {
     if (failure.getStatus() != null && failure.getStatus().getMessage() != null) {
       String message = failure.getStatus().getMessage();

@@ -100,7 +100,7 @@ final class AuxiliaryReader {
 
   /// The on-demand StoreBackups that are still pending; empty if they could not be listed.
   ///
-  /// @param namespace empty: all
+  /// @param namespace empty for all namespaces
   Optional<List<BackupView>> requested(Optional<String> namespace) {
     var all = client.resources(UntypedStoreBackup.class);
     return backups(() ->
@@ -126,7 +126,7 @@ final class AuxiliaryReader {
     }
   }
 
-  /// Only an Event tells of a Secret that is missing.
+  /// Reads the pod's FailedMount Event, the only place that reports a missing Secret.
   private Optional<String> failedMount(Pod pod) {
     try {
       return client

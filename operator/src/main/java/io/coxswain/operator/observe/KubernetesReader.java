@@ -40,14 +40,16 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Live reads of one cluster's objects: always from the API server, never from a cache, which is
-/// stale after the operator's own writes. A failed read is an exception, never an absence.
+/// Reads one cluster's objects from the API server. It never uses an informer cache, which is stale
+/// after the operator's own writes. A failed read throws or is marked as unreadable, so it is not
+/// mistaken for a missing object.
 final class KubernetesReader {
   private static final Logger LOG = LoggerFactory.getLogger(KubernetesReader.class);
 
   private static final String NETWORK_POLICY = "NetworkPolicy";
 
-  /// Each asks a dozen questions at once, and an API server takes a hundred on a connection.
+  /// Limits how many clusters are read concurrently. Each sends about a dozen parallel requests,
+  /// and the API server accepts a hundred per connection.
   private static final int READ_AT_ONCE = 5;
 
   private final ReadLimiter turns = new ReadLimiter(READ_AT_ONCE);
@@ -76,11 +78,12 @@ final class KubernetesReader {
             .get());
   }
 
-  /// Everything that belongs to a StoreCluster.
+  /// The Kubernetes objects of a StoreCluster.
   ///
-  /// @param others the other objects with names that the cluster needs
-  /// @param sources Secrets of others that certificates are copied from
-  /// @param unreadable those of both that the API server does not show, with its words
+  /// @param others the remaining objects whose names the cluster uses
+  /// @param sources the external Secrets that certificates are copied from
+  /// @param unreadable the objects of both lists that could not be read, with the API server's
+  ///     error
   /// @param refusals the Events of pods that could not be created
   /// @param tasks the unfinished StoreTasks; empty if they could not be listed
   record Belongings(
@@ -105,8 +108,9 @@ final class KubernetesReader {
             List.of(),
             Optional.empty());
 
-    /// The same without optional objects that the spec does not ask for. The operator need not have the right to see them, and one
-    /// of that name may be somebody else's. One that the operator has made remains, to be removed.
+    /// Drops the optional objects that the spec does not request. The operator may lack permission
+    /// to read them, and an object of that name may have another owner. Objects that this
+    /// StoreCluster owns are kept, so that they get deleted.
     Belongings without(Set<ObjectView.Key> unwanted, String uid) {
       return new Belongings(
           statefulSet,
@@ -128,11 +132,14 @@ final class KubernetesReader {
     }
   }
 
-  /// Reads them at once: one after the other, a busy API server's answers would add up to more than a
-  /// new leader's way into status may take. Only what is made after something else is read before it: a
-  /// StatefulSet that is seen has its genesis, a pod that is seen has its volume.
+  /// Reads the objects concurrently. On a busy API server, sequential reads would take too long to
+  /// report a new leader in time.
   ///
-  /// @param withSecrets whether it is to have certificates; one that never had any costs no right to see a Secret
+  /// Dependent objects are read in reverse order of creation. So if a StatefulSet is seen, so is
+  /// its genesis ConfigMap, and if a pod is seen, so is its PVC.
+  ///
+  /// @param withSecrets whether the spec enables TLS. A cluster that never used TLS needs no
+  ///     permission to read Secrets.
   Belongings belongings(ClusterNames names, StoreClusterView cluster, boolean withSecrets) {
     StoreClusterSpec spec = cluster.spec().spec();
     return turns
@@ -176,7 +183,7 @@ final class KubernetesReader {
     }
     others.addAll(begin(ofHelpers(names, cluster), unreadable));
     List<HasMetadata> readOthers = present(others);
-    // After the Certificates: one that was seen ready has its Secret.
+    // Read these after the Certificates, so that the Secret of a ready Certificate is seen.
     List<HasMetadata> sources =
         present(
             begin(
@@ -207,7 +214,7 @@ final class KubernetesReader {
     return reads.stream().map(KubernetesReader::end).flatMap(Optional::stream).toList();
   }
 
-  /// The cluster can be looked after without these.
+  /// Records a failed read in `unreadable`, because the reconcile can continue without the object.
   private static Optional<HasMetadata> readable(
       ObjectView.Key key,
       Supplier<Optional<HasMetadata>> read,
@@ -224,7 +231,7 @@ final class KubernetesReader {
     return CompletableFuture.supplyAsync(read, Thread::startVirtualThread);
   }
 
-  /// The answer, or the exception of the read itself.
+  /// Waits for a read, and rethrows its exception unwrapped.
   private static <T> T end(CompletableFuture<T> read) {
     try {
       return read.join();
@@ -255,7 +262,8 @@ final class KubernetesReader {
         .getItems();
   }
 
-  /// They only say why pods are missing: without them the pods are missing all the same.
+  /// Lists the StatefulSet's FailedCreate Events. A failure is ignored, because the Events only
+  /// explain why pods are missing.
   private List<Event> refusals(ClusterNames names) {
     try {
       return client
@@ -273,12 +281,14 @@ final class KubernetesReader {
     }
   }
 
-  /// Every claim with a name that our StatefulSet would use, with our label or none: a StatefulSet takes over any
-  /// claim of the right name. Those of other StoreClusters are not even listed: there may be thousands.
+  /// Lists the PVCs whose names the StatefulSet would use. Unlabelled ones are included, because a
+  /// StatefulSet uses any PVC with the right name. Those of other StoreClusters are not listed,
+  /// because there may be thousands.
   private List<PersistentVolumeClaim> volumes(ClusterNames names) {
     String prefix = names.volume("");
     var claims = client.persistentVolumeClaims().inNamespace(names.namespace());
-    // At once, because each consistent LIST may wait 100 ms for the API server's watch cache.
+    // List concurrently, because each consistent LIST may wait 100 ms for the API server's watch
+    // cache.
     CompletableFuture<List<PersistentVolumeClaim>> unlabelled =
         begin(() -> claims.withoutLabel(ClusterNames.CLUSTER_LABEL).list().getItems());
     return Stream.concat(

@@ -28,21 +28,21 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/// Asks every member at once, each with its own deadline.
+/// Polls all members concurrently, each with its own deadline.
 public final class MemberPoll {
 
   private final StoreAdmin store;
   private final Executor executor;
   private final UnaryOperator<Endpoint> route;
 
-  /// @param executor runs as many calls at once as a cluster has members
+  /// @param executor must be able to run one call per member concurrently
   public MemberPoll(StoreAdmin store, Executor executor) {
     this(store, executor, UnaryOperator.identity());
   }
 
-  /// For members that are reached from outside of their network.
+  /// Creates a poller for use outside the members' network.
   ///
-  /// @param route from a pod's endpoint to the one that is called
+  /// @param route maps a pod's endpoint to the endpoint to call
   public MemberPoll(StoreAdmin store, Executor executor, UnaryOperator<Endpoint> route) {
     this.route = route;
 
@@ -50,11 +50,11 @@ public final class MemberPoll {
     this.executor = executor;
   }
 
-  /// What was seen before.
+  /// State from earlier observations.
   ///
-  /// @param clusterId the cluster whose leader comes first: after a quorum was recovered, old members may
-  ///     come back and elect one as well
-  /// @param auth users and roles
+  /// @param clusterId the expected cluster ID, whose leader is preferred. After a quorum recovery,
+  ///     old members may return and elect their own leader.
+  /// @param auth the cached users and roles
   record Known(Optional<String> clusterId, Optional<ClusterMemory.SeenAuth> auth) {
     static Known of(UserAnnotations annotations, StoreClusterStatus status, ClusterMemory memory) {
       return new Known(
@@ -62,7 +62,8 @@ public final class MemberPoll {
           memory.auth());
     }
 
-    /// Of several members that claim to lead, the greatest counts.
+    /// Orders the members that claim to be the leader. The greatest has the expected cluster ID and
+    /// the highest term.
     Comparator<MemberReport> leaderOrder() {
       return Comparator.comparing(
               (MemberReport report) -> clusterId.equals(Optional.of(report.clusterId().toString())))
@@ -70,11 +71,11 @@ public final class MemberPoll {
     }
   }
 
-  /// What each pod's member answers, by pod. Once one that leads has answered, the others are not waited
-  /// for much longer: a leader must be in status within two seconds, also when the one before it is
-  /// silent.
+  /// Requests each member's status, and returns the responses by pod. Once a leader has responded,
+  /// the others get only a short grace period: a new leader must reach the status within two
+  /// seconds, even if the old one hangs.
   ///
-  /// @param electionMillis as the status has it
+  /// @param electionMillis the election timeout from the status, which scales the deadlines
   SortedMap<String, Answer<MemberReport>> ask(
       Collection<PodView> pods, StoreAccess access, long electionMillis) {
     StoreAdmin timed = store.following(electionMillis);
@@ -114,17 +115,15 @@ public final class MemberPoll {
     return known;
   }
 
-  /// The answers of members that are not asked.
+  /// Placeholder results for members that are not polled.
   static SortedMap<String, Answer<MemberReport>> skip(Collection<String> pods, String why) {
     SortedMap<String, Answer<MemberReport>> answers = new TreeMap<>();
     pods.forEach(pod -> answers.put(pod, new Answer.NotAsked<>(why)));
     return answers;
   }
 
-  /// The member that leads in the newest term, and whether a read proves that it still does. An older
-  /// leader may not know yet that it was deposed; the read would find out.
-  ///
-  /// @param known what was seen before
+  /// Finds the leader of the highest term and tries to confirm it with a linearizable read. The
+  /// read detects a leader that does not know yet that it was deposed.
   Optional<LeaderView> leader(
       SortedMap<String, Answer<MemberReport>> answers,
       SortedMap<String, PodView> pods,
@@ -159,7 +158,7 @@ public final class MemberPoll {
     return access.endpoint(pod).map(route);
   }
 
-  /// Asks at peer ports, all at once, and returns the responses under the same keys.
+  /// Polls peer ports concurrently, and returns the responses under the same keys.
   SortedMap<String, Answer<MemberReport>> askPeers(
       Map<String, Endpoint> peers, long electionMillis) {
     StoreAdmin timed = store.following(electionMillis);
@@ -171,7 +170,7 @@ public final class MemberPoll {
     return answers;
   }
 
-  /// Asked for only when something has changed: there may be many.
+  /// Fetches the users and roles only if their summary has changed, because there may be many.
   private Optional<AuthState> auth(MemberReport report, Optional<Endpoint> endpoint, Known known) {
     Optional<AuthState.Summary> now = report.auth();
     return now.equals(Optional.of(AuthState.Summary.UNTOUCHED))
@@ -186,7 +185,7 @@ public final class MemberPoll {
                     .flatMap(member -> following(report).auth(member).answer()));
   }
 
-  /// A cluster without limits is not asked.
+  /// Fetches the tenants only if the leader reports that there are some.
   private Optional<List<Tenant>> tenants(MemberReport report, Optional<Endpoint> endpoint) {
     return report.hasTenants()
         ? endpoint.flatMap(member -> following(report).tenants(member).answer())

@@ -18,16 +18,19 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The nodes of the Kubernetes cluster, kept by one watch for all StoreClusters, and the places of volumes. Both are facts of the whole cluster,
-/// which an operator may not be allowed to read: then nothing is known of them. Thread-safe.
+/// Caches the Kubernetes nodes, with one informer for all StoreClusters, and the node affinity of
+/// PersistentVolumes. Both are cluster-scoped, and are unknown if the operator lacks permission to
+/// read them. Thread-safe.
 public final class NodeWatch implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(NodeWatch.class);
   private static final long PAGE = 500;
 
-  /// A watch ends every few minutes and is opened anew. What it showed longer ago may not be so any more.
+  /// How long the cache is trusted while the watch is down. Short gaps are normal, because a watch
+  /// is reopened every few minutes.
   private static final long BROKEN_MILLIS_MAX = 60_000;
 
-  /// A place never changes; this many are remembered.
+  /// The size limit of the affinity cache. Entries need no expiry, because a volume's node affinity
+  /// never changes.
   private static final int PLACES_MAX = 50_000;
 
   private final KubernetesClient client;
@@ -36,7 +39,7 @@ public final class NodeWatch implements AutoCloseable {
   private final Map<String, Optional<VolumePlace>> places = new ConcurrentHashMap<>();
   private volatile long watchedMillis;
 
-  /// @param upMillis a clock that never jumps, in milliseconds
+  /// @param upMillis a monotonic clock, in milliseconds
   public NodeWatch(KubernetesClient client, LongSupplier upMillis) {
     this.client = client;
     this.upMillis = upMillis;
@@ -57,14 +60,14 @@ public final class NodeWatch implements AutoCloseable {
             .exceptionHandler((_, _) -> true);
   }
 
-  /// Begins to watch. To be called once, and only if that is allowed.
+  /// Starts the informer. Call it once, and only with permission to watch nodes.
   ///
-  /// @return done when all nodes are known
+  /// @return a stage that completes when the cache has synced
   public CompletionStage<Void> start() {
     return informer.start();
   }
 
-  /// All nodes by name; empty: nothing is known of them.
+  /// All nodes by name; empty if they are unknown.
   Map<String, NodeView> nodes() {
     if (informer.isWatching()) {
       watchedMillis = upMillis.getAsLong();
@@ -76,7 +79,7 @@ public final class NodeWatch implements AutoCloseable {
         .collect(Collectors.toUnmodifiableMap(NodeView::name, node -> node));
   }
 
-  /// From where the volume behind a claim can be reached; empty: from everywhere, or nothing is known.
+  /// The node affinity of a PVC's volume; empty if it has none or it is unknown.
   Optional<VolumePlace> place(PersistentVolumeClaim claim) {
     String volume = claim.getSpec().getVolumeName();
     if (volume == null || volume.isEmpty() || !informer.hasSynced()) {
@@ -94,7 +97,7 @@ public final class NodeWatch implements AutoCloseable {
     }
   }
 
-  /// A missing permission is remembered like an answer. Any other failure is thrown.
+  /// A missing permission yields an empty result, which is cached. Any other failure is thrown.
   private Optional<VolumePlace> read(PersistentVolumeClaim claim, String volume) {
     try {
       return Optional.ofNullable(client.persistentVolumes().withName(volume).get())

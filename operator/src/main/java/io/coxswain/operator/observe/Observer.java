@@ -39,7 +39,8 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Reads everything once, and puts it into one [ClusterView]: the members always live, Kubernetes' objects live unless nothing can have changed.
+/// Builds a [ClusterView]. Members are always polled live. Kubernetes objects come from the last
+/// read while that is still valid, and otherwise from the API server.
 public final class Observer {
   private static final Logger LOG = LoggerFactory.getLogger(Observer.class);
 
@@ -54,16 +55,16 @@ public final class Observer {
   private final LongSupplier upMillis;
   private final RecentReads recent = new RecentReads();
 
-  /// By cluster: the parts of its status that were last found not to be understood.
+  /// The invalid status fields that were last logged, by cluster.
   private final Map<ClusterNames, List<String>> dropped = new ConcurrentHashMap<>();
 
-  /// How other rooms write what is read here.
+  /// The formats, defined by other packages, that the observer needs to read objects.
   ///
-  /// @param hashAnnotation where the hash of the last applied content stands
-  /// @param genesis reads a genesis ConfigMap
+  /// @param hashAnnotation the annotation that holds the hash of the last applied content
+  /// @param genesis parses a genesis ConfigMap
   public record Words(String hashAnnotation, Function<ConfigMap, GenesisView> genesis) {}
 
-  /// @param upMillis a clock that never jumps, in milliseconds
+  /// @param upMillis a monotonic clock, in milliseconds
   public Observer(
       KubernetesClient client,
       NodeWatch nodeWatch,
@@ -83,9 +84,9 @@ public final class Observer {
     this.upMillis = upMillis;
   }
 
-  /// The cluster as it is now; empty: the StoreCluster is gone or going.
+  /// Observes a cluster. Returns empty if the StoreCluster is deleted or being deleted.
   ///
-  /// @param memory what is remembered of the StoreCluster with that UID
+  /// @param memory looks up the memory of a StoreCluster by its UID
   public Optional<ClusterView> observe(ClusterNames names, Function<String, ClusterMemory> memory) {
     return recent
         .of(names, upMillis.getAsLong())
@@ -112,14 +113,15 @@ public final class Observer {
             specFields.read(names, untyped, read)));
   }
 
-  /// The world as it is now, if this were its StoreCluster; nothing is remembered.
+  /// Observes the live state as if the given StoreCluster were applied, without cache or memory.
   public ClusterView suppose(UntypedStoreCluster cluster) {
     ClusterNames names =
         new ClusterNames(cluster.getMetadata().getNamespace(), cluster.getMetadata().getName());
     return view(names, read(names, cluster), ClusterMemory.EMPTY);
   }
 
-  /// Also if the spec can't be understood: the members run on, and are to be reached.
+  /// Checks the raw spec, because the running members must stay reachable even if the spec is
+  /// invalid.
   private static boolean wantsTls(UntypedStoreCluster cluster) {
     return cluster.getSpec() != null && cluster.getSpec().hasNonNull("tls");
   }
@@ -130,33 +132,34 @@ public final class Observer {
         .filter(cluster -> cluster.getMetadata().getDeletionTimestamp() == null);
   }
 
-  /// Whether the next view shows Kubernetes' objects as they were read some time ago. Nothing may be changed by it.
+  /// Whether the next view will use cached Kubernetes objects. No change may be based on such a
+  /// view.
   public boolean remembers(ClusterNames names) {
     return recent.of(names, upMillis.getAsLong()).isPresent();
   }
 
-  /// For how long the next views may show Kubernetes' objects as they were read last, unless something changes; zero: they may not.
+  /// Sets how long the last read may be reused unless it is invalidated. Zero discards it.
   public void keep(ClusterNames names, Duration time) {
     recent.keep(names, time.toMillis());
   }
 
-  /// Something of a cluster has changed, or is about to: from now on it is read live.
+  /// Discards a cluster's cached read, because one of its objects has changed or is about to.
   public void changed(ClusterNames names) {
     recent.changed(names);
   }
 
-  /// The same if the StoreCluster has another version now than the one that was read.
+  /// Discards the cached read if it has another version of the StoreCluster.
   public void seen(ClusterNames names, String resourceVersion) {
     recent.seen(names, resourceVersion);
   }
 
-  /// The operator has written the status, and nothing else.
+  /// Updates the cached StoreCluster after the operator has written only its status.
   public void written(ClusterNames names, UntypedStoreCluster now) {
     recent.written(names, cluster(names, now));
   }
 
-  /// The StoreCluster without anything that belongs to it, for the time when that can't be read; empty:
-  /// it is gone or going.
+  /// Observes only the StoreCluster, which works even when its other objects cannot be read.
+  /// Returns empty if it is deleted or being deleted.
   public Optional<ClusterView> observeAlone(ClusterNames names) {
     return staying(names)
         .map(cluster ->
@@ -172,19 +175,19 @@ public final class Observer {
 
   /// The unfinished StoreTasks of a namespace, oldest first; empty if they could not be listed.
   ///
-  /// @param namespace empty: all
+  /// @param namespace empty for all namespaces
   public Optional<List<TaskView>> tasks(Optional<String> namespace) {
     return kubernetes.tasks(namespace);
   }
 
   /// The on-demand StoreBackups that are still pending; empty if they could not be listed.
   ///
-  /// @param namespace empty: all
+  /// @param namespace empty for all namespaces
   public Optional<List<BackupView>> requestedBackups(Optional<String> namespace) {
     return helpers.requested(namespace);
   }
 
-  /// Whether there is such a StoreCluster, and it is to stay.
+  /// Whether the StoreCluster exists and is not being deleted.
   public boolean exists(ClusterNames names) {
     return staying(names).isPresent();
   }
@@ -279,7 +282,8 @@ public final class Observer {
     return hasSite ? SitePoll.complete(members, local, belongings.minAvailable()) : local;
   }
 
-  /// A request to a pod that has just lost its network waits for its whole deadline, and would prolong the outage.
+  /// Members that are stopping for a restore are not polled. A request to a pod that has just lost
+  /// its network waits for its whole deadline, and would prolong the outage.
   private static boolean stopsForRestore(RecentReads.Found found) {
     RestoreStatus restore = found.cluster().status().restore();
     return restore != null
@@ -287,7 +291,8 @@ public final class Observer {
         && found.belongings().statefulSet().filter(set -> set.replicas() == 0).isPresent();
   }
 
-  /// Complains once of what is not understood: it may stay there, if somebody else has written it.
+  /// Parses the status. Invalid fields are logged only once, because they can persist if another
+  /// field manager owns them.
   private StoreClusterStatus status(ClusterNames names, UntypedStoreCluster cluster) {
     StoreClusterReader.StatusReading reading =
         StoreClusterReader.status(names, cluster.getStatus());

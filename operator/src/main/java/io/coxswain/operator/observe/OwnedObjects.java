@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/// The objects that belong to a StoreCluster, as the API server showed them: the parts of a [ClusterView] with the same names. It may be kept for as long as the
-/// cluster is at rest, so it holds no whole objects.
+/// The observed Kubernetes objects of a StoreCluster. The components match those of [ClusterView].
+/// It is cached while the cluster is idle, so it holds compact views instead of full objects.
 record OwnedObjects(
     Optional<StatefulSetView> statefulSet,
     Optional<GenesisView> genesis,

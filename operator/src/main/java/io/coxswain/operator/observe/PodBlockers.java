@@ -20,13 +20,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Why pods don't run, in the words of whoever keeps them from it: the API server that refuses them, the
-/// scheduler that finds no place, the kubelet that gets no image.
+/// Explains why pods are not running, with the message of the responsible component: the API server
+/// for a rejected pod, the scheduler for an unschedulable one, or the kubelet for a container that
+/// cannot start.
 final class PodBlockers {
-  /// A pod that waits for its volume or a new node is unschedulable for a moment.
+  /// A pod that waits for its volume or a new node is briefly unschedulable, which is not reported.
   private static final Duration SCHEDULED_WITHIN = Duration.ofSeconds(10);
 
-  /// The StatefulSet controller tries again after 1000 s at the latest: what was refused longer ago has been allowed since.
+  /// The StatefulSet controller retries at least every 1000 s, so an older FailedCreate Event is
+  /// obsolete.
   private static final Duration REFUSED_WITHIN = Duration.ofMinutes(20);
 
   private static final Set<String> WAITING =
@@ -39,7 +41,7 @@ final class PodBlockers {
           "CreateContainerError",
           "RunContainerError");
 
-  /// As the StatefulSet controller writes it, of pods and of their claims.
+  /// Matches the StatefulSet controller's FailedCreate message for a pod or its PVC.
   private static final Pattern REFUSED =
       Pattern.compile(
           "Create (?:Claim \\S+ )?Pod (\\S+) in StatefulSet \\S+ failed error: (.*)",
@@ -47,10 +49,10 @@ final class PodBlockers {
 
   private PodBlockers() {}
 
-  /// By pod.
+  /// Returns the reason for each blocked pod, by pod name.
   ///
-  /// @param pods those that exist
-  /// @param nodes all nodes; empty: they are not known
+  /// @param pods the existing pods
+  /// @param nodes all nodes; empty if unknown
   /// @param refusals the Events of pods that could not be created
   static SortedMap<String, String> of(
       List<Pod> pods, Map<String, NodeView> nodes, List<Event> refusals, Instant now) {
@@ -88,7 +90,8 @@ final class PodBlockers {
         .findFirst();
   }
 
-  /// Kubernetes keeps the pods of a silent node until somebody says that it won't come back.
+  /// Kubernetes keeps the pods of an unreachable node until an administrator declares the node
+  /// lost.
   private static Optional<String> abandoned(Pod pod, Map<String, NodeView> nodes) {
     return Optional.ofNullable(pod.getSpec())
         .flatMap(spec -> Optional.ofNullable(spec.getNodeName()))

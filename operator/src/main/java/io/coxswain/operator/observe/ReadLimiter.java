@@ -3,8 +3,8 @@ package io.coxswain.operator.observe;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 
-/// Lets so many ask the API server at once, in the order in which they come. When a thousand clusters want something in the same second, asking for all of
-/// them together has every answer come too late.
+/// Limits concurrent work on the API server, in FIFO order. If a thousand clusters sent their
+/// requests together, all of them would time out.
 public final class ReadLimiter {
   private final Semaphore free;
 
@@ -12,7 +12,7 @@ public final class ReadLimiter {
     free = new Semaphore(atOnce, true);
   }
 
-  /// Waits for a turn, and takes it.
+  /// Waits for a permit, and runs the work while holding it.
   public <T> T take(Supplier<T> work) {
     free.acquireUninterruptibly();
     try {

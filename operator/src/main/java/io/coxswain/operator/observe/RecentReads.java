@@ -6,38 +6,39 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// What was last read of each cluster, for as long as no watch tells of a change. A pass over a cluster at rest needs nothing newer: a thousand
-/// of them would keep an API server busy with the same answers. Thread-safe.
+/// Caches the last read of each cluster until it expires or a watch reports a change. Without it, a
+/// thousand idle clusters would load the API server with identical requests. Thread-safe.
 final class RecentReads {
   private final Map<ClusterNames, Read> reads = new ConcurrentHashMap<>();
   private final AtomicLong turns = new AtomicLong();
 
-  /// Everything of one cluster as it was read.
+  /// A cache entry.
   ///
-  /// @param found empty: it is being read, and a change until then makes it worthless
-  /// @param millisMax for how long it may be used
+  /// @param found the result; empty while the read is in progress. An invalidation during the read
+  ///     discards its result.
+  /// @param millisMax how long the entry is valid
   private record Read(long turn, Optional<Found> found, long atMillis, long millisMax) {}
 
-  /// A cluster and what belongs to it.
+  /// A StoreCluster and its objects.
   record Found(StoreClusterView cluster, OwnedObjects belongings) {}
 
-  /// What may be used instead of reading.
+  /// The cached read, if it has not expired.
   Optional<Found> of(ClusterNames names, long nowMillis) {
     return Optional.ofNullable(reads.get(names))
         .filter(read -> nowMillis - read.atMillis() < read.millisMax())
         .flatMap(Read::found);
   }
 
-  /// To be called before the first question to the API server.
+  /// Registers a read. Call this before the first request to the API server.
   ///
-  /// @return for [#end]
+  /// @return the ID to pass to [#end]
   long begin(ClusterNames names, long nowMillis) {
     long turn = turns.incrementAndGet();
     reads.put(names, new Read(turn, Optional.empty(), nowMillis, 0));
     return turn;
   }
 
-  /// What was read, for [#keep], unless something has changed since it began.
+  /// Stores a read's result, unless it was invalidated meanwhile. It is used only after [#keep].
   void end(ClusterNames names, long turn, Found found) {
     reads.computeIfPresent(
         names,
@@ -45,7 +46,7 @@ final class RecentReads {
             read.turn() == turn ? new Read(turn, Optional.of(found), read.atMillis(), 0) : read);
   }
 
-  /// The operator itself has changed nothing but the status.
+  /// Replaces the cached StoreCluster after the operator has written only its status.
   void written(ClusterNames names, StoreClusterView now) {
     reads.computeIfPresent(
         names,
@@ -57,7 +58,7 @@ final class RecentReads {
                 read.millisMax()));
   }
 
-  /// For how long it may be used since it was read; 0: no more.
+  /// Sets how long the entry is valid, counted from the start of its read. Zero removes it.
   void keep(ClusterNames names, long millisMax) {
     reads.computeIfPresent(
         names,
@@ -67,12 +68,11 @@ final class RecentReads {
                 : new Read(read.turn(), read.found(), read.atMillis(), millisMax));
   }
 
-  /// From now on it has to be read again.
   void changed(ClusterNames names) {
     reads.remove(names);
   }
 
-  /// The same if the StoreCluster is another one than was read.
+  /// Removes the entry if it has another version of the StoreCluster.
   void seen(ClusterNames names, String resourceVersion) {
     reads.computeIfPresent(
         names,

@@ -88,7 +88,8 @@ public final class SitePoll {
             invited,
             minAvailable);
     ClusterView leaderless = view.withLeader(Optional.empty()).withSites(sites);
-    // Otherwise the members of another StoreCluster would be taken for this one's.
+    // If the site's name is taken, report no leader. Otherwise the members of another StoreCluster
+    // would be mistaken for this one's.
     return SiteConflicts.nameTaken(leaderless).isPresent()
         ? leaderless
         : leaderless.withLeader(
@@ -122,7 +123,7 @@ public final class SitePoll {
       view.site().map(SiteSpec::join).ifPresent(join -> urls.addAll(join.endpoints()));
     }
     ask(urls, certificate.get(), round);
-    // The leader may be a member that only those know.
+    // The leader may appear only in the member lists of the remote members.
     ask(urlsListedBy(round.remote()), certificate.get(), round);
     return round;
   }

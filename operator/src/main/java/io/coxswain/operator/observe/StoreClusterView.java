@@ -6,14 +6,11 @@ import io.coxswain.operator.schema.UntypedStoreCluster;
 import io.coxswain.operator.view.UserAnnotations;
 import java.util.Optional;
 
-/// A StoreCluster itself, as the API server showed it.
+/// The observed StoreCluster resource, without its other objects.
 ///
-/// @param uid its UID
-/// @param generation its metadata.generation
-/// @param resourceVersion changes with every change of it
-/// @param spec what is wanted, as far as it can be understood
-/// @param status what was last written, as far as it can be understood
-/// @param annotations what the user asks for beside the spec
+/// @param spec the parsed spec and its validation errors
+/// @param status the part of the status that could be parsed
+/// @param annotations the user's requests made through annotations
 record StoreClusterView(
     String uid,
     long generation,

@@ -18,14 +18,15 @@ final class TerminationMessage {
   /// The exit code of a member that has logged a fatal error.
   private static final int EXIT_FAILED = 1;
 
-  /// The member's last record, the JVM's own message, and one record of another thread.
+  /// Enough lines for the member's last record, the JVM's message, and one record of another
+  /// thread.
   private static final int LAST_LINES = 3;
 
   private TerminationMessage() {}
 
   static String of(ContainerStateTerminated end) {
     String cause = cause(end);
-    // The end is kept, because the error code stands there.
+    // Truncate from the front, because the error code is at the end.
     return "exit code %d: %s"
         .formatted(
             end.getExitCode(), cause.substring(Math.max(0, cause.length() - CAUSE_CHARACTERS_MAX)));
@@ -34,7 +35,8 @@ final class TerminationMessage {
   private static String cause(ContainerStateTerminated end) {
     String reason = Objects.requireNonNullElse(end.getReason(), "no message");
     List<String> lines = Objects.requireNonNullElse(end.getMessage(), "").strip().lines().toList();
-    // A member that runs out of memory cannot log, so it names the entry just before it tries it.
+    // A member that runs out of memory cannot log, so it logs the Raft entry just before applying
+    // it.
     Optional<String> failedEntry =
         lastLoggedError(lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size()))
             .filter(error -> error.endsWith("[APPLY_FAILED]"));

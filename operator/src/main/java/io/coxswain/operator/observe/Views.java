@@ -35,7 +35,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/// Kubernetes' objects, cut down to what decisions rest on.
+/// Converts Kubernetes objects to views, which hold only the fields that planning needs.
 final class Views {
   private Views() {}
 
@@ -123,7 +123,8 @@ final class Views {
         arguments(object));
   }
 
-  /// Of the PodDisruptionBudget among these objects. The API server refuses all evictions until its status is up to date.
+  /// The `minAvailable` of the PDB among these objects; empty until the PDB's status is up to date.
+  /// Until then the API server refuses all evictions.
   static Optional<Integer> minAvailable(List<HasMetadata> objects) {
     return objects.stream()
         .filter(PodDisruptionBudget.class::isInstance)
@@ -162,7 +163,7 @@ final class Views {
   static UserAnnotations annotations(HasMetadata cluster) {
     Map<String, String> annotations = cluster.getMetadata().getAnnotations();
     return new UserAnnotations(
-        // As a [MemberId] is printed, however it was copied from a log or a status.
+        // Normalize the ID to the format of MemberId, wherever the user copied it from.
         entry(annotations, ClusterNames.ACCEPT_CLUSTER_ID_ANNOTATION)
             .map(id -> id.strip().toLowerCase(Locale.ROOT).replaceFirst("^(0x)?0*(?=.)", "")),
         entry(annotations, ClusterNames.RESTART_ANNOTATION));
@@ -180,7 +181,7 @@ final class Views {
     return map == null ? Optional.empty() : Optional.ofNullable(map.get(key));
   }
 
-  /// @param others objects of the cluster, its Certificates among them
+  /// @param others the cluster's objects, including its Certificates
   static CertificateSources sources(List<HasMetadata> secrets, List<HasMetadata> others) {
     Map<String, String> pending = new HashMap<>();
     for (HasMetadata object : others) {

@@ -19,8 +19,9 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Keeps for watches the identity of the objects that they see. They only tell whose object has changed; with thousands of whole ones the memory of a default
-/// operator is full. Of a StoreCluster also its conditions and `replicas` are kept, for those who count.
+/// An informer store that strips objects down to their identity. Informers only need to tell which
+/// cluster has changed, and thousands of full objects would exceed the operator's default memory
+/// limit. A StoreCluster also keeps `replicas` and its conditions, for metrics.
 public final class WatchedStore<T extends HasMetadata> extends BasicItemStore<T> {
   public WatchedStore() {
     super(Cache::metaNamespaceKeyFunc);
@@ -78,7 +79,7 @@ public final class WatchedStore<T extends HasMetadata> extends BasicItemStore<T>
     return identity.build();
   }
 
-  /// Whatever stands there: nobody has checked it.
+  /// Keeps only the given fields. The JSON is not validated yet, so it may not be an object.
   private static @Nullable JsonNode retain(@Nullable JsonNode json, String... fields) {
     return json instanceof ObjectNode object ? object.retain(fields) : null;
   }

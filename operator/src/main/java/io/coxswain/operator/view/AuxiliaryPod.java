@@ -4,25 +4,26 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/// The kinds of pod that work for a cluster without being members. They lack its label, so that no Service and no budget counts them.
+/// The kinds of helper pod, which work for a cluster without being members. They lack the cluster
+/// label, so that the members' Services and PDB do not select them.
 public enum AuxiliaryPod {
   BACKUP,
   RESTORE,
   IMPORT,
   REPLICATOR;
 
-  /// Names their cluster.
+  /// The label that holds the name of a helper pod's cluster.
   public static final String OF_LABEL = "coxswain.dev/helper-of";
 
-  /// Names their kind.
+  /// The label that holds a helper pod's kind.
   public static final String KIND_LABEL = "app.kubernetes.io/component";
 
-  /// As labels and names have it.
+  /// The kind as it appears in labels and object names.
   public String word() {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /// Of its Deployment, and of whatever else it has.
+  /// The name of the helper's Deployment and of its other objects.
   public String objectName(ClusterNames names) {
     return names.name() + "-" + word();
   }
@@ -36,7 +37,7 @@ public enum AuxiliaryPod {
     return Map.of(OF_LABEL, names.name(), KIND_LABEL, word());
   }
 
-  /// Whether an object is a helper's. The members run on without it.
+  /// Whether an object belongs to a helper. Members do not depend on such objects.
   public static boolean owns(ClusterNames names, ObjectView.Key object) {
     return Stream.of(values())
         .anyMatch(helper -> object.name().startsWith(helper.objectName(names)));

@@ -7,22 +7,23 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Backups, restore, import and replication, as far as a cluster has to do with them.
+/// A cluster's helper pods (backup, restore, import and replication) and StoreBackups.
 ///
-/// @param backups its own StoreBackups, and those that it is to be restored from; empty: they are not known
+/// @param backups the cluster's own StoreBackups and those it restores from; empty if unknown
 public record AuxiliaryView(List<AuxiliaryPodView> pods, Optional<List<BackupView>> backups) {
-  /// Of a cluster that has none.
+  /// The view of a cluster without helpers.
   public static final AuxiliaryView NONE = new AuxiliaryView(List.of(), Optional.empty());
 
   /// Kubernetes keeps evicted pods indefinitely. An older eviction does not explain a present problem.
   private static final Duration EVICTION_REPORTED_FOR = Duration.ofHours(1);
 
-  /// One of their pods.
+  /// One helper pod.
   ///
-  /// @param phase the pod's phase, except that a restore has succeeded as soon as its own container has
-  /// @param words why it doesn't run, or what it said when it last ended; may be empty
-  /// @param unchangedFor the time since it was created, or since one of its conditions last changed
-  /// @param report what it answers; empty: nothing
+  /// @param phase the pod's phase, except that a restore has succeeded as soon as its own container
+  ///     has
+  /// @param words why the pod is not running, or its last termination message; may be empty
+  /// @param unchangedFor the time since the pod was created or one of its conditions last changed
+  /// @param report the status that the helper returned; empty if it did not respond
   public record AuxiliaryPodView(
       AuxiliaryPod kind,
       PodView pod,
@@ -30,7 +31,7 @@ public record AuxiliaryView(List<AuxiliaryPodView> pods, Optional<List<BackupVie
       String words,
       Duration unchangedFor,
       Optional<MessageLite> report) {
-    /// Whether it will never run again.
+    /// Whether the pod is in a terminal phase.
     public boolean hasEnded() {
       return hasSucceeded() || wasEvicted();
     }
@@ -53,12 +54,12 @@ public record AuxiliaryView(List<AuxiliaryPodView> pods, Optional<List<BackupVie
     return pods.stream().filter(pod -> pod.kind() == kind);
   }
 
-  /// The pod of a Deployment that is to stay.
+  /// The current pod of a helper's Deployment: one that is neither terminating nor finished.
   public Optional<AuxiliaryPodView> staying(AuxiliaryPod kind) {
     return of(kind).filter(found -> !found.pod().deleting() && !found.hasEnded()).findFirst();
   }
 
-  /// Why that one does not answer.
+  /// Explains why a helper's current pod does not respond.
   public String silence(AuxiliaryPod kind, ClusterNames names) {
     return staying(kind)
             .map(AuxiliaryPodView::words)

@@ -5,8 +5,9 @@ import java.util.Optional;
 
 /// One StoreBackup.
 ///
-/// @param scheduledId the snapshot that the operator has made it for; empty: somebody asks for one by it
-/// @param status as far as it can be understood
+/// @param scheduledId the ID of the scheduled snapshot for which the operator created this
+///     resource; empty if a user created it to request a snapshot
+/// @param status the part of the status that could be parsed
 public record BackupView(
     ClusterNames cluster,
     String name,
@@ -14,10 +15,10 @@ public record BackupView(
     String resourceVersion,
     Optional<String> scheduledId,
     StoreBackupStatus status) {
-  /// On those that the operator has made, with the snapshot's id.
+  /// The label on StoreBackups that the operator created. Its value is the snapshot ID.
   public static final String SCHEDULED_LABEL = "coxswain.dev/scheduled";
 
-  /// Whether it waits for its snapshot.
+  /// Whether the snapshot has yet to be taken.
   public boolean isOpen() {
     return status.phase() == null || status.phase() == StoreBackupStatus.Phase.PENDING;
   }

@@ -8,15 +8,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The certificates that others provide for a cluster. The operator reads them, and never changes them.
+/// The certificates that a user or cert-manager provides. The operator only reads them.
 ///
-/// @param secrets the Secrets that `spec.tls` names or has cert-manager write, by name; without those that don't exist
-/// @param pending by the name of a Certificate that is not ready, cert-manager's reason
+/// @param secrets the existing Secrets that `spec.tls` names or has cert-manager write, by name
+/// @param pending cert-manager's reason for each Certificate that is not ready, by name
 public record CertificateSources(Map<String, SecretView> secrets, Map<String, String> pending) {
   /// The kind of cert-manager's resource.
   public static final String CERTIFICATE_KIND = "Certificate";
 
-  /// Of a cluster whose certificates the operator signs.
+  /// No external certificates: the operator signs them all.
   public static final CertificateSources NONE = new CertificateSources(Map.of(), Map.of());
 
   public CertificateSources {

@@ -7,21 +7,22 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// What a look at the world can't show: since when things are as they are. Kept in memory only;
-/// losing it makes the operator wait a little longer, never act sooner.
+/// State that the operator carries between the reconciles of a cluster, mainly how long a condition
+/// has held. It is not persisted. Losing it makes the operator wait longer, never act sooner.
 ///
-/// All times are [ClusterView#upMillis].
+/// All times are on the clock of [ClusterView#upMillis].
 ///
-/// @param votersHealthy since when every voter is healthy, and its pod ready; empty: not all are
-/// @param leaderMissed whether no leader was confirmed when the cluster was last looked at
-/// @param silentSinceMillis the pods whose members don't answer, by UID, and the learners that the leader does not hear from, by ID; and since when
+/// @param votersHealthy since when all voters have been healthy and ready; empty if one is not
+/// @param leaderMissed whether the last observation found no confirmed leader
+/// @param silentSinceMillis since when a member has not responded to the operator (by pod UID), or
+///     a learner to the leader (by member ID)
 /// @param caughtUp the learner that has caught up, and since when
-/// @param refused the steps that were refused last, by their keys: trying them again at once would keep
-///     every later rule waiting
-/// @param applied the resourceVersion that each object had after the operator applied it last; any
-///     other means that somebody changed it since
-/// @param auth users and roles as they were last read; empty: they were not
-/// @param passwords those that are on their way into Secrets, by the name of the user in the spec
+/// @param refused the recently refused steps, by key. They back off, because immediate retries
+///     would starve all later rules.
+/// @param applied each object's resourceVersion after the operator last applied it. A different
+///     version means that the object has been modified since.
+/// @param auth the users and roles as last read; empty if they were never read
+/// @param passwords passwords that have yet to be stored in Secrets, by user name in the spec
 public record ClusterMemory(
     Optional<Steady> votersHealthy,
     boolean leaderMissed,
@@ -31,7 +32,7 @@ public record ClusterMemory(
     Map<ObjectView.Key, String> applied,
     Optional<SeenAuth> auth,
     Map<String, Credentials> passwords) {
-  /// Nothing was seen yet.
+  /// The state before the first observation.
   public static final ClusterMemory EMPTY =
       new ClusterMemory(
           Optional.empty(),
@@ -50,9 +51,9 @@ public record ClusterMemory(
     passwords = Map.copyOf(passwords);
   }
 
-  /// Voters that are all healthy.
+  /// A period during which all voters have been healthy.
   ///
-  /// @param starts their [ClusterView#voterStarts]
+  /// @param starts the value of [ClusterView#voterStarts] during the period
   public record Steady(Set<String> starts, long sinceMillis) {
     public Steady {
       starts = Set.copyOf(starts);
@@ -62,13 +63,14 @@ public record ClusterMemory(
   /// A learner that has caught up.
   public record CaughtUp(MemberId member, long sinceMillis) {}
 
-  /// The users and roles of a cluster. Another cluster may count the same revisions.
+  /// Cached users and roles. The cluster ID is included because another cluster can have the same
+  /// auth revision.
   public record SeenAuth(MemberId clusterId, AuthState state) {}
 
-  /// Why a step was refused, how often in a row, when last, and under which generation of the spec.
+  /// A refused step: the reason, the number of consecutive refusals, and the time and spec
+  /// generation of the last one.
   public record Refusal(String why, int times, long atMillis, long generation) {}
 
-  /// The same with other refusals.
   public ClusterMemory withRefused(Map<String, Refusal> others) {
     return new ClusterMemory(
         votersHealthy, leaderMissed, silentSinceMillis, caughtUp, others, applied, auth, passwords);

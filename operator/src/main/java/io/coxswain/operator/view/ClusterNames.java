@@ -10,16 +10,17 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/// What everything that belongs to one StoreCluster is called.
+/// The names, labels and annotations of a StoreCluster's objects.
 ///
-/// @param namespace its namespace
-/// @param name its name, at most 40 characters: the suffixes below leave Kubernetes' limit of 63
-///     alone
+/// @param namespace the StoreCluster's namespace
+/// @param name the StoreCluster's name. It has at most 40 characters, so that derived names stay
+///     within the Kubernetes limit of 63.
 public record ClusterNames(String namespace, String name) {
-  /// Names the cluster on everything that belongs to it.
+  /// The label that holds the cluster's name on each of its objects.
   public static final String CLUSTER_LABEL = "coxswain.dev/cluster";
 
-  /// The UID of the StoreCluster that a volume or a Secret was made for: a later one of the same name is another.
+  /// On a PVC or Secret: the UID of the StoreCluster it was created for. This tells a recreated
+  /// StoreCluster from its predecessor of the same name.
   public static final String OWNER_UID_LABEL = "coxswain.dev/cluster-uid";
 
   /// On a PVC: the UIDs of the StoreClusters from which it was adopted, separated by commas.
@@ -34,10 +35,10 @@ public record ClusterNames(String namespace, String name) {
   /// On a PVC: the UID of the pod that used it when its expansion was requested.
   public static final String EXPANDED_POD_ANNOTATION = "coxswain.dev/expansion-pod-uid";
 
-  /// The member that writes to a volume, once it has joined.
+  /// On a PVC: the ID of its member, set once the member has joined.
   public static final String MEMBER_ID_ANNOTATION = "coxswain.dev/member-id";
 
-  /// The cluster that a volume's data belongs to, once its member has joined.
+  /// On a PVC: the cluster ID of its data, set once its member has joined.
   public static final String CLUSTER_ID_ANNOTATION = "coxswain.dev/cluster-id";
 
   /// On a StatefulSet: a fingerprint of the spec that its pods and volumes were made from.
@@ -49,10 +50,10 @@ public record ClusterNames(String namespace, String name) {
   /// On a StoreTask: each new value allows one more run of a task that has already succeeded.
   public static final String REPEAT_ANNOTATION = "coxswain.dev/repeat";
 
-  /// On a StatefulSet and the volumes that it makes: a fingerprint of what they were to be.
+  /// On a StatefulSet and its PVCs: a fingerprint of the storage spec they were created from.
   public static final String VOLUMES_ANNOTATION = "coxswain.dev/volumes";
 
-  /// On a pod and its template: a fingerprint of what the user settled for the pods.
+  /// On a pod and its template: a fingerprint of the user's pod settings.
   public static final String REVISION_ANNOTATION = "coxswain.dev/revision";
 
   /// On a pod template: a fingerprint of the image and the resources that the operator gave it.
@@ -61,16 +62,17 @@ public record ClusterNames(String namespace, String name) {
   /// On a pod template: written by `kubectl rollout restart`.
   public static final String RESTARTED_AT_ANNOTATION = "kubectl.kubernetes.io/restartedAt";
 
-  /// On a StoreCluster: another text restarts all members, one after the other.
+  /// On a StoreCluster: changing the value triggers a rolling restart.
   public static final String RESTART_ANNOTATION = "coxswain.dev/restart";
 
-  /// On a StoreCluster: the id of another cluster that its members may belong to from now on.
+  /// On a StoreCluster: a new cluster ID that the operator should accept from the members.
   public static final String ACCEPT_CLUSTER_ID_ANNOTATION = "coxswain.dev/accept-cluster-id";
 
-  /// By which members hear who goes on alone from a lost quorum.
+  /// The environment variable that names the survivors of a quorum recovery.
   public static final String SURVIVORS_VARIABLE = "ETCD_QUORUM_SURVIVORS";
 
-  /// By which the first member hears of a restore. A template that has it has the one above, too.
+  /// The environment variable that tells member 0 to start from restored data. A pod template that
+  /// has it also has [#SURVIVORS_VARIABLE].
   public static final String STAGED_VARIABLE = "ETCD_TAKE_STAGED";
 
   /// Orders the pods of one cluster. An ordinal has no leading zeros, so a longer name has a higher one.
@@ -79,21 +81,18 @@ public record ClusterNames(String namespace, String name) {
 
   private static final Pattern ORDINAL = Pattern.compile("0|[1-9][0-9]{0,3}");
 
-  /// Where clients connect.
   public static final int CLIENT_PORT = 2379;
 
-  /// Where members connect.
   public static final int PEER_PORT = 2380;
 
-  /// Where members with TLS answer probes and show metrics, without it.
+  /// The plaintext port for probes and metrics on members that use TLS.
   public static final int METRICS_PORT = 2381;
 
-  /// On a pod, its template and its PVC: what the member's ports take, a [Transport].
+  /// On a pod, its template and its PVC: the [Transport] that the member's ports accept.
   public static final String TRANSPORT_ANNOTATION = "coxswain.dev/transport";
 
   private static final String VOLUME_CLAIM = "data";
 
-  /// The StatefulSet.
   public String statefulSet() {
     return name;
   }
@@ -108,7 +107,7 @@ public record ClusterNames(String namespace, String name) {
     return name + "-client";
   }
 
-  /// The immutable ConfigMap with the list the cluster was born with.
+  /// The immutable ConfigMap that lists the initial members.
   public String genesisConfig() {
     return name + "-genesis";
   }
@@ -118,17 +117,16 @@ public record ClusterNames(String namespace, String name) {
     return name + "-members";
   }
 
-  /// The PodDisruptionBudget.
   public String disruptionBudget() {
     return name;
   }
 
-  /// The NetworkPolicy.
   public String networkPolicy() {
     return name;
   }
 
-  /// With a dot, which no StoreCluster's name has, so that it is never the policy of another cluster.
+  /// The helpers' NetworkPolicy. A StoreCluster's name cannot contain a dot, so this name cannot
+  /// collide with another cluster's policy.
   public String helperNetworkPolicy() {
     return name + ".helpers";
   }
@@ -148,12 +146,12 @@ public record ClusterNames(String namespace, String name) {
     return name + "-client-ca";
   }
 
-  /// The Secret with the members' certificate for clients.
+  /// The Secret with the members' server certificate.
   public String serverSecret() {
     return name + "-server-tls";
   }
 
-  /// The Secret with the members' certificate for each other.
+  /// The Secret with the members' peer certificate.
   public String peerSecret() {
     return name + "-peer-tls";
   }
@@ -168,18 +166,19 @@ public record ClusterNames(String namespace, String name) {
     return name + "-operator-tls";
   }
 
-  /// The Secret by which a user of the store is known; `root`'s is for administrators.
+  /// The Secret with a store user's credentials. The one for `root` is meant for administrators.
   public String userSecret(String user) {
     return user.equals(UserSpec.ROOT) ? name + "-root" : name + "-user-" + user;
   }
 
-  /// Whether no member needs an object: a helper's, the Secret of one user, or one that a certificate is copied from.
+  /// Whether members can run without an object. That holds for helper objects, user Secrets and the
+  /// Secrets that certificates are copied from.
   public boolean isOptional(ObjectView.Key object) {
     return AuxiliaryPod.owns(this, object)
         || (object.kind().equals("Secret") && !secrets().contains(object.name()));
   }
 
-  /// All Secrets of a cluster with TLS, but for those of users.
+  /// All Secrets of a TLS cluster, except the user Secrets.
   public List<String> secrets() {
     return List.of(
         memberAuthoritySecret(),
@@ -205,12 +204,13 @@ public record ClusterNames(String namespace, String name) {
     return name + "-" + ordinal;
   }
 
-  /// The first so many pods.
+  /// The pods with the ordinals below `count`.
   public List<String> pods(int count) {
     return IntStream.range(0, count).mapToObj(this::pod).toList();
   }
 
-  /// How many pods there must be so that these are among them: one more than the highest ordinal; 0: none of them is ours.
+  /// The replica count needed to include the given pods: their highest ordinal plus one, or 0 if
+  /// none belongs to this cluster.
   public int podsWith(Collection<String> pods) {
     return pods.stream()
         .flatMap(pod -> ordinal(pod).stream())
@@ -252,7 +252,8 @@ public record ClusterNames(String namespace, String name) {
 
   /// The pod behind a peer URL; empty if the URL isn't one of ours.
   public Optional<String> podOfPeerUrl(String url) {
-    // Asked for every member in every pass: most URLs are as we write them, and need no parser.
+    // Fast path, because this runs for every member in every reconcile. Most URLs were written by
+    // the operator and need no parser.
     int host = url.indexOf("//") + 2;
     int dot = url.indexOf('.', host);
     if (host > 1 && dot > 0) {
@@ -280,12 +281,13 @@ public record ClusterNames(String namespace, String name) {
     return ours && ordinal(pod).isPresent() ? Optional.of(pod) : Optional.empty();
   }
 
-  /// What selects the members' pods. Part of the StatefulSet's selector, so it can never change.
+  /// The labels that select member pods. They can never change, because a StatefulSet's selector is
+  /// immutable.
   public Map<String, String> selector() {
     return Map.of(CLUSTER_LABEL, name);
   }
 
-  /// What the user types to have the members belong to another cluster than before.
+  /// The kubectl command with which a user accepts a new cluster ID.
   public String acceptCommand(String clusterId) {
     return "kubectl -n %s annotate stc %s --overwrite %s=%s"
         .formatted(namespace, name, ACCEPT_CLUSTER_ID_ANNOTATION, clusterId);

@@ -20,35 +20,36 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Everything one pass decides from: the world at one moment, read live.
+/// The input of one reconcile: a snapshot of a cluster's state, read live.
 ///
-/// @param now when it was read, by the wall clock: for status only
-/// @param upMillis when it was read, by a clock that never jumps: for waiting
-/// @param names what things are called
+/// @param now the wall-clock time of the observation, for timestamps
+/// @param upMillis the monotonic time of the observation, for measuring waits
+/// @param names the names of the cluster's objects
 /// @param uid the StoreCluster's UID
 /// @param generation its metadata.generation
-/// @param resourceVersion its resourceVersion: precondition of the status write
-/// @param spec what is wanted, as far as it can be understood
-/// @param specProblems what is wrong with the spec, field by field; empty: nothing
+/// @param resourceVersion its resourceVersion, the precondition of the status write
+/// @param spec the part of the spec that could be parsed
+/// @param specProblems the spec's validation errors, field by field
 /// @param specFields the fields that the spec uses, and those that an older CRD has pruned
-/// @param status what was last written; holds the latched birth and the change in flight
-/// @param annotations what the user asks for beside the spec
-/// @param tasks the unfinished StoreTasks of this cluster, oldest first; empty if they could not be listed
-/// @param statefulSet empty: there is none
-/// @param genesis the genesis ConfigMap; empty: there is none
-/// @param pods by name
-/// @param hindrances why pods don't run or don't even exist, by pod; empty: nothing is known to hinder
-///     any
-/// @param volumes by name
-/// @param nodes all nodes of the Kubernetes cluster by name; empty: they are not known
-/// @param platform what the Kubernetes cluster expects of pods
-/// @param objects everything else with a name that this cluster needs
-/// @param secrets what those of them hold that are Secrets, by name
-/// @param sources the certificates that others provide
-/// @param unreadable the objects that the API server does not show, with its words
-/// @param answers what each pod's member answered, by pod
-/// @param leader the member that leads; empty: none is known, which is not the same as none
-/// @param memory since when things are so
+/// @param status the last written status, which records the initial members and the running
+///     operation
+/// @param annotations the user's requests made through annotations
+/// @param tasks the unfinished StoreTasks of this cluster, oldest first; empty if they could not be
+///     listed
+/// @param statefulSet the StatefulSet, if it exists
+/// @param genesis the genesis ConfigMap, if it exists
+/// @param pods the member pods, by name
+/// @param hindrances the known reasons why pods cannot be created or started, by pod
+/// @param volumes the PVCs, by name
+/// @param nodes all Kubernetes nodes, by name; empty if unknown
+/// @param platform the Kubernetes cluster's requirements for pods
+/// @param objects the other existing objects whose names this cluster uses
+/// @param secrets the contents of the Secrets among those objects, by name
+/// @param sources the externally provided certificates
+/// @param unreadable the objects that could not be read, with the API server's error
+/// @param answers each member's status response, by pod
+/// @param leader the leader; empty if none is known, although one may exist
+/// @param memory the state carried over from earlier reconciles
 /// @param helpers the pods that back up, restore and import
 /// @param sites the other sites
 @RecordBuilder
@@ -95,7 +96,7 @@ public record ClusterView(
     specProblems = List.copyOf(specProblems);
   }
 
-  /// The same world after some time in which nothing has changed.
+  /// Returns this view with the monotonic clock advanced and the memory replaced.
   public ClusterView later(Duration passed, ClusterMemory remembered) {
     return withUpMillis(upMillis + passed.toMillis()).withMemory(remembered);
   }
@@ -115,13 +116,13 @@ public record ClusterView(
     return StoreAccess.of(names, secrets);
   }
 
-  /// The leader, if a quorum has confirmed it during this observation. Nothing disruptive is ever
-  /// done without.
+  /// The leader, if a quorum confirmed it during this observation. Disruptive steps require a
+  /// confirmed leader.
   public Optional<LeaderView> confirmedLeader() {
     return leader.filter(LeaderView::confirmed);
   }
 
-  /// The member list as the confirmed leader has applied it; empty: unknown.
+  /// The member list as the confirmed leader has applied it; empty if unknown.
   public Optional<MemberReport.Membership> membership() {
     return confirmedLeader().map(leading -> leading.report().membership());
   }
@@ -175,18 +176,19 @@ public record ClusterView(
         remoteReports());
   }
 
-  /// What the member in a pod says of itself; empty: it doesn't answer.
+  /// The status reported by a pod's member; empty if it did not respond.
   public Optional<MemberReport> report(String pod) {
     return Optional.ofNullable(answers.get(pod)).flatMap(Answer::answer);
   }
 
-  /// What the survivor of a lost quorum says before it goes on alone; empty: it doesn't answer, or goes on already.
+  /// The survivor's report from before a quorum recovery. Empty if the survivor did not respond or
+  /// already has a new cluster ID.
   public Optional<MemberReport> reportBefore(RecoveryStatus recovery) {
     return report(recovery.survivor())
         .filter(report -> report.clusterId().toString().equals(recovery.lostClusterId()));
   }
 
-  /// Whether a pod is there, serves, and is to stay.
+  /// Whether a pod exists, is Ready and is not terminating.
   public boolean isReady(String pod) {
     return Optional.ofNullable(pods.get(pod))
         .filter(found -> found.ready() && !found.deleting())
@@ -203,32 +205,33 @@ public record ClusterView(
     return object.ownerUid().equals(Optional.of(uid));
   }
 
-  /// Whether an object was left by an earlier StoreCluster of this name, and the user wants what that one has left.
+  /// Whether an object was left by an earlier StoreCluster of this name and may be adopted.
   public boolean mayTake(ObjectView object) {
     return RetainedSecret.of(this, object)
         .map(fate -> fate == RetainedSecret.ADOPT)
         .orElseGet(() -> object.orphan() && spec.storage().adopts());
   }
 
-  /// Whether an object is somebody else's, and stays so.
+  /// Whether this StoreCluster neither owns an object nor may adopt it.
   public boolean isForeign(ObjectView object) {
     return !owns(object) && !mayTake(object);
   }
 
-  /// All users and roles; while nobody leads, as they were seen last. Empty: they never were.
+  /// The users and roles from the leader, or else the last ones read. Empty if they were never
+  /// read.
   public Optional<AuthState> lastKnownAuth() {
     return leader
         .flatMap(LeaderView::auth)
         .or(() -> memory.auth().map(ClusterMemory.SeenAuth::state));
   }
 
-  /// Whether the member of a pod has not answered for so long.
+  /// Whether a pod's member has been unresponsive for at least `duration`.
   public boolean silentFor(PodView pod, Duration duration) {
     long since = memory.silentSinceMillis().getOrDefault(pod.uid(), upMillis);
     return upMillis - since >= duration.toMillis();
   }
 
-  /// Whether every voter has been healthy and ready for so long, none of them restarted since.
+  /// Whether every voter has been healthy and ready, without a restart, for at least `duration`.
   public boolean votersHealthyFor(Duration duration) {
     return memory
         .votersHealthy()
@@ -237,8 +240,9 @@ public record ClusterView(
         .isPresent();
   }
 
-  /// Tells a voter that was restarted between two looks from one that was not: the UID of its pod, and how often its container was
-  /// started, of each voter that has a pod. With sites, also the boot IDs of remote members, and all peer URLs.
+  /// A set that changes when a voter restarts between two observations. It holds each voter's pod
+  /// UID and restart count. With sites, it also holds the boot IDs of remote members and all peer
+  /// URLs.
   public Set<String> voterStarts() {
     Stream<String> local =
         membersByPod().entrySet().stream()
@@ -255,8 +259,8 @@ public record ClusterView(
         .collect(Collectors.toSet());
   }
 
-  /// The cluster that the members belong to now, if it is neither the one they belonged to nor one that
-  /// was asked for: a quorum that was recovered by hand, or data that was put back.
+  /// The leader's cluster ID, if it differs from the recorded one and the change was neither
+  /// requested nor accepted. This follows a manual quorum recovery or restore.
   public Optional<String> strangeClusterId() {
     return leader
         .filter(leading ->
@@ -269,13 +273,13 @@ public record ClusterView(
         .filter(id -> !annotations.acceptedClusterId().equals(Optional.of(id)));
   }
 
-  /// Whether status says that the cluster has once worked with all its first members.
+  /// Whether the status records that all initial members have joined.
   public boolean bootstrapped() {
     return Boolean.TRUE.equals(status.bootstrapped());
   }
 
-  /// Whether all first members have joined, now or before. A volume that a member has joined from is
-  /// proof of it where status was lost.
+  /// Whether all initial members have ever joined. If the status was lost, a PVC annotated with a
+  /// member ID proves it.
   public boolean hasFormed() {
     if (bootstrapped()) {
       return true;

@@ -10,12 +10,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// Tells whether somebody has given a StatefulSet another image or other resources, as `kubectl set image` does. Its template carries
-/// the fingerprint of those that the operator gave it.
+/// Detects external edits of a StatefulSet's image or resources, such as `kubectl set image`. The
+/// pod template carries a fingerprint of the values that the operator set.
 public final class ContainerMark {
   private ContainerMark() {}
 
-  /// The fingerprint of a container's image and resources, however the amounts are written.
+  /// The fingerprint of a container's image and resources, with quantities normalized.
   public static String of(Container container) {
     Optional<ResourceRequirements> resources = Optional.ofNullable(container.getResources());
     return Fingerprint.of(
@@ -25,7 +25,7 @@ public final class ContainerMark {
             amounts(resources.map(ResourceRequirements::getLimits))));
   }
 
-  /// The fingerprint of a StatefulSet's container; empty: it has none.
+  /// The fingerprint of a StatefulSet's store container, if it has one.
   public static Optional<String> present(StatefulSet set) {
     return container(set).map(ContainerMark::of);
   }

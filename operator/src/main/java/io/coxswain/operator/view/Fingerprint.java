@@ -9,8 +9,8 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/// Recognises content that has not changed. Equal content has equal fingerprints in every run, and also under a later version of
-/// the operator that knows more fields: what is absent doesn't count.
+/// A content hash for detecting changes. It is stable across runs. Null fields are omitted, so it
+/// also stays the same when a later operator version adds fields.
 public final class Fingerprint {
   private static final int BYTES = 12;
 
@@ -25,7 +25,7 @@ public final class Fingerprint {
 
   private Fingerprint() {}
 
-  /// Of anything that can be written as JSON.
+  /// Hashes any value that can be serialized as JSON.
   public static String of(Object content) {
     try {
       byte[] digest =

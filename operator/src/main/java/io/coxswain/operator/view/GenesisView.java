@@ -2,10 +2,10 @@ package io.coxswain.operator.view;
 
 import java.util.List;
 
-/// What the genesis ConfigMap says, which is written once and never changed.
+/// The contents of the immutable genesis ConfigMap.
 ///
-/// @param members the pods of the first members
-/// @param tls whether these were told to call each other over TLS
+/// @param members the pods of the initial members
+/// @param tls whether their initial peer URLs use TLS
 /// @param checksCorruption whether corruption checks are on unless the spec says otherwise
 public record GenesisView(List<String> members, boolean tls, boolean checksCorruption) {
   public GenesisView {

@@ -6,13 +6,13 @@ import io.coxswain.operator.storeclient.Tenant;
 import java.util.List;
 import java.util.Optional;
 
-/// The member that leads.
+/// The Raft leader, as observed.
 ///
 /// @param pod its pod, which may be in another site
-/// @param report what it says; the one answer from which health is judged
-/// @param confirmed it has served a linearizable read in the same term after that answer: a quorum
-///     still follows it
-/// @param auth all users and roles; empty: it does not say
+/// @param report its status, from which the health of all members is derived
+/// @param confirmed whether it served a linearizable read in the same term after that report, which
+///     proves that a quorum still follows it
+/// @param auth all users and roles; empty if they could not be read
 /// @param tenants all tenants; empty if they could not be read
 public record LeaderView(
     String pod,

@@ -9,17 +9,16 @@ import java.util.Optional;
 
 /// One node of the Kubernetes cluster.
 ///
-/// @param labels all of them
-/// @param cordoned no more pods are put there: `kubectl cordon`, or the beginning of a drain
-/// @param outOfService somebody has tainted it as shut down for good
-/// @param answers its kubelet reports
+/// @param cordoned whether the node is unschedulable, after `kubectl cordon` or during a drain
+/// @param outOfService whether it has the out-of-service taint
+/// @param answers whether its kubelet is posting status
 public record NodeView(
     String name,
     Map<String, String> labels,
     boolean cordoned,
     boolean outOfService,
     boolean answers) {
-  /// The taint by which a person says that a node is off and won't come back by itself.
+  /// The taint with which an administrator declares that a node is shut down and will stay down.
   public static final String OUT_OF_SERVICE = "node.kubernetes.io/out-of-service";
 
   private static final String ZONE_LABEL = "topology.kubernetes.io/zone";
@@ -42,11 +41,11 @@ public record NodeView(
             .orElse(List.of())
             .stream()
             .filter(condition -> "Ready".equals(condition.getType()))
-            // "Unknown" is what the node controller writes of a silent one.
+            // The node controller sets Ready to "Unknown" when the kubelet stops posting status.
             .noneMatch(condition -> "Unknown".equals(condition.getStatus())));
   }
 
-  /// Its zone; empty: it has none.
+  /// The node's zone label, if it has one.
   public Optional<String> zone() {
     return Optional.ofNullable(labels.get(ZONE_LABEL));
   }

@@ -3,16 +3,13 @@ package io.coxswain.operator.view;
 import java.util.List;
 import java.util.Optional;
 
-/// One object whose name this cluster needs, as it is now.
+/// An existing Kubernetes object whose name this cluster uses.
 ///
-/// @param kind its kind
-/// @param name its name
-/// @param uid its UID
-/// @param ownerUid its controller, or the StoreCluster that a retained Secret names in its label
-/// @param orphan it has this cluster's label and no owner reference: a retained Secret, or what `--cascade=orphan` left
-/// @param resourceVersion changes with every change of it, whoever makes it
-/// @param appliedHash the hash of what the operator applied last
-/// @param arguments those of a Deployment's containers
+/// @param ownerUid the UID of its controller, or of the StoreCluster in a retained Secret's label
+/// @param orphan whether it has this cluster's label but no owner reference, like a retained Secret
+///     or an object left by `--cascade=orphan`
+/// @param appliedHash the hash of the content that the operator last applied
+/// @param arguments the container arguments, if it is a Deployment
 public record ObjectView(
     String kind,
     String name,
@@ -22,11 +19,10 @@ public record ObjectView(
     boolean orphan,
     Optional<String> appliedHash,
     List<String> arguments) {
-  /// Names it among everything that belongs to one cluster.
   public Key key() {
     return new Key(kind, name);
   }
 
-  /// What is of one kind has one name.
+  /// Identifies an object among those of one cluster.
   public record Key(String kind, String name) {}
 }

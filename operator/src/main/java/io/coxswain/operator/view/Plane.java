@@ -18,12 +18,12 @@ public enum Plane {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /// Empty: the operator signs its certificate, or there is no TLS.
+  /// The external source of this port's certificate; empty if the operator signs it or TLS is off.
   public Optional<CertificateSourceSpec> source(StoreClusterSpec spec) {
     return Optional.ofNullable(spec.tls()).map(tls -> this == SERVER ? tls.server() : tls.peer());
   }
 
-  /// Empty: cert-manager is not asked.
+  /// The cert-manager issuer of this port's certificate, if there is one.
   public Optional<CertificateSourceSpec.IssuerRef> issuer(StoreClusterSpec spec) {
     return source(spec).map(CertificateSourceSpec::issuerRef);
   }
@@ -33,12 +33,12 @@ public enum Plane {
     return this == SERVER ? names.serverSecret() : names.peerSecret();
   }
 
-  /// The Certificate by which cert-manager is asked, and the Secret that it writes.
+  /// The name of the cert-manager Certificate and of the Secret that cert-manager writes.
   public String issuedName(ClusterNames names) {
     return "%s-%s-issued".formatted(names.name(), field());
   }
 
-  /// The Secret that its certificate is copied from; empty: the operator signs it.
+  /// The Secret that this port's certificate is copied from; empty if the operator signs it.
   public Optional<String> sourceSecret(ClusterNames names, StoreClusterSpec spec) {
     return source(spec)
         .map(source -> Objects.requireNonNullElse(source.secretName(), issuedName(names)));

@@ -4,14 +4,14 @@ import java.util.Optional;
 
 /// One of the cluster's pods. "Its container" is Coxswain's [OwnContainer], never a sidecar.
 ///
-/// @param node where it is; empty until it has a place
+/// @param node its node; empty until it is scheduled
 /// @param address its IP; empty until it has one
-/// @param running its container runs
-/// @param ready the whole pod is Ready, as Services and the PodDisruptionBudget see it
-/// @param deleting it is being deleted
-/// @param restarts how often its container was started again
-/// @param lastError what its container last said when it ended
-/// @param template what it was made from
+/// @param running whether its container is running
+/// @param ready whether the whole pod is Ready, as Services and the PDB see it
+/// @param deleting whether it is terminating
+/// @param restarts its container's restart count
+/// @param lastError its container's last termination message
+/// @param template identifies the pod template it was created from
 public record PodView(
     String name,
     String uid,

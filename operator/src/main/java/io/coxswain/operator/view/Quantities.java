@@ -7,14 +7,15 @@ import java.util.regex.Pattern;
 
 /// Kubernetes quantities, such as `0.5`, `100m`, `1.5Gi` or `1e3`.
 public final class Quantities {
-  /// The model's own parser takes more than the API server does, and fails on it later.
+  /// Checked before parsing, because fabric8's `Quantity` accepts text that the API server rejects,
+  /// and only fails on it later.
   private static final Pattern FORM =
       Pattern.compile(
           "[+-]?([0-9]{1,30}(\\.[0-9]{0,30})?|\\.[0-9]{1,30})([KMGTPE]i|[numkMGTPE]|[eE][+-]?[0-9]{1,2})?");
 
   private Quantities() {}
 
-  /// The amount in the unit's base, such as bytes or cores; empty: it is no quantity.
+  /// Parses a quantity into base units, such as bytes or cores. Empty if the text is invalid.
   public static Optional<BigDecimal> amount(String text) {
     return FORM.matcher(text).matches()
         ? Optional.of(new Quantity(text).getNumericalAmount())

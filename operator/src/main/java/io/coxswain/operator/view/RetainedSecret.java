@@ -3,8 +3,8 @@ package io.coxswain.operator.view;
 import java.util.List;
 import java.util.Optional;
 
-/// The fate of a Secret that an earlier StoreCluster of the same name left behind. Its CA or password belongs to that cluster's data,
-/// so it follows that cluster's volumes.
+/// How to treat a Secret left by an earlier StoreCluster of the same name. Its CA or password
+/// belongs to that cluster's data, so the choice depends on that cluster's volumes.
 public enum RetainedSecret {
   /// Its volumes were adopted.
   ADOPT,
@@ -22,7 +22,7 @@ public enum RetainedSecret {
         : Optional.empty();
   }
 
-  /// Whether this is the fate of an object.
+  /// Whether an object is a retained Secret that gets this treatment.
   public boolean appliesTo(ClusterView view, ObjectView object) {
     return of(view, object).equals(Optional.of(this));
   }

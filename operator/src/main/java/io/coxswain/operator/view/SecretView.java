@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// What a Secret of the type `kubernetes.io/tls` holds: a certificate, its key, and whom its holder trusts. What is in them is read once, for every pass
-/// asks for it. Never printed.
+/// The contents of a `kubernetes.io/tls` Secret: a certificate, its key and the trusted CAs. The
+/// parsed form is cached, because every reconcile needs it. The values are never printed.
 public final class SecretView {
   public static final String CERTIFICATE = "tls.crt";
   public static final String KEY = "tls.key";
@@ -28,24 +28,23 @@ public final class SecretView {
 
   private record Read(Optional<KeyedCertificate> keyed, List<X509Certificate> trusted) {}
 
-  /// @param data by entry, decoded
+  /// @param data the Secret's entries, base64-decoded
   public SecretView(Map<String, String> data) {
     this.data = Map.copyOf(data);
   }
 
-  /// One with all three entries, as PEM.
+  /// Creates a view from the three PEM entries.
   public SecretView(String certificate, String key, String trusted) {
     this(Map.of(CERTIFICATE, certificate, KEY, key, TRUSTED, trusted));
   }
 
-  /// One that holds these entries as well.
+  /// Returns a copy with the given entries added.
   public SecretView with(Map<String, String> more) {
     Map<String, String> all = new HashMap<>(data);
     all.putAll(more);
     return new SecretView(all);
   }
 
-  /// What a Secret holds now.
   public static SecretView of(Secret secret) {
     Map<String, String> data = new HashMap<>();
     Optional.ofNullable(secret.getData())
@@ -68,17 +67,18 @@ public final class SecretView {
     return data;
   }
 
-  /// An entry; empty text if it is not there.
+  /// The value of an entry, or the empty string if it is missing.
   public String entry(String name) {
     return data.getOrDefault(name, "");
   }
 
-  /// The certificate and its key; empty: they are not there, or can't be read.
+  /// The certificate and its key; empty if either is missing or invalid.
   public Optional<KeyedCertificate> keyed() {
     return read().keyed();
   }
 
-  /// Whether it holds a certificate with its own key. Finding that out takes a signature.
+  /// Whether the key matches the certificate. The result is cached, because the check computes a
+  /// signature.
   public boolean keyMatches() {
     Boolean known = keyMatches;
     if (known == null) {
@@ -106,12 +106,12 @@ public final class SecretView {
     }
   }
 
-  /// The authorities that its holder trusts; empty: nobody, or it can't be read.
+  /// The trusted CAs; empty if `ca.crt` is missing or invalid.
   public List<X509Certificate> trusted() {
     return read().trusted();
   }
 
-  /// The certificates of an entry; empty: there are none, or they can't be read.
+  /// The certificates in an entry; empty if the entry is missing or invalid.
   public List<X509Certificate> certificates(String name) {
     try {
       return List.copyOf(new Pem(name, entry(name)).certificates());
@@ -130,7 +130,7 @@ public final class SecretView {
     return data.hashCode();
   }
 
-  /// Names the entries, and keeps what they hold.
+  /// Lists the entry names but not their values.
   @Override
   public String toString() {
     return "Secret with " + data.keySet();

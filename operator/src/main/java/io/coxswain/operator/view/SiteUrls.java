@@ -56,7 +56,8 @@ public final class SiteUrls {
         .orElse(List.of());
   }
 
-  /// A member that has published its site is known by its name, so that its URL can change. Any other is known by its whole URL.
+  /// The local pod of a member. A member that has published its site is matched by name, so that
+  /// its URL can change. Other members are matched by peer URL.
   static Optional<String> podOf(ClusterView view, SiteSpec site, MemberReport.Listed member) {
     ClusterNames names = view.names();
     if (!member.site().getName().isEmpty()) {

@@ -10,11 +10,14 @@ import java.util.Optional;
 
 /// The other sites, as the operator has observed them.
 ///
-/// @param record current if the leader is confirmed; otherwise the newest that a member reported
-/// @param answers by peer URL: of the members in other sites, and of the URLs that this site's members are about to get
+/// @param record the record that the sites share. It is current if the leader is confirmed, and
+///     otherwise the newest that a member reported.
+/// @param answers status responses by peer URL, from members in other sites and from the URLs that
+///     local members are about to get
 /// @param remoteLeader the leader's peer port, if it is in another site
 /// @param invited whether the other sites responded only to the certificate of `spec.site.join`
-/// @param minAvailable of this site's PodDisruptionBudget; empty until Kubernetes has processed its latest change
+/// @param minAvailable the value in this site's PDB; empty until Kubernetes has processed the PDB's
+///     latest change
 public record SitesView(
     Optional<SiteRecord> record,
     Map<String, Answer<MemberReport>> answers,

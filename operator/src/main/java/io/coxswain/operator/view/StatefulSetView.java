@@ -2,18 +2,20 @@ package io.coxswain.operator.view;
 
 import java.util.Optional;
 
-/// The StatefulSet, as far as decisions rest on it.
+/// The fields of the StatefulSet that planning needs.
 ///
-/// @param replicas how many pods it keeps
-/// @param madeFrom a fingerprint of the spec it was made from; empty: an earlier operator made it
-/// @param template what its next pod is made from
-/// @param image the image of its next pod
-/// @param edited somebody else has changed the image or the resources of its next pod
-/// @param hearsOfRecoveries its next pod is told who goes on alone from a lost quorum; an earlier operator's is not
-/// @param volumesFrom a fingerprint of what its volumes were to be; empty: an earlier operator made it
-/// @param storageClass the storage class of its next pod's volume; empty: the default one
-/// @param volumeBytes the size of its next pod's volume
-/// @param deleting it is going
+/// @param madeFrom a fingerprint of the spec it was created from; empty if an older operator
+///     created it
+/// @param template identifies its pod template
+/// @param image the image in its pod template
+/// @param edited whether the template's image or resources were changed outside the operator
+/// @param hearsOfRecoveries whether the template has the variables for quorum recovery and restore,
+///     which an older operator's template lacks
+/// @param volumesFrom a fingerprint of the storage spec behind its PVC template; empty if an older
+///     operator created it
+/// @param storageClass the storage class in its PVC template; empty for the default class
+/// @param volumeBytes the size in its PVC template
+/// @param deleting whether it is being deleted
 public record StatefulSetView(
     String uid,
     String resourceVersion,

@@ -5,22 +5,23 @@ import io.coxswain.operator.storeclient.Endpoint;
 import java.util.Map;
 import java.util.Optional;
 
-/// How the operator reaches the members of one cluster.
+/// How the operator connects to the members of one cluster.
 ///
-/// @param identity what it shows to members that take TLS; empty: it has no certificate
+/// @param identity the client certificate for members that accept TLS; empty if there is none
 public record StoreAccess(Optional<ClientIdentity> identity) {
-  /// Without certificates.
+  /// Access without a client certificate.
   public static final StoreAccess PLAINTEXT = new StoreAccess(Optional.empty());
 
-  /// @param secrets those of the cluster, by name
+  /// @param secrets the cluster's Secrets, by name
   public static StoreAccess of(ClusterNames names, Map<String, SecretView> secrets) {
     return new StoreAccess(
         Optional.ofNullable(secrets.get(names.operatorSecret()))
-            // A damaged one is made anew.
+            // A corrupt Secret yields no identity until it is reissued.
             .flatMap(secret -> identity(secret, names.clientHost())));
   }
 
-  /// A peer port, whose certificate must have the URL's host, as it must for members. Empty if the URL or the Secret is unusable.
+  /// The endpoint of a peer URL. Like a member, the operator requires the peer's certificate to
+  /// name the URL's host. Empty if the URL or the Secret is unusable.
   public static Optional<Endpoint> peer(String url, SecretView secret) {
     return SiteUrls.parse(url)
         .map(plain -> new Endpoint(plain.host(), plain.port(), identity(secret, plain.host())))
@@ -39,7 +40,7 @@ public record StoreAccess(Optional<ClientIdentity> identity) {
                 secret.entry(SecretView.KEY)));
   }
 
-  /// Where a pod's member answers; empty while its container does not run.
+  /// The client endpoint of a pod's member; empty while its container is not running.
   public Optional<Endpoint> endpoint(PodView pod) {
     return pod.running()
         ? pod.address()

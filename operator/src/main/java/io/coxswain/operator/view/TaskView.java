@@ -7,14 +7,10 @@ import java.util.List;
 
 /// One StoreTask.
 ///
-/// @param uid its UID
-/// @param generation its metadata.generation
-/// @param resourceVersion its resourceVersion: precondition of its status write
-/// @param createdAt when it was asked for
-/// @param spec what is asked for, as far as it can be understood
+/// @param resourceVersion the precondition of its status write
+/// @param spec the part of the spec that could be parsed
 /// @param repeat the value of [ClusterNames#REPEAT_ANNOTATION]; empty if it is not set
-/// @param problems why it can't be carried out as it stands there; empty: it can
-/// @param status how far it is
+/// @param problems its validation errors; empty if it is valid
 public record TaskView(
     String namespace,
     String name,
@@ -30,17 +26,16 @@ public record TaskView(
     problems = List.copyOf(problems);
   }
 
-  /// Whether the task has not finished.
   public boolean isOpen() {
     return status.phase() == null || !status.phase().isLast();
   }
 
-  /// Whether that is the StoreCluster it names.
+  /// Whether the task targets the given StoreCluster.
   public boolean isAbout(ClusterNames names) {
     return namespace.equals(names.namespace()) && names.name().equals(spec.cluster());
   }
 
-  /// From when on nothing is done for it.
+  /// The time after which the operator takes no more steps for this task.
   public Instant deadline() {
     return createdAt.plus(spec.wantedDeadline());
   }

@@ -1,11 +1,11 @@
 package io.coxswain.operator.view;
 
-/// Marks on a pod template, and on every pod that was made from it.
+/// The annotations that identify a pod template, and that its pods inherit.
 ///
-/// @param revision which of the user's inputs it was made from; empty: none is known
-/// @param restartedAt when somebody typed `kubectl rollout restart`; empty: never
-/// @param transport what the member's ports take
+/// @param revision a fingerprint of the user's pod settings; empty if unknown
+/// @param restartedAt the time of the last `kubectl rollout restart`; empty if there was none
+/// @param transport the connections that the member's ports accept
 public record TemplateMark(String revision, String restartedAt, Transport transport) {
-  /// It says nothing.
+  /// The value for a template without these annotations.
   public static final TemplateMark NONE = new TemplateMark("", "", Transport.PLAINTEXT);
 }

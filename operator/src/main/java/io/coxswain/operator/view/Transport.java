@@ -1,10 +1,10 @@
 package io.coxswain.operator.view;
 
-/// What the ports of a pod's member take.
+/// The kinds of connection that a member's ports accept.
 public enum Transport {
   /// Connections without TLS.
   PLAINTEXT,
-  /// Connections with and without TLS, while a cluster is changed over.
+  /// Connections with and without TLS, while TLS is being turned on or off.
   BOTH,
   /// Connections with TLS.
   TLS;
@@ -14,7 +14,6 @@ public enum Transport {
     return this != PLAINTEXT;
   }
 
-  /// Whether the member takes connections without TLS.
   public boolean takesPlaintext() {
     return this != TLS;
   }

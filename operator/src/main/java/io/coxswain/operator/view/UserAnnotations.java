@@ -2,12 +2,12 @@ package io.coxswain.operator.view;
 
 import java.util.Optional;
 
-/// The user's requests by annotations on the StoreCluster.
+/// The requests that a user makes by annotating the StoreCluster.
 ///
-/// @param acceptedClusterId the cluster that the members may belong to from now on
-/// @param restart any text; another one restarts all members, one after the other
+/// @param acceptedClusterId a new cluster ID that the operator should accept
+/// @param restart an arbitrary value; changing it triggers a rolling restart
 public record UserAnnotations(Optional<String> acceptedClusterId, Optional<String> restart) {
-  /// Nothing.
+  /// Neither annotation is set.
   public static final UserAnnotations NONE =
       new UserAnnotations(Optional.empty(), Optional.empty());
 }

@@ -9,17 +9,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// From where a volume can be reached.
+/// The nodes from which a PersistentVolume is accessible.
 ///
-/// @param nodes the nodes that can, as the volume itself says
-/// @param onOneNode its data are on a disk of a single node, and lost with it
+/// @param nodes the volume's node affinity
+/// @param onOneNode whether the volume is local to one node, and so is lost with that node
 public record VolumePlace(NodeSelector nodes, boolean onOneNode) {
   private static final String HOSTNAME_LABEL = "kubernetes.io/hostname";
 
-  /// Written by the scheduler where a volume is made for its first pod.
+  /// The scheduler sets this annotation on a PVC whose volume is provisioned for its first
+  /// consumer.
   private static final String SELECTED_NODE = "volume.kubernetes.io/selected-node";
 
-  /// Empty: it can be reached from everywhere.
+  /// Reads a volume's node affinity. Empty if every node can access the volume.
   public static Optional<VolumePlace> of(PersistentVolumeClaim claim, PersistentVolume volume) {
     Optional<String> selected =
         Optional.ofNullable(claim.getMetadata().getAnnotations())
@@ -33,7 +34,8 @@ public record VolumePlace(NodeSelector nodes, boolean onOneNode) {
                     .allMatch(term -> namesOneNode(term, selected))));
   }
 
-  /// Each driver has a label of its own for the node: what they have in common is the node's name as its only value.
+  /// Each CSI driver uses its own topology label, so this also accepts any requirement whose only
+  /// value is the selected node's name.
   private static boolean namesOneNode(NodeSelectorTerm term, Optional<String> selected) {
     return Stream.concat(stream(term.getMatchExpressions()), stream(term.getMatchFields()))
         .filter(rule -> "In".equals(rule.getOperator()) && rule.getValues().size() == 1)

@@ -5,23 +5,24 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// One PersistentVolumeClaim with a name of this cluster.
+/// A PVC whose name belongs to this cluster.
 ///
-/// @param pod the pod it is for
-/// @param ownerUid the StoreCluster it was made for; empty if that is not written on it
+/// @param pod the pod that mounts it
+/// @param ownerUid the UID of the StoreCluster it was created for; empty if the label is missing
 /// @param previousOwnerUids the earlier StoreClusters from which it was adopted
 /// @param succeededTasks the lines of [ClusterNames#SUCCEEDED_TASKS_ANNOTATION]
 /// @param foreign whether it lacks the operator's labels, and so belongs to another program
-/// @param memberId the member that has written to it; empty if none has joined from it
-/// @param clusterId the cluster that this member belonged to
-/// @param transport what that member's ports accepted when it last ran; empty if that was not recorded
-/// @param madeFrom a fingerprint of what it was to be; empty: an earlier operator made it
-/// @param storageClass its storage class; empty until one is settled
-/// @param requestedBytes the size asked for
-/// @param capacityBytes the size it has; 0 until it is bound
+/// @param memberId the member whose data it holds; empty until a member has joined
+/// @param clusterId that member's cluster ID
+/// @param transport what that member's ports accepted when it last ran; empty if not recorded
+/// @param madeFrom a fingerprint of the storage spec it was created from; empty if an older
+///     operator created it
+/// @param storageClass its storage class; empty until one is assigned
+/// @param requestedBytes the requested size
+/// @param capacityBytes the actual size; 0 until it is bound
 /// @param expansion the progress of its last expansion
-/// @param place from where it can be reached; empty: from everywhere, or that is not known
-/// @param goesWithTheCluster it is deleted with a StoreCluster
+/// @param place its volume's node affinity; empty if there is none or it is unknown
+/// @param goesWithTheCluster whether it is garbage-collected with a StoreCluster
 /// @param deletedAt when its deletion was requested; empty unless it is Terminating
 public record VolumeView(
     String name,
@@ -47,7 +48,7 @@ public record VolumeView(
     succeededTasks = List.copyOf(succeededTasks);
   }
 
-  /// Whether there is a volume behind the claim.
+  /// Whether the PVC is bound to a volume.
   public boolean bound() {
     return capacityBytes > 0;
   }
