@@ -10,7 +10,7 @@ public final class ByteSize {
 
   private ByteSize() {}
 
-  /// Two digits and a unit, for a person: `410Mi`, `1.2Gi`.
+  /// Formats a size for messages, such as `410Mi` or `1.2Gi`.
   public static String format(long bytes) {
     if (bytes < 0) {
       return "-" + format(-bytes);
@@ -25,7 +25,7 @@ public final class ByteSize {
         .replace(".0", "");
   }
 
-  /// The number of bytes, a fraction counted as a whole one, at most [Long#MAX_VALUE].
+  /// Parses a quantity into bytes, rounded up and capped at [Long#MAX_VALUE].
   public static long parse(String size) {
     return Quantities.amount(size)
         .orElseThrow(() -> new IllegalArgumentException("invalid byte size: '" + size + "'"))

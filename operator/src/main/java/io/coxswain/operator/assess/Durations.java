@@ -5,12 +5,12 @@ import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Durations as the schema admits them: `1h30m`, or `0`.
+/// Parses durations in the CRD's format, such as `1h30m` or `0`.
 public final class Durations {
   private Durations() {}
 
-  /// @param text null or empty: the spec says nothing
-  /// @param standard what counts then
+  /// @param text the value from the spec; null or empty if it is not set
+  /// @param standard the result if it is not set
   public static Duration of(@Nullable String text, Duration standard) {
     return Optional.ofNullable(text)
         .filter(given -> !given.isEmpty())
@@ -18,7 +18,7 @@ public final class Durations {
         .orElse(standard);
   }
 
-  /// It is ISO 8601 without its first letters.
+  /// The format is ISO 8601 without the `PT` prefix.
   private static Duration parse(String text) {
     return text.equals("0") ? Duration.ZERO : Duration.parse("PT" + text.toUpperCase(Locale.ROOT));
   }

@@ -12,8 +12,9 @@ import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The transport that the members' ports accept, and the scheme of their peer URLs. A running cluster changes from one to the other in steps, without losing
-/// its quorum: first every member takes both, then the peer URLs change one by one, and only then a port is closed to the other side.
+/// Determines the transport that the members' ports accept, and the scheme of their peer URLs. A
+/// running cluster turns TLS on or off in phases, to keep its quorum. First all members accept both
+/// transports, then the peer URLs change one at a time, and finally the old transport is disabled.
 public final class Encryption {
   private Encryption() {}
 
@@ -36,11 +37,11 @@ public final class Encryption {
       return asked;
     }
     if (!view.hasFormed()) {
-      // The first members were told their URLs once and for all.
+      // The initial members' peer URLs are fixed until bootstrap completes.
       return founders(view) == asked.takesTls() ? asked : Transport.BOTH;
     }
     if (asked.takesTls() && !view.secrets().keySet().containsAll(view.names().secrets())) {
-      // Its certificates are being made.
+      // Keep the current transport until the certificates are issued.
       return template(view).orElse(asked);
     }
     if (asked == Transport.BOTH || (asked == Transport.PLAINTEXT && !hasTls(view))) {
@@ -49,7 +50,7 @@ public final class Encryption {
     return view.membership()
         .map(list -> all(list, asked == Transport.TLS) ? asked : Transport.BOTH)
         .or(() -> template(view))
-        // Members that accepted plaintext may know each other under either URL.
+        // Members that accepted plaintext may have either http or https peer URLs.
         .orElseGet(() ->
             asked == Transport.TLS && recorded(view).filter(Transport::takesPlaintext).isPresent()
                 ? Transport.BOTH
@@ -65,7 +66,8 @@ public final class Encryption {
         .findFirst();
   }
 
-  /// Whether a member has certificates now. A member elsewhere that is called over TLS gives nobody any.
+  /// Whether the pod template or any pod uses TLS. An external member's https URL does not count,
+  /// because it does not imply that local members have certificates.
   private static boolean hasTls(ClusterView view) {
     return Stream.concat(
             template(view).stream(),
@@ -73,7 +75,6 @@ public final class Encryption {
         .anyMatch(Transport::takesTls);
   }
 
-  /// Whether the first members call each other over TLS.
   private static boolean founders(ClusterView view) {
     return view.genesis().map(GenesisView::tls).orElseGet(() -> asked(view).takesTls());
   }
@@ -84,9 +85,9 @@ public final class Encryption {
         .allMatch(url -> isTls(url) == tls);
   }
 
-  /// The URL by which its peers reach a pod's member: the one in the member list, or the one it is to get.
+  /// The peer URL of a pod's member: the one in the member list, or the one it will join with.
   public static String peerUrl(ClusterView view, String pod) {
-    // The first site uses in-cluster URLs until it has shown that its own work.
+    // The first site uses in-cluster URLs until its `spec.site.peerURL` is verified to work.
     if (view.spec().joinsSites() || SiteOwner.name(view).isPresent()) {
       return siteUrl(view, pod).orElseGet(() -> SiteUrls.wanted(view, pod));
     }
@@ -107,7 +108,8 @@ public final class Encryption {
         .findFirst();
   }
 
-  /// Whether a member that joins is called over TLS: if its next pod takes nothing else, or if it is wanted and everybody can.
+  /// Whether a joining member gets an https peer URL. It does if the pod template accepts only TLS,
+  /// or if the spec enables TLS and all member pods accept it.
   private static boolean newcomer(ClusterView view, String pod) {
     return switch (template(view).orElseGet(() -> wanted(view))) {
       case PLAINTEXT -> false;
@@ -120,7 +122,6 @@ public final class Encryption {
     };
   }
 
-  /// Whether whoever uses this URL calls over TLS.
   public static boolean isTls(String url) {
     return url.startsWith("https:");
   }

@@ -13,7 +13,8 @@ public final class FailedEntries {
 
   private FailedEntries() {}
 
-  /// The entry in the termination message of a member that is not ready; the latest if they differ, because no earlier one stops them all.
+  /// The failed entry named in the termination messages of unready members. If they differ, this is
+  /// the highest index, because some member got past the lower ones.
   public static Optional<FailedEntry> reported(ClusterView view) {
     return view.pods().values().stream()
         .filter(pod -> !pod.ready())

@@ -15,11 +15,12 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Who is healthy, judged from one answer of the confirmed leader. A member that answers the operator
-/// but not the leader is not healthy.
+/// The health of the voters, derived from one status response of the confirmed leader. A member
+/// that responds to the operator but not to the leader is unhealthy.
 ///
-/// @param voters the ids that vote
-/// @param healthy those of them that the leader heard of lately, that keep up with its log, and that are not sick
+/// @param voters the IDs of all voters
+/// @param healthy the voters that are recently active, keep up with the leader's log, and are not
+///     sick
 public record Health(Set<MemberId> voters, Set<MemberId> healthy) {
   /// A voter further behind than this could not help to commit soon.
   public static final long LAG_ENTRIES_MAX = 5000;
@@ -29,7 +30,7 @@ public record Health(Set<MemberId> voters, Set<MemberId> healthy) {
     healthy = Set.copyOf(healthy);
   }
 
-  /// Health as the confirmed leader sees it; empty: unknown.
+  /// The health as the confirmed leader sees it; empty without a confirmed leader.
   public static Optional<Health> of(ClusterView view) {
     return view.confirmedLeader().map(leader -> asSeenBy(leader, SickMembers.followers(view)));
   }
@@ -53,7 +54,8 @@ public record Health(Set<MemberId> voters, Set<MemberId> healthy) {
     return new Health(voters, healthy);
   }
 
-  /// The same without the voters whose pods are terminating. They answer during their `preStop` pause, but no step may count on them.
+  /// Returns a copy in which voters with terminating pods are unhealthy. They still respond during
+  /// their `preStop` pause, but no step may rely on them.
   public Health withoutTerminating(ClusterView view) {
     Set<MemberId> staying = new HashSet<>(healthy);
     view.membersByPod()
@@ -65,7 +67,8 @@ public record Health(Set<MemberId> voters, Set<MemberId> healthy) {
     return new Health(voters, staying);
   }
 
-  /// The best successor among the healthy voters that fit: the first by `preference`, and of equals the one with the longest log.
+  /// The best target for a leader transfer among the healthy voters that match `fits`. It is the
+  /// first by `preference`, with ties broken by the highest match index.
   public Optional<MemberId> furthest(
       LeaderView leader, Predicate<MemberId> fits, Comparator<MemberId> preference) {
     return leader.report().raft().progress().stream()
@@ -77,12 +80,10 @@ public record Health(Set<MemberId> voters, Set<MemberId> healthy) {
         .map(MemberReport.Progress::memberId);
   }
 
-  /// `V`.
   public int voterCount() {
     return voters.size();
   }
 
-  /// `H`.
   public int healthyCount() {
     return healthy.size();
   }
@@ -95,12 +96,11 @@ public record Health(Set<MemberId> voters, Set<MemberId> healthy) {
             .count();
   }
 
-  /// Whether every voter is healthy.
   public boolean complete() {
     return voters.equals(healthy);
   }
 
-  /// The voters that aren't healthy: their pods, or what is known of those that run elsewhere.
+  /// The unhealthy voters: pod names for local members, and descriptions for the others.
   public List<String> unhealthyPods(ClusterView view) {
     Stream<String> pods =
         view.membersByPod().entrySet().stream()
@@ -111,7 +111,7 @@ public record Health(Set<MemberId> voters, Set<MemberId> healthy) {
     return Stream.concat(pods, elsewhere).toList();
   }
 
-  /// Names a member that is none of our pods.
+  /// Describes a member that does not run in this StoreCluster's pods.
   public static String describe(MemberReport.Listed elsewhere) {
     if (!elsewhere.site().getName().isEmpty()) {
       return "%s in site %s".formatted(elsewhere.name(), elsewhere.site().getName());

@@ -9,19 +9,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// What is remembered of the member list, for the time when nobody can be asked: by status, or, where that was lost or belongs to a new
-/// StoreCluster, by the volumes.
+/// The last known member list, for use while there is no confirmed leader. It comes from the
+/// status, or from the PVCs if the status was lost or the StoreCluster was recreated.
 public final class LastKnownList {
   private LastKnownList() {}
 
-  /// The pods of all members that had an id; empty: nothing is remembered.
+  /// The pods of all members that had an ID; empty if none is known.
   public static List<String> names(ClusterView view) {
     List<String> listed =
         Optional.ofNullable(view.status().members()).orElse(List.of()).stream()
             .filter(member -> member.memberId() != null)
             .map(MemberStatus::name)
             .toList();
-    // A site can be known to have no members.
+    // Skip the PVCs if the status lists the sites' members: this site may really have none.
     return listed.isEmpty() && SiteUrls.remembered(view).isEmpty() ? withVolumes(view) : listed;
   }
 
@@ -50,7 +50,8 @@ public final class LastKnownList {
             member -> member.name().equals(pod) && member.role() == MemberStatus.Role.LEARNER);
   }
 
-  /// A mark on one proves that there was a cluster; others may not have got theirs yet, and a pod too many does no harm.
+  /// A member ID on any PVC proves that a cluster existed. All PVCs with data then count, because
+  /// some may not be annotated yet, and an extra pod is harmless.
   private static List<String> withVolumes(ClusterView view) {
     List<VolumeView> ours =
         view.volumes().values().stream()
@@ -61,7 +62,7 @@ public final class LastKnownList {
         : List.of();
   }
 
-  /// One more than the highest ordinal among them; 0: nothing is remembered.
+  /// The highest ordinal of the last known members plus one; 0 if none is known.
   public static int pods(ClusterView view) {
     return view.names().podsWith(names(view));
   }

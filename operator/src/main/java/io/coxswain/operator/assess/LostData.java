@@ -5,13 +5,15 @@ import io.coxswain.operator.view.PodView;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/// Members that can never start from their volume again. The proof is in their own last words, or in where their volume is: silence or a crash
-/// loop says nothing of the data, and wiping them may leave one copy.
+/// Detects members that can never start from their volume again. Only a termination message or an
+/// inaccessible volume counts as proof. An unresponsive or crash-looping member may have intact
+/// data, and wiping it could leave a single copy.
 public final class LostData {
-  /// A disk that was attached late is there at the next attempt.
+  /// The restarts needed to confirm a loss, because a disk that was attached late appears on a
+  /// retry.
   private static final int ATTEMPTS_MIN = 3;
 
-  /// The codes that are cured by a fresh volume alone (`docs/errors.md`).
+  /// The error codes whose only remedy is a new volume (`docs/errors.md`).
   private static final Pattern CODE =
       Pattern.compile("\\[(DATA_MISSING|DATA_REVERTED|LOG_DAMAGED|STATE_DAMAGED)]");
 
@@ -19,20 +21,20 @@ public final class LostData {
 
   private LostData() {}
 
-  /// What has happened to a member.
+  /// The cause of a member's data loss.
   ///
-  /// @param code as `status.lastReplacement` has it
-  /// @param words to go on after its name
+  /// @param code the code for `status.lastReplacement`
+  /// @param words a phrase that follows the member's name in messages
   public record Loss(String code, String words) {}
 
-  /// What proves that a pod's member has lost its data; empty: nothing does.
+  /// The proven data loss of a pod's member, if any.
   public static Optional<Loss> of(ClusterView view, String pod) {
     return Optional.ofNullable(view.pods().get(pod))
         .filter(found -> !found.running() && !found.deleting())
         .flatMap(found -> lastWords(found).or(() -> OutOfReach.of(view, found)));
   }
 
-  /// Whether a member keeps finding nothing where its data should be: its volume is a fresh one.
+  /// Whether a member has repeatedly exited because its volume is empty.
   public static boolean isVolumeEmpty(ClusterView view, String pod) {
     return Optional.ofNullable(view.pods().get(pod))
         .flatMap(LostData::lastWords)
@@ -40,8 +42,9 @@ public final class LostData {
         .isPresent();
   }
 
-  /// Whether a member has found its volume empty, but not yet often enough for [#isVolumeEmpty], or is looking again at this moment. A
-  /// quorum recovery deletes a running pod, and its restart count and termination message with it.
+  /// Whether a member has reported an empty volume, but too few times for [#isVolumeEmpty], or is
+  /// running again. A quorum recovery deletes running pods, which erases their restart count and
+  /// termination message.
   public static boolean isVolumeEmptyUnconfirmed(PodView pod) {
     return (pod.restarts() < ATTEMPTS_MIN || pod.running()) && reportsEmptyVolume(pod);
   }

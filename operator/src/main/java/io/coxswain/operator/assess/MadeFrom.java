@@ -9,22 +9,22 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// The fields of a spec from which the first members are made.
+/// Fingerprints of the spec fields from which the initial members are created.
 public final class MadeFrom {
   private MadeFrom() {}
 
-  /// Differs if one of them does.
+  /// The fingerprint of the fields that affect pods and volumes.
   public static String fingerprint(StoreClusterSpec spec) {
     List<@Nullable Object> fields =
         new ArrayList<@Nullable Object>(
             Arrays.asList(spec.version(), spec.image(), spec.pod(), spec.storage()));
-    // An earlier operator knew no TLS, and what it has made is to stay.
+    // Added only if TLS is set, so that fingerprints from operators without TLS support stay valid.
     Optional.ofNullable(spec.tls()).map(TlsSpec::plaintextAllowed).ifPresent(fields::add);
     fields.addAll(StoreFlags.requested(spec));
     return Fingerprint.of(fields);
   }
 
-  /// The same for the volumes alone.
+  /// The fingerprint of the storage class and size.
   public static String volumes(StoreClusterSpec spec) {
     return Fingerprint.of(Arrays.asList(spec.storage().storageClassName(), spec.storage().size()));
   }

@@ -11,17 +11,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/// When healthy members may be touched, as `spec.update.windows` says it, in UTC.
+/// A window from `spec.update.windows`, in UTC, during which healthy members may be disrupted.
 ///
-/// @param first the first of the days on which it opens
-/// @param last the last of them; before `first`: over the end of the week
-/// @param from when it opens
-/// @param length how long it stays open, a day at most; it may last into the next day
+/// @param first the first weekday on which it opens
+/// @param last the last such weekday; if it precedes `first`, the range wraps around the week
+/// @param from the time of day at which it opens
+/// @param length how long it stays open: at most a day, possibly past midnight
 public record MaintenanceWindow(DayOfWeek first, DayOfWeek last, LocalTime from, Duration length) {
   private static final List<String> DAYS = List.of("Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun");
   private static final int DAYS_OF_A_WEEK = 7;
 
-  /// `22:00-04:00`, `Sat 01:00-05:00` or `Mon-Fri 02:00-03:00`.
+  /// Parses `22:00-04:00`, `Sat 01:00-05:00` or `Mon-Fri 02:00-03:00`.
   static MaintenanceWindow parse(String text) {
     int blank = text.indexOf(' ');
     String days = blank < 0 ? "Mon-Sun" : text.substring(0, blank);
@@ -39,14 +39,14 @@ public record MaintenanceWindow(DayOfWeek first, DayOfWeek last, LocalTime from,
     return DayOfWeek.of(DAYS.indexOf(name) + 1);
   }
 
-  /// From when on healthy members may be touched; empty: now.
+  /// When the cluster's next window opens; empty if disruptions are already allowed.
   public static Optional<Instant> opensAt(ClusterView view) {
     return opensAt(
         view.spec().wantedUpdate().wantedWindows().stream().map(MaintenanceWindow::parse).toList(),
         view.now());
   }
 
-  /// When the next of these windows opens; empty: one is open, or there are none.
+  /// When the next of these windows opens; empty if one is open or there are none.
   static Optional<Instant> opensAt(List<MaintenanceWindow> windows, Instant now) {
     List<Instant> openings = windows.stream().map(window -> window.opening(now)).sorted().toList();
     return openings.stream().findFirst().filter(now::isBefore);

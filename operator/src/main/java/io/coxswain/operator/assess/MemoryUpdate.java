@@ -17,19 +17,20 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// What to remember of a view until the next one.
+/// Computes the [ClusterMemory] for the next reconcile.
 public final class MemoryUpdate {
-  /// A learner counts as caught up with at least this share of the leader's log ...
+  /// A learner needs at least this share of the leader's log to count as caught up.
   private static final double CAUGHT_UP_SHARE = 0.9;
 
-  /// ... and at most so many entries behind: a share alone means little on a long log.
+  /// The maximum lag of a caught-up learner. On a long log, the share alone would allow a large
+  /// lag.
   private static final long CAUGHT_UP_ENTRIES_MAX = 1000;
 
   private MemoryUpdate() {}
 
-  /// Adds what the view shows, and what the pass has done since.
+  /// Returns the view's memory, updated with this reconcile's observations and writes.
   ///
-  /// @param applied the objects applied in this pass, with the resourceVersion they have now
+  /// @param applied the objects applied in this reconcile, with their new resourceVersions
   public static ClusterMemory of(ClusterView view, Map<ObjectView.Key, String> applied) {
     ClusterMemory before = view.memory();
     return new ClusterMemory(
@@ -88,7 +89,7 @@ public final class MemoryUpdate {
     return both;
   }
 
-  /// The learner that has caught up in this very view.
+  /// The learner that is caught up in this view, regardless of for how long.
   public static Optional<MemberId> caughtUp(ClusterView view) {
     return view.confirmedLeader()
         .map(leader -> leader.report().raft())

@@ -12,12 +12,12 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Which nodes a selector admits, as the scheduler reads it (k8s.io/component-helpers, `nodeaffinity`). Taints are left out: many of them
-/// pass by themselves.
+/// Matches node selectors as the scheduler does (k8s.io/component-helpers, `nodeaffinity`). Taints
+/// are ignored, because many are temporary.
 public final class NodeRules {
   private NodeRules() {}
 
-  /// Whether `spec.pod` admits members to a node, by its labels.
+  /// Whether a node matches the node selector and required node affinity in `spec.pod`.
   public static boolean admits(@Nullable PodSpec pod, NodeView node) {
     if (pod == null) {
       return true;
@@ -31,7 +31,8 @@ public final class NodeRules {
             .isEmpty();
   }
 
-  /// One term is enough; of a term every rule has to hold, and one without rules admits nobody.
+  /// Whether a node matches a selector. Terms are ORed, a term's requirements are ANDed, and an
+  /// empty term matches no node.
   public static boolean admits(NodeSelector selector, NodeView node) {
     return selector.getNodeSelectorTerms().stream()
         .filter(term ->
@@ -42,7 +43,7 @@ public final class NodeRules {
   private static boolean holds(NodeSelectorTerm term, NodeView node) {
     return rules(term.getMatchExpressions()).stream()
             .allMatch(rule -> holds(rule, node.labels().get(rule.getKey())))
-        // The only field there is.
+        // The only field that matchFields supports is metadata.name.
         && rules(term.getMatchFields()).stream().allMatch(rule -> holds(rule, node.name()));
   }
 
@@ -59,7 +60,7 @@ public final class NodeRules {
     };
   }
 
-  /// 0 also where one of them is no number.
+  /// Compares as integers. Returns 0, which fails both Gt and Lt, if either side is not an integer.
   private static int compare(@Nullable String value, List<String> values) {
     try {
       return value == null || values.size() != 1

@@ -9,14 +9,16 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/// Volumes that their member can't get to: their only node is gone for good, or the spec keeps pods away from all nodes that reach them.
+/// Detects volumes that their member cannot access, because the volume's only node is permanently
+/// gone or the spec excludes all nodes that can attach it.
 public final class OutOfReach {
-  /// As long as Kubernetes itself waits for a silent node: a machine may be on its way back under its old name.
+  /// The same time that Kubernetes tolerates an unreachable node. A machine may rejoin under its
+  /// old name.
   private static final Duration WAIT = Duration.ofMinutes(5);
 
   private OutOfReach() {}
 
-  /// Why a pod will never start from its volume; empty: it does, or it still may.
+  /// Why a pod will never start from its volume; empty if it runs or still may.
   static Optional<LostData.Loss> of(ClusterView view, PodView pod) {
     Optional<VolumePlace> place =
         Optional.ofNullable(view.volumes().get(view.names().volume(pod.name())))
@@ -38,12 +40,12 @@ public final class OutOfReach {
         : Optional.empty();
   }
 
-  /// Whether members may only be where a volume can't follow them.
+  /// Whether `spec.pod` allows some nodes, but none that can attach the volume.
   public static boolean excludes(ClusterView view, VolumePlace place) {
     List<NodeView> nodes = reached(view, place);
     return !nodes.isEmpty()
         && nodes.stream().noneMatch(node -> NodeRules.admits(view.spec().pod(), node))
-        // Otherwise no other volume would be better off.
+        // If no node is allowed at all, a new volume would not help.
         && view.nodes().values().stream()
             .anyMatch(node -> NodeRules.admits(view.spec().pod(), node));
   }

@@ -4,14 +4,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/// What the operator's administrator settles for all clusters.
+/// The operator's settings that apply to all clusters.
 ///
-/// @param storeImage repository of the store's image
-/// @param storeVersion version of the store for clusters that name none
-/// @param storePullSecrets credentials for it, for clusters that name none: Secrets in their namespaces
+/// @param storeImage the default repository of the store image
+/// @param storeVersion the default store version
+/// @param storePullSecrets the default image pull Secrets, looked up in each cluster's namespace
 /// @param joinDeadline how long a new member may take to catch up
-/// @param replacementPause how long after the last one another member may be replaced by itself
-/// @param operatorNamespace where the operator's own pod is; empty: outside of Kubernetes
+/// @param replacementPause the minimum time between automatic member replacements
+/// @param operatorNamespace the operator's namespace; empty if it runs outside Kubernetes
 public record PlanSettings(
     String storeImage,
     String storeVersion,
@@ -19,9 +19,10 @@ public record PlanSettings(
     Duration joinDeadline,
     Duration replacementPause,
     Optional<String> operatorNamespace) {
-  /// How long a new member may take to catch up, unless settled otherwise.
+  /// The default time that a new member may take to catch up.
   public static final Duration JOIN_DEADLINE = Duration.ofMinutes(10);
 
-  /// Disks don't fail by the dozen: whatever ruins one volume after the other is not cured by new ones.
+  /// The default time between automatic replacements. Volumes that fail in quick succession have a
+  /// common cause, which new volumes do not fix.
   public static final Duration REPLACEMENT_PAUSE = Duration.ofMinutes(10);
 }

@@ -11,12 +11,12 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Identifies the user's settings for the pods. Another version of the operator may make other pods of it; they wait for the user's next
-/// change, so that an upgrade of the operator restarts no member.
+/// A fingerprint of the user's pod settings. It does not cover the generated pod spec, so an
+/// operator upgrade restarts no member. A new operator's changes to pods take effect with the
+/// user's next change.
 public final class PodRevision {
   private PodRevision() {}
 
-  /// Differs if a pod made now would differ in what the user has settled.
   public static String of(ClusterView view) {
     Optional<ImageSpec> image = Optional.ofNullable(view.spec().image());
     List<@Nullable Object> settled =
@@ -27,7 +27,7 @@ public final class PodRevision {
                 image.map(ImageSpec::pullSecrets).orElse(null),
                 view.spec().pod(),
                 view.annotations().restart().orElse(null)));
-    // An earlier operator knew no TLS, and its pods are to stay.
+    // Added only with TLS, so that revisions from operators without TLS support stay valid.
     Optional.of(Encryption.wanted(view)).filter(Transport::takesTls).ifPresent(settled::add);
     settled.addAll(StoreFlags.requested(view.spec()));
     settled.addAll(StoreFlags.site(view));

@@ -5,11 +5,11 @@ import io.coxswain.operator.view.PodView;
 import io.coxswain.operator.view.VolumeView;
 import java.util.Optional;
 
-/// What keeps a pod from running, as far as Kubernetes tells.
+/// Explains why a pod is not running, from its Kubernetes state.
 public final class PodTrouble {
   private PodTrouble() {}
 
-  /// In words for people; empty: its container runs.
+  /// A human-readable reason; empty if the pod's container is running.
   public static Optional<String> of(ClusterView view, String pod) {
     Optional<String> hindrance = Optional.ofNullable(view.hindrances().get(pod));
     if (hindrance.isPresent()) {
@@ -35,7 +35,6 @@ public final class PodTrouble {
             : "its PVC %s is not bound".formatted(volume));
   }
 
-  /// How a container ended.
   public static String ended(String lastError) {
     return "its container terminated with " + lastError;
   }

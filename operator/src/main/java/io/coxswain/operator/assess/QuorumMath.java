@@ -1,7 +1,7 @@
 package io.coxswain.operator.assess;
 
-/// The arithmetic of majorities, all of it. `V` is the number of voters, `H` how many of them are
-/// healthy: the leader calls them recently active with bounded lag.
+/// The operator's quorum arithmetic. `V` is the number of voters. `H` is the number of healthy
+/// voters, which the leader reports as recently active and not far behind.
 public final class QuorumMath {
   private QuorumMath() {}
 
@@ -18,7 +18,7 @@ public final class QuorumMath {
     return healthy >= quorum(voters);
   }
 
-  /// Whether the cluster goes on after one healthy voter is lost: `H - 1 >= V/2 + 1`.
+  /// Whether the cluster keeps its quorum after losing one healthy voter: `H - 1 >= V/2 + 1`.
   public static boolean survivesOneLoss(int voters, int healthy) {
     return healthy - 1 >= quorum(voters);
   }
@@ -34,8 +34,8 @@ public final class QuorumMath {
     return voters > 1 && canCommit(voters, healthy) && healthy - 1 >= quorum(voters - 1);
   }
 
-  /// Whether a learner may become a voter: without counting on it, `H >= (V+1)/2 + 1`. A single
-  /// voter has no other way to grow.
+  /// Whether a learner may be promoted. The new quorum must hold without it: `H >= (V+1)/2 + 1`. A
+  /// single voter is exempt, because its cluster could not grow otherwise.
   public static boolean mayPromote(int voters, int healthy) {
     return canCommit(voters, healthy) && (voters <= 1 || healthy >= quorum(voters + 1));
   }

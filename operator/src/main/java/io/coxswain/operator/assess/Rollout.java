@@ -5,15 +5,14 @@ import io.coxswain.operator.view.PodView;
 import io.coxswain.operator.view.TemplateMark;
 import java.util.List;
 
-/// How far a changed spec has come to the pods.
+/// The progress of a rolling update.
 ///
-/// @param outdated those that were made before the change, in the order of their names
+/// @param outdated the pods that do not match the current spec, sorted by name
 public record Rollout(List<PodView> outdated) {
   public Rollout {
     outdated = List.copyOf(outdated);
   }
 
-  /// As this view shows it.
   public static Rollout of(ClusterView view) {
     TemplateMark wanted =
         new TemplateMark(
@@ -24,7 +23,7 @@ public record Rollout(List<PodView> outdated) {
         view.pods().values().stream().filter(pod -> !pod.template().equals(wanted)).toList());
   }
 
-  /// Whether every pod there is was made from the present spec.
+  /// Whether all existing pods match the current spec.
   public boolean isComplete() {
     return outdated.isEmpty();
   }

@@ -30,7 +30,7 @@ public final class SiteConflicts {
                                 .formatted(name))));
   }
 
-  /// The other sites have given this one up.
+  /// A message if the other sites have abandoned this one with `giveUpSite`.
   public static Optional<String> givenUp(ClusterView view) {
     return view.sites()
         .record()

@@ -18,7 +18,8 @@ import java.util.stream.Stream;
 public final class SiteOwner {
   private SiteOwner() {}
 
-  /// Empty until the first site has registered. The status carries it across a restore or a quorum recovery.
+  /// The owner site's name; empty until the first site has registered. The status preserves it
+  /// across a restore or a quorum recovery.
   public static Optional<String> name(ClusterView view) {
     return Sites.current(view)
         .filter(record -> !record.isEmpty())
@@ -26,12 +27,13 @@ public final class SiteOwner {
         .or(() -> view.site().map(_ -> view.status().sites()).map(SitesStatus::owner));
   }
 
-  /// Also true for a cluster without sites, and for the first site before it has registered.
+  /// Whether this site is the owner. Also true for a cluster without sites, and for the first site
+  /// before it has registered.
   public static boolean isHere(ClusterView view) {
     return name(view).map(Sites.name(view)::equals).orElseGet(() -> !view.spec().joinsSites());
   }
 
-  /// For messages in the other sites.
+  /// Names the owner site, for messages in the other sites.
   public static String describe(ClusterView view) {
     return "the owner site"
         + name(view).filter(name -> !name.isEmpty()).map(" "::concat).orElse("");

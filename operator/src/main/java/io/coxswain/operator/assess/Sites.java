@@ -25,7 +25,7 @@ public final class Sites {
     return view.confirmedLeader().flatMap(_ -> view.sites().record());
   }
 
-  /// Whether the record has this very StoreCluster.
+  /// Whether the sites' record lists this StoreCluster's UID.
   public static boolean isRegistered(ClusterView view) {
     return view.sites()
         .record()
@@ -98,7 +98,8 @@ public final class Sites {
             .isPresent();
   }
 
-  /// The turn that is in progress. That of a site without members is void.
+  /// The turn in progress, which is one site's permission to stop a voter. A turn held by a site
+  /// without members is ignored.
   public static Optional<Turn> turn(ClusterView view) {
     return current(view)
         .map(record -> record.content().getTurn())

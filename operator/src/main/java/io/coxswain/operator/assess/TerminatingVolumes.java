@@ -72,7 +72,7 @@ public final class TerminatingVolumes {
         .formatted(view.names().volume(pod), pod);
   }
 
-  /// Its labels do not matter, because a member has its data there.
+  /// Ignores the PVC's labels, because it holds a member's data whoever owns it.
   private static boolean isOne(ClusterView view, VolumeView volume) {
     return volume.deleting()
         && volume.bound()
@@ -90,7 +90,8 @@ public final class TerminatingVolumes {
         .orElseGet(() -> isGivenUp(view, pod));
   }
 
-  /// A restart may be the only cure for such a member, and a migration would wait for it to become healthy.
+  /// Whether a member is unhealthy while a healthy quorum runs on intact PVCs. Such a member may be
+  /// restarted: that may be the only fix, and a migration would wait for it to become healthy.
   private static boolean isDownBesideASafeQuorum(ClusterView view, Health health, String pod) {
     Set<String> healthy =
         view.membersByPod().entrySet().stream()

@@ -23,7 +23,7 @@ public final class VersionGuard {
     this.release = release;
   }
 
-  /// Why they may not; empty if they may, or if the image's version is unknown.
+  /// Why the update is refused; empty if it is allowed or the image's version is unknown.
   public static Optional<String> refusal(ClusterView view, VersionStatus wanted) {
     return Release.parse(WantedVersion.inImage(wanted))
         .flatMap(release -> new VersionGuard(view, wanted, release).refusal());

@@ -19,7 +19,7 @@ public final class WantedSpace {
 
   public static final long QUOTA_BYTES_MAX = 8L << 30;
 
-  /// From this share of the quota on there is a warning; nobody should get there by a change of the spec.
+  /// The quota usage at which a warning is raised. A spec change must not push a cluster above it.
   private static final int FULL_FROM_PERCENT = 80;
 
   private static final Duration RETENTION = Duration.ofMinutes(5);
@@ -36,8 +36,9 @@ public final class WantedSpace {
     return new SpaceSettings(quotaBytes(view), Optional.of(retention(view)));
   }
 
-  /// The quota that fits on the smallest volume of a member: one that is still to grow has no room for more yet. If the data is too large
-  /// for that quota, the one in force stays, because a single small volume must not stop the writes of all members.
+  /// The quota that fits the smallest member volume at its current capacity, ignoring pending
+  /// expansions. If the data is too large for that quota, the current quota stays, because a single
+  /// small volume must not stop the writes of all members.
   public static long quotaBytes(ClusterView view) {
     long wanted = plannedVolumeBytes(view);
     long fitting =
@@ -45,7 +46,8 @@ public final class WantedSpace {
             view,
             volumes(view).stream().mapToLong(VolumeView::capacityBytes).reduce(wanted, Math::min));
     long inForce = largest(view, space -> space.settings().quotaBytes());
-    // Only an explicit quota may be lower than the data, or a volume that cannot hold them.
+    // Only an explicit quota or a too small `spec.storage.size` may force the quota below the data
+    // size.
     long ceiling = Math.min(explicitQuota(view).orElse(Long.MAX_VALUE), wanted / 2);
     return isNearlyFull(view, fitting) ? Math.max(fitting, Math.min(inForce, ceiling)) : fitting;
   }
@@ -65,7 +67,8 @@ public final class WantedSpace {
     return isTooSmall(view) ? Long.MAX_VALUE : volumeBytes(view);
   }
 
-  /// Whether the spec asks for smaller volumes than there are, and the data would soon be too large for them.
+  /// Whether the spec shrinks the volumes so far that the data would nearly fill the resulting
+  /// quota.
   public static boolean isTooSmall(ClusterView view) {
     long wanted = volumeBytes(view);
     return volumes(view).stream()
@@ -85,7 +88,8 @@ public final class WantedSpace {
         .orElse(0);
   }
 
-  /// Without the retained PVCs of removed members, which never grow.
+  /// The members' bound PVCs. Retained PVCs of removed members are excluded, because they never
+  /// grow.
   private static List<VolumeView> volumes(ClusterView view) {
     List<String> wanted = view.names().pods(view.spec().wantedReplicas());
     return view.volumes().values().stream()
@@ -112,7 +116,7 @@ public final class WantedSpace {
     return Optional.ofNullable(view.spec().store()).map(StoreSpec::quota).map(ByteSize::parse);
   }
 
-  /// How long old revisions are kept; zero: until a client compacts.
+  /// How long old revisions are kept. Zero disables automatic compaction.
   public static Duration retention(ClusterView view) {
     Optional<OwnerSettings> inherited = SiteOwner.inherited(view);
     if (inherited.isPresent()) {

@@ -17,7 +17,8 @@ public final class WantedVersion {
 
   private WantedVersion() {}
 
-  /// For a cluster that is to be born, or whose status is lost: then its StatefulSet tells what the members run.
+  /// The version to record at bootstrap or after the status was lost. If a StatefulSet exists, its
+  /// image supplies the defaults.
   public static VersionStatus latched(ClusterView view, PlanSettings settings) {
     Matcher image =
         REPOSITORY_AND_TAG.matcher(view.statefulSet().map(StatefulSetView::image).orElse(""));
@@ -29,7 +30,7 @@ public final class WantedVersion {
             : new Defaults(settings.storeVersion(), settings.storeImage()));
   }
 
-  /// For a cluster that runs, or has run.
+  /// The desired version of a cluster whose status already records one.
   public static VersionStatus of(StoreClusterSpec spec, VersionStatus present) {
     return resolve(spec, present.current(), defaults(present));
   }
@@ -40,7 +41,8 @@ public final class WantedVersion {
         && one.image().equals(other.image());
   }
 
-  /// The version for status. Once all members were brought to a version, a spec that names none means that one.
+  /// The version to write to the status. After a completed rollout, the target becomes the default
+  /// for a spec that names no version.
   public static @Nullable VersionStatus settled(ClusterView view) {
     VersionStatus present = view.status().version();
     boolean reached =
@@ -91,7 +93,7 @@ public final class WantedVersion {
         .build();
   }
 
-  /// A status of an earlier operator names none.
+  /// Derives the defaults from the image if an older operator did not record them.
   private static Defaults defaults(VersionStatus present) {
     Defaults known = present.defaults();
     return known != null

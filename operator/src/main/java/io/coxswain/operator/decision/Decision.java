@@ -3,21 +3,21 @@ package io.coxswain.operator.decision;
 import io.coxswain.operator.event.Reason;
 import java.time.Duration;
 
-/// What the planner answers. Also "nothing to do" has its reason.
+/// The planner's result. Every decision has a reason, even when there is nothing to do.
 public sealed interface Decision {
-  /// Do this one thing, then look again.
+  /// Execute one step, then reconcile again.
   record Act(Step step, Reason reason, String message) implements Decision {}
 
-  /// Something is on its way; look again after a while, or when something changes.
+  /// A change is in progress. Reconcile again after `recheck`, or on the next event.
   record Wait(Reason reason, String message, Duration recheck) implements Decision {}
 
   /// Only a person, or another cluster's owner, can remove the cause.
   record Blocked(Reason reason, String message) implements Decision {}
 
-  /// Everything is as wanted.
+  /// The cluster matches its spec.
   record Rest(String message) implements Decision {}
 
-  /// The word for it.
+  /// The reason for conditions and events.
   default Reason why() {
     return switch (this) {
       case Act(Step _, Reason reason, String _) -> reason;
@@ -27,7 +27,7 @@ public sealed interface Decision {
     };
   }
 
-  /// One sentence for a person.
+  /// The human-readable message.
   default String text() {
     return switch (this) {
       case Act(Step _, Reason _, String message) -> message;

@@ -10,16 +10,16 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/// A step that was refused rests, longer each time, and lets the other rules act meanwhile. An edit of the
-/// spec ends its rest: that may have been the cure.
+/// Exponential backoff for refused steps, which lets other rules act in the meantime. A spec change
+/// ends the backoff, because it may have fixed the cause.
 public final class Refusals {
   private static final Backoff BACKOFF = new Backoff(Duration.ofSeconds(2), Duration.ofMinutes(1));
 
   private Refusals() {}
 
-  /// Notes what came of a step.
+  /// Returns the memory updated with the outcome of a step.
   ///
-  /// @param refusal why it was not done; empty: it was done
+  /// @param refusal why the step was refused; empty if it succeeded
   public static ClusterMemory noted(
       ClusterMemory memory, ClusterView view, Step step, Optional<String> refusal) {
     Map<String, Refusal> refused = new HashMap<>(memory.refused());
@@ -43,12 +43,12 @@ public final class Refusals {
     return Optional.ofNullable(view.memory().refused().get(step.key())).map(Refusal::why);
   }
 
-  /// Whether a step was refused so lately that it isn't tried now.
+  /// Whether a step was refused too recently to be retried.
   public static boolean rests(ClusterView view, Step step) {
     return !rest(view, step).isZero();
   }
 
-  /// An act, or the rest that its step takes.
+  /// Returns `act`, or a wait if its step is backing off.
   public static Decision orRest(ClusterView view, Decision.Act act) {
     Duration rest = rest(view, act.step());
     return rest.isZero()

@@ -11,12 +11,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Objects that the API server does not let the operator bring to what they should be. Steps that rely on
-/// them rest; all others go on.
+/// The objects that the API server refused to let the operator apply. Steps that depend on them
+/// wait, and all other steps proceed.
 ///
-/// @param words what the API server said of each
+/// @param words the API server's error message for each object
 public record RefusedObjects(Map<ObjectView.Key, String> words) {
-  /// Everything is as it should be.
+  /// No object was refused.
   public static final RefusedObjects NONE = new RefusedObjects(Map.of());
 
   private static final Set<String> UNUSED_BY_PODS =
@@ -26,7 +26,7 @@ public record RefusedObjects(Map<ObjectView.Key, String> words) {
     words = Map.copyOf(words);
   }
 
-  /// What to say of them; empty: there are none.
+  /// A blocked decision that lists the refused objects; empty if there are none.
   public Optional<Decision> told() {
     return words.isEmpty()
         ? Optional.empty()
@@ -42,23 +42,24 @@ public record RefusedObjects(Map<ObjectView.Key, String> words) {
                     .collect(Collectors.joining("; "))));
   }
 
-  /// Whether a step would do harm, or come to nothing, without one of them.
+  /// Whether a step would be harmful or useless without one of the refused objects.
   public boolean stop(Situation situation, Step step) {
     return words.keySet().stream()
         .filter(object -> !situation.view().names().isOptional(object))
-        // Members run on with the certificates that they have.
+        // Members keep running with their current certificates.
         .filter(object -> !object.kind().equals(CertificateSources.CERTIFICATE_KIND))
         .anyMatch(object -> relies(situation, step, object.kind()));
   }
 
   private static boolean relies(Situation situation, Step step, String kind) {
     return switch (step) {
-      // A cluster that drains may take down is better than none. One that is open to all is not.
+      // A cluster without a PDB is better than no cluster, but one without access control is not.
       case Step.CreateStatefulSet _, Step.DeleteStatefulSet _, Step.OrphanPods _ ->
           !kind.equals("PodDisruptionBudget");
-      // A pod needs them to come back.
+      // The replacement pod needs these objects to start.
       case Step.EvictPod _, Step.DeletePod _ -> !UNUSED_BY_PODS.contains(kind);
-      // Nobody is in need of one member more. On volumes it is only noted whose they are.
+      // Adding a member is never urgent, so it waits for all objects except PVCs, where the refused
+      // write only records ownership.
       case Step.AddLearner _ -> !kind.equals("PersistentVolumeClaim");
       case Step.BeginOperation(OperationStatus operation) ->
           !kind.equals("PersistentVolumeClaim")
@@ -97,8 +98,8 @@ public record RefusedObjects(Map<ObjectView.Key, String> words) {
     };
   }
 
-  /// Whether a listed member has never run: it learns from a ConfigMap whom to join. Where the list is unknown, one that was to be added may be
-  /// in it.
+  /// Whether a listed member has never started, and so needs the members ConfigMap to join. If the
+  /// member list is unknown, a member that was being added is assumed to be in it.
   private static boolean newcomer(Situation situation) {
     if (situation.view().membership().isPresent()) {
       return situation.members().values().stream().anyMatch(member -> !member.started());

@@ -2,13 +2,14 @@ package io.coxswain.operator.decision;
 
 import java.util.Optional;
 
-/// One concern. Rules are asked in [io.coxswain.operator.plan.Planner]'s order; the first act wins.
+/// A planning rule for one concern. [io.coxswain.operator.plan.Planner] evaluates the rules in
+/// order, and the first that returns a step wins.
 public interface Rule {
-  /// What this rule says; empty: not its concern.
+  /// Returns this rule's decision, or empty if the rule does not apply.
   Optional<Decision> consider(Situation situation);
 
-  /// Whether its waiting or blocking keeps every later rule from speaking. Otherwise a wait never
-  /// hides a later rule that may remove its cause.
+  /// Whether a wait or block from this rule skips all later rules. By default they still run,
+  /// because one of them may remove the cause.
   default boolean lastWord() {
     return false;
   }

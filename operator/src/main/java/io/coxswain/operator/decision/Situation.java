@@ -9,14 +9,14 @@ import io.coxswain.operator.view.ClusterView;
 import java.util.Map;
 import java.util.Optional;
 
-/// A view, and what several rules need to know about it, worked out once.
+/// A view, plus derived facts that several rules need and that are computed once.
 ///
-/// @param view the world
-/// @param settings the operator's own settings
-/// @param health who is healthy; empty: unknown
+/// @param view the observed state
+/// @param settings the operator's settings
+/// @param health the health of the voters; empty if unknown
 /// @param members the listed members by pod; empty if the list is unknown
-/// @param wantedMembers how many members there should be now
-/// @param refused the objects that can't be brought to what they should be
+/// @param wantedMembers the desired member count, including the extra member of a volume migration
+/// @param refused the objects that could not be applied
 public record Situation(
     ClusterView view,
     PlanSettings settings,
@@ -34,7 +34,7 @@ public record Situation(
         refused);
   }
 
-  /// One more than the highest ordinal in the member list; empty: the list is unknown.
+  /// The highest ordinal in the member list plus one; empty if the list is unknown.
   public Optional<Integer> listedPods() {
     return Optional.of(view.names().podsWith(members.keySet()))
         .filter(pods -> pods > 0 || (health.isPresent() && !Sites.remoteMembers(view).isEmpty()));
@@ -45,7 +45,7 @@ public record Situation(
     return members.entrySet().stream().filter(entry -> entry.getValue().learner()).findFirst();
   }
 
-  /// Whether a pod's member is wanted now.
+  /// Whether a pod's ordinal is below the desired member count.
   public boolean wanted(String pod) {
     return view.names().ordinal(pod).orElseThrow() < wantedMembers;
   }
@@ -55,7 +55,7 @@ public record Situation(
     return health.filter(known -> known.healthy().contains(member.memberId())).isPresent();
   }
 
-  /// Whether one of our pods is that member.
+  /// Whether the member runs in one of this StoreCluster's pods.
   public boolean isOurs(MemberId id) {
     return members.values().stream().anyMatch(member -> member.memberId().equals(id));
   }

@@ -17,24 +17,24 @@ import io.coxswain.operator.view.VolumeView;
 import io.coxswain.tempo.Timing;
 import java.util.List;
 
-/// One thing to do. Whatever it rests on goes along as a precondition to where it is judged: a
-/// membership index or an epoch to the store, a UID or resourceVersion to Kubernetes. So a second
-/// operator, or a stale look, can do no harm.
+/// One action of the operator. A step carries the state it was planned from as a precondition: the
+/// store checks a membership index or an epoch, and Kubernetes checks a UID or resourceVersion. A
+/// second operator or a stale view therefore does no harm.
 public sealed interface Step {
-  /// Write into status, once and for all, with which members and which image the cluster is born.
+  /// Permanently record the initial members and the bootstrap image in the status.
   record LatchBirth(List<String> genesis, VersionStatus version) implements Step {
     public LatchBirth {
       genesis = List.copyOf(genesis);
     }
   }
 
-  /// Write into status what is about to be done.
+  /// Record an operation in the status before it has any side effect.
   record BeginOperation(OperationStatus operation) implements Step {}
 
-  /// Write into status that a quorum is given up, and who goes on alone.
+  /// Record the start of a quorum recovery and its survivor in the status.
   record BeginRecovery(RecoveryStatus recovery) implements Step {}
 
-  /// Write into a StoreTask what is about to be done for it.
+  /// Record in a StoreTask's status that it is starting, before it has any side effect.
   record BeginTask(TaskAnswer answer) implements Step {}
 
   /// Annotate a PVC with the destructive StoreTasks that have succeeded.
@@ -43,13 +43,13 @@ public sealed interface Step {
   /// Write into status that a restore begins, or how it has ended.
   record SetRestore(RestoreStatus restore) implements Step {}
 
-  /// Claim the first member's volume before the StatefulSet does.
+  /// Create the PVC of member 0 before the StatefulSet does.
   record CreateFirstVolume() implements Step {}
 
-  /// Create the pod that restores.
+  /// Create the restore pod.
   record StartRestore(RestoreStatus restore, RestoreSource.Found source) implements Step {}
 
-  /// Delete a pod that has restored, or is no longer to.
+  /// Delete a restore pod that has finished or whose restore was cancelled.
   record DeleteRestorePod(PodView pod) implements Step {}
 
   /// Tell the importer or the replicator to switch over, which it tries once for each request.
@@ -61,10 +61,10 @@ public sealed interface Step {
   /// Delete the StatefulSet and its pods, not its volumes.
   record DeleteStatefulSet(StatefulSetView present) implements Step {}
 
-  /// Delete the StatefulSet alone. Its pods run on, and the next one takes them over.
+  /// Delete only the StatefulSet. Its pods keep running, and the next StatefulSet adopts them.
   record OrphanPods(StatefulSetView present) implements Step {}
 
-  /// Tell the StatefulSet to keep another number of pods.
+  /// Change the StatefulSet's replica count.
   record ResizeStatefulSet(StatefulSetView present, int replicas) implements Step {}
 
   /// Write into status which version and which image all members are to run.
@@ -73,25 +73,26 @@ public sealed interface Step {
   /// Raise the cluster's feature level, which rules out a rollback.
   record RaiseFeatureLevel(int level) implements Step {}
 
-  /// Make the StatefulSet's next pods from the present spec. No pod restarts because of it.
+  /// Update the StatefulSet's pod template from the current spec. This restarts no pod.
   record UpdateTemplate(StatefulSetView present) implements Step {}
 
-  /// Let the StatefulSet make a pod anew, if the disruption budget allows it.
+  /// Evict a pod, subject to the PDB, so that the StatefulSet recreates it.
   record EvictPod(PodView pod) implements Step {}
 
-  /// The same for a pod that does not run: nobody misses it. One that is being deleted already goes without a word of its node.
+  /// Delete a pod that is not serving, bypassing the PDB. A pod that is already terminating is
+  /// force-deleted without waiting for its kubelet.
   record DeletePod(PodView pod) implements Step {}
 
   /// Add a pod's member to the list, as a learner.
   record AddLearner(String pod, long expectedMembershipIndex) implements Step {}
 
-  /// Let a learner vote.
+  /// Promote a learner to a voter.
   record Promote(String pod, MemberId member, long expectedMembershipIndex) implements Step {}
 
   /// Remove a member from the list.
   record RemoveMember(String pod, MemberId member, long expectedMembershipIndex) implements Step {}
 
-  /// Tell the members under which URL to call one of them from now on.
+  /// Update a member's peer URL.
   record ChangePeerUrl(String pod, MemberId member, String url, long expectedMembershipIndex)
       implements Step {}
 
@@ -100,13 +101,13 @@ public sealed interface Step {
   /// @param part the part that changes, such as `turn`
   record UpdateSites(String part, SiteRecord changed) implements Step {}
 
-  /// Hand the lead over.
+  /// Transfer leadership.
   record MoveLeader(String toPod, MemberId to) implements Step {}
 
   /// Set heartbeat and election timeout.
   record SetTiming(long expectedEpoch, Timing timing) implements Step {}
 
-  /// Tell the leader whether and within which bounds it tunes them.
+  /// Enable or disable timeout tuning on the leader, and set its bounds.
   record SetTimingPolicy(Tuning.Policy policy) implements Step {}
 
   /// Change the users and roles of the store.
@@ -115,20 +116,19 @@ public sealed interface Step {
   /// Set or remove the limits of one tenant.
   record ChangeLimits(TenantChange change) implements Step {}
 
-  /// Tell a member what it may hold.
+  /// Send a member its storage limits.
   record ConfigureSpace(String pod, SpaceSettings settings) implements Step {}
 
-  /// Delete a claim: one that status names as that of a member the operator removed, or one that never
-  /// got a volume.
+  /// Delete a PVC that the status attributes to a removed member, or one that was never bound.
   record DeleteVolume(VolumeView volume) implements Step {}
 
-  /// Take over a claim that an earlier StoreCluster of this name has left, with whatever is on it.
+  /// Adopt a PVC, with its data, from an earlier StoreCluster of the same name.
   record AdoptVolume(VolumeView volume) implements Step {}
 
-  /// Ask for a larger volume.
+  /// Request the expansion of a PVC.
   record GrowVolume(VolumeView volume, String size) implements Step {}
 
-  /// Whether the status write at the end of the pass is all there is to do.
+  /// Whether the step's only effect is the status write at the end of the reconcile.
   default boolean isStatusWrite() {
     return this instanceof LatchBirth
         || this instanceof BeginOperation
@@ -137,8 +137,8 @@ public sealed interface Step {
         || this instanceof SetRestore;
   }
 
-  /// What is done to what, without the preconditions: a step with the same key is the same step tried
-  /// again.
+  /// Identifies the action and its target, without the preconditions, so that a retry has the same
+  /// key.
   default String key() {
     String object =
         switch (this) {

@@ -5,8 +5,8 @@ import io.coxswain.crd.v1alpha1.StoreTaskStatus.Phase;
 import io.coxswain.operator.view.TaskView;
 import org.jspecify.annotations.Nullable;
 
-/// What the status of a StoreTask should say.
+/// The desired status of a StoreTask.
 ///
-/// @param begun what was so when it began; null: it has not begun
-/// @param message what came of it, what it waits for, or what to do instead
+/// @param begun the state recorded when the task started; null if it has not started
+/// @param message the result, the reason for waiting, or advice for the user
 public record TaskAnswer(TaskView task, Phase phase, @Nullable Begun begun, String message) {}

@@ -16,15 +16,19 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/// Volumes that can't become what the spec asks for: of another storage class, Terminating, larger than wanted, not expandable in place, or out of
-/// reach of the nodes that `spec.pod` names. Their members copy the data to new ones, and meanwhile there is one member more: never fewer full copies than `replicas`.
+/// Finds the volumes that must be replaced to match the spec. Such a volume has another storage
+/// class, is Terminating, is too large, cannot be expanded in place, or is inaccessible from the
+/// nodes that `spec.pod` allows.
+///
+/// The cluster has one extra member while the data is copied to new volumes, so there are never
+/// fewer than `replicas` full copies.
 public final class VolumeMigration {
-  /// What the API server says of a storage class without `allowVolumeExpansion`.
+  /// Part of the API server's error for a storage class without `allowVolumeExpansion`.
   private static final String CANNOT_GROW = "must support resize";
 
   private VolumeMigration() {}
 
-  /// The pods whose volumes have to be exchanged, the lowest ordinal first.
+  /// The pods whose volumes must be migrated, lowest ordinal first.
   public static List<String> pods(ClusterView view) {
     return view.names().pods(view.spec().wantedReplicas()).stream()
         .filter(pod -> TerminatingVolumes.has(view, pod) || isUnsuitable(view, pod))
@@ -38,7 +42,7 @@ public final class VolumeMigration {
         .isPresent();
   }
 
-  /// How many members there should be now: `replicas`, or one more until the last of them votes from its new volume.
+  /// The desired member count: `replicas`, plus one until every migrated member is a voter again.
   public static int wantedMembers(ClusterView view) {
     int replicas = view.spec().wantedReplicas();
     Map<String, MemberReport.Listed> members = view.membersByPod();
@@ -62,13 +66,14 @@ public final class VolumeMigration {
             pod -> Optional.ofNullable(members.get(pod)).filter(m -> !m.learner()).isPresent());
   }
 
-  /// Whether volumes are to be exchanged.
+  /// Whether a volume must be migrated and the requested size is large enough for it.
   public static boolean isDue(ClusterView view) {
     return !WantedSpace.isTooSmall(view) && !pods(view).isEmpty();
   }
 
-  /// Whether a volume is what the spec asks for, or can become it. One that was made from this spec is, whatever a webhook has made of it: the
-  /// next one would be no better.
+  /// Whether a volume matches the spec or can be expanded to match. A volume created from the
+  /// current spec always matches, even if a webhook changed it, because its replacement would be
+  /// changed too.
   private static boolean suits(ClusterView view, VolumeView volume) {
     if (isNew(view, volume.madeFrom())) {
       return true;
@@ -79,7 +84,7 @@ public final class VolumeMigration {
         wantedClass.isPresent()
             && volume.storageClass().isPresent()
             && !wantedClass.equals(volume.storageClass());
-    // Some storage gives more than was asked for, and some has not grown yet.
+    // Use the smaller size: some provisioners round up, and an expansion may be pending.
     boolean tooLarge = Math.min(volume.requestedBytes(), volume.capacityBytes()) > wanted;
     return !ofAnotherClass
         && !tooLarge
@@ -87,8 +92,8 @@ public final class VolumeMigration {
         && (volume.requestedBytes() >= wanted || !cannotGrow(view, volume));
   }
 
-  /// Whether the changed spec keeps a pod away from all nodes that reach its volume. One that was made from the present spec has a node that is
-  /// allowed, or had one when it came there.
+  /// Whether a spec change excludes every node that can access a pod's volume. Only outdated pods
+  /// count, because an up-to-date pod's node was allowed when the pod was scheduled.
   public static boolean isLeftBehind(ClusterView view, String pod) {
     boolean excluded =
         Optional.ofNullable(view.volumes().get(view.names().volume(pod)))
@@ -112,12 +117,12 @@ public final class VolumeMigration {
             .isPresent();
   }
 
-  /// Whether a fingerprint, of a volume or of the StatefulSet that makes them, is that of the present spec.
+  /// Whether the storage fingerprint of a PVC or StatefulSet matches the current spec.
   public static boolean isNew(ClusterView view, Optional<String> madeFrom) {
     return madeFrom.equals(Optional.of(MadeFrom.volumes(view.spec())));
   }
 
-  /// Whether the StatefulSet would make other volumes than those that the spec asks for.
+  /// Whether the StatefulSet's PVC template would create volumes that do not match the spec.
   public static boolean isOutdated(ClusterView view, StatefulSetView set) {
     boolean ofAnotherClass =
         !Objects.equals(set.storageClass().orElse(null), view.spec().storage().storageClassName());

@@ -27,7 +27,8 @@ public final class FeatureLevelSoak {
 
   private FeatureLevelSoak() {}
 
-  /// The level to raise the cluster to now; empty if there is none, or if anything speaks against it.
+  /// The level to raise the cluster to; empty if there is none, it is still soaking, or a safety
+  /// check fails.
   public static Optional<Integer> due(ClusterView view) {
     boolean soaked =
         start(view)
@@ -82,7 +83,7 @@ public final class FeatureLevelSoak {
         .map(Instant::parse);
   }
 
-  /// Rounded up, because the status holds whole seconds.
+  /// The start of a new soak, rounded up because the status holds whole seconds.
   private static Optional<Instant> newStart(ClusterView view) {
     return nextLevel(view)
         .filter(_ -> !isInterrupted(view) && isUpdated(view))
@@ -93,7 +94,7 @@ public final class FeatureLevelSoak {
     return soak(view).map(start::plus);
   }
 
-  /// Empty: the level is never raised.
+  /// The configured soak time; empty if the level must never be raised.
   private static Optional<Duration> soak(ClusterView view) {
     String soak = view.spec().wantedUpdate().featureLevelSoak();
     return UpdateSpec.NEVER.equals(soak)
@@ -101,14 +102,16 @@ public final class FeatureLevelSoak {
         : Optional.of(Durations.of(soak, DEFAULT_SOAK));
   }
 
-  /// Another image has not been soaked, and stopped members prove nothing.
+  /// An image change or hibernation resets the soak: a new image is untested, and stopped members
+  /// test nothing.
   private static boolean isInterrupted(ClusterView view) {
     return WantedVersion.changesImage(view)
         || olderVersion(view).isPresent()
         || view.spec().hibernates();
   }
 
-  /// The version that the spec asks for, if it lacks the next level. Beside a digest, it can differ from the version that runs.
+  /// The version that the spec asks for, if it lacks the next level. With an image digest, this can
+  /// differ from the running version.
   private static Optional<String> olderVersion(ClusterView view) {
     return Optional.ofNullable(view.status().version())
         .map(present -> WantedVersion.inImage(WantedVersion.of(view.spec(), present)))

@@ -9,18 +9,19 @@ import io.coxswain.operator.view.VolumeView;
 import java.time.Duration;
 import java.util.Optional;
 
-/// Another volume for a pod that the StatefulSet can't do without. The claim is deleted first, so that another one is made for the next pod.
+/// Gives a new volume to a pod that cannot be removed by scaling the StatefulSet down. The PVC is
+/// deleted before the pod, so that the StatefulSet creates a new PVC for the next pod.
 public final class FreshVolume {
   private static final Duration RECHECK = Duration.ofSeconds(2);
 
-  /// Four times as long as a member may take to end.
+  /// Four times a member's termination grace period.
   private static final Duration NODE_GONE_AFTER = Duration.ofMinutes(2);
 
   private FreshVolume() {}
 
-  /// The next step towards it.
+  /// The next step in replacing the volume.
   ///
-  /// @param why the old volume goes
+  /// @param why the message for the deletion of the old PVC
   public static Decision next(ClusterView view, VolumeView old, Reason reason, String why) {
     if (!old.deleting()) {
       return new Decision.Act(new Step.DeleteVolume(old), reason, why);
@@ -37,8 +38,8 @@ public final class FreshVolume {
                 reason, "waiting for the old PVC %s to be deleted".formatted(old.name()), RECHECK));
   }
 
-  /// Whether a pod was to go long ago, and is neither gone nor heard of: its node doesn't answer, and may never do. Nobody has to wait for a member
-  /// that is removed; any other may still run there.
+  /// Whether a terminating pod has been unresponsive for so long that its node may be gone. Only a
+  /// removed member's pod may then be force-deleted, because the process may still be running.
   public static boolean isStuck(ClusterView view, PodView pod) {
     return pod.deleting() && view.silentFor(pod, NODE_GONE_AFTER);
   }

@@ -12,8 +12,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/// Attempts to add a member. One that comes to nothing ends, and the next one begins after a pause that
-/// grows: a learner that never comes up would block every other change.
+/// Tracks the attempts to add a member. A failed attempt is aborted, because a learner that never
+/// starts would block all other changes. The next attempt follows after an exponential backoff.
 public final class Joins {
   private static final Backoff BACKOFF = new Backoff(Duration.ofMinutes(1), Duration.ofHours(1));
   private static final int WHY_CHARACTERS_MAX = 512;
@@ -31,8 +31,9 @@ public final class Joins {
     return Instant.parse(join.startedAt()).plus(deadline).isBefore(view.now());
   }
 
-  /// The attempt has failed: its learner is to be taken out, and its volume goes. Nothing proves that the learner never wrote its id there,
-  /// which the next one could not start with; and the volume may lie where no node has room.
+  /// Marks the attempt as failed, so that its learner and PVC are removed. The PVC may hold the
+  /// learner's ID, with which the next learner could not start, or be tied to nodes without spare
+  /// capacity.
   public static OperationStatus failed(
       ClusterView view, OperationStatus join, MemberReport.Listed learner) {
     FailedJoins before = join.failedJoins();
@@ -47,19 +48,18 @@ public final class Joins {
                 why.length() > WHY_CHARACTERS_MAX ? why.substring(0, WHY_CHARACTERS_MAX) : why));
   }
 
-  /// The pause after a failed attempt; empty: there was none, or the next one has begun.
+  /// The last failure, while its backoff applies; empty if there was none or the retry has started.
   public static Optional<FailedJoins> pause(OperationStatus join) {
     return Optional.ofNullable(join.failedJoins())
         .filter(
             failed -> Instant.parse(join.startedAt()).isBefore(Instant.parse(failed.retryAt())));
   }
 
-  /// The next attempt.
   public static OperationStatus again(ClusterView view, OperationStatus join) {
     return join.withStartedAt(Operations.timestamp(view.now())).withAttempts(0).withLeaving(null);
   }
 
-  /// Why a learner doesn't come up, as far as Kubernetes tells.
+  /// Why a learner has not joined, from its pod's state.
   public static String trouble(ClusterView view, String pod) {
     return PodTrouble.of(view, pod)
         .or(() ->

@@ -14,9 +14,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Which member should rather not lead, and why.
+/// Ranks members as leader candidates by the objections to each.
 public final class LeaderChoice {
-  /// What speaks against a member, the weightiest first.
+  /// A reason why a member should not lead. The constants are in descending order of weight.
   public enum Objection {
     UNFIT(
         8,
@@ -36,7 +36,7 @@ public final class LeaderChoice {
       this.remedy = remedy;
     }
 
-    /// What would have to be done first if it is to lead all the same.
+    /// How the user can remove this objection.
     public String remedy() {
       return remedy;
     }
@@ -48,7 +48,7 @@ public final class LeaderChoice {
 
   private LeaderChoice() {}
 
-  /// Everything that speaks against a pod's member.
+  /// All objections to a pod's member as the leader.
   public static Set<Objection> against(Situation situation, String pod) {
     ClusterView view = situation.view();
     LeadershipSpec wanted = view.spec().wantedLeadership();
@@ -82,7 +82,8 @@ public final class LeaderChoice {
     return found;
   }
 
-  /// What speaks for another leader than the present one, the weightiest first; empty: nothing does.
+  /// The strongest objection to the leader that `other` does not share; empty unless `other` is the
+  /// better candidate overall.
   public static Optional<Objection> reasonToMove(Situation situation, String leader, String other) {
     Set<Objection> here = against(situation, leader);
     Set<Objection> there = against(situation, other);
@@ -92,7 +93,7 @@ public final class LeaderChoice {
         .filter(_ -> weight(there) < weight(here));
   }
 
-  /// The more, the worse; one objection outweighs all that come after it.
+  /// The total weight, where higher is worse. Each objection outweighs all later ones combined.
   static int weight(Set<Objection> objections) {
     return objections.stream().mapToInt(objection -> objection.weight).sum();
   }

@@ -17,17 +17,17 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/// Moves the lead off a member that is about to go.
+/// Transfers leadership away from a member that is about to be restarted or removed.
 public final class LeaderTransfer {
   private static final Duration RECHECK = Duration.ofSeconds(2);
 
   private LeaderTransfer() {}
 
-  /// To the healthy voter that suits best, or why it has to wait.
+  /// Plans a transfer to the best healthy voter, or a wait if there is none.
   ///
   /// @param going what will happen to the leader, such as `it is removed`
   public static Decision from(Situation situation, MemberId leader, Reason reason, String going) {
-    // Each member of a leaving site would have to transfer leadership again.
+    // A leaving site prefers a remote successor, because a local one would have to transfer again.
     Optional<MemberId> successor =
         situation.view().siteLeaves()
             ? inAnotherSite(situation).or(() -> heir(situation))
@@ -44,13 +44,15 @@ public final class LeaderTransfer {
                 Reason.WAITING_FOR_HEALTH, "no healthy voter can take over leadership", RECHECK));
   }
 
-  /// The follower with the least objections ([LeaderChoice]). Of several, it is the warmest, and then the one with the longest log. Members
-  /// that run elsewhere or are ineligible are left out. So is a member that is about to be removed, because its removal would transfer leadership back.
+  /// The local follower with the lowest objection weight ([LeaderChoice]). Ties go to the one
+  /// furthest through its JIT warm-up, and then to the longest log. Ineligible members are
+  /// excluded. So is a member about to be removed, because its removal would transfer leadership
+  /// back.
   public static Optional<MemberId> heir(Situation situation) {
     return heir(situation, _ -> true);
   }
 
-  /// The same among those that fit.
+  /// The best local successor among the members that match `fits`.
   public static Optional<MemberId> heir(Situation situation, Predicate<MemberId> fits) {
     Set<MemberId> ineligible = SickMembers.ineligible(situation.view());
     return situation

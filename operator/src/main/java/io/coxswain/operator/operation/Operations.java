@@ -16,22 +16,23 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// The change in flight, as status shows it. It is told from the live member list, pods and volumes,
-/// so that losing it, or a crash between any two steps, loses nothing but its age.
+/// Computes `status.operation`, the membership change in progress. Its progress is derived from the
+/// live member list, pods and PVCs, so the change resumes after an operator crash between any two
+/// steps or after the status was lost.
 public final class Operations {
   private Operations() {}
 
-  /// What status should say is in flight after a decision; empty at rest.
+  /// The operation to record after a decision; empty if none is in progress.
   public static Optional<OperationStatus> after(ClusterView view, Decision decision) {
     if (decision instanceof Decision.Act(Step.BeginOperation(var begun), var _, var _)) {
       return Optional.of(begun);
     }
     if (Recoveries.restored(decision).isPresent()) {
-      // It was about the cluster before, and might delete the volume that is restored now.
+      // Drop the old cluster's operation, which might delete the volume that was just restored.
       return Optional.empty();
     }
     Optional<OperationStatus> present = Optional.ofNullable(view.status().operation());
-    // A removal that is on its way may yet come true.
+    // Keep the operation while the member list is unknown or changing: a removal may still commit.
     if (view.membership().filter(list -> !list.changing()).isEmpty()) {
       return present;
     }
@@ -41,7 +42,7 @@ public final class Operations {
         .map(operation -> progressed(view, operation, decision));
   }
 
-  /// A change that begins now.
+  /// Creates an operation that starts at the view's time.
   public static OperationStatus begin(
       ClusterView view, OperationStatus.Type type, String pod, @Nullable Leaving leaving) {
     return OperationStatusBuilder.builder()
@@ -68,13 +69,13 @@ public final class Operations {
       case REMOVE_MEMBER -> listed.isEmpty() || wanted;
       case REPLACE_MEMBER ->
           listed.filter(member -> Removals.isLeaving(operation, member.memberId())).isEmpty()
-              || view.isReady(pod); // somebody has mended its disk
+              || view.isReady(pod); // The member's disk was repaired.
       case REPLACE_ON_REQUEST ->
           listed.filter(member -> Removals.isLeaving(operation, member.memberId())).isEmpty()
               || isWithdrawn(view, operation);
       case MIGRATE_VOLUME ->
           listed.filter(member -> Removals.isLeaving(operation, member.memberId())).isEmpty()
-              || !VolumeMigration.isDue(view); // the spec was set back
+              || !VolumeMigration.isDue(view); // The spec change was reverted.
     };
   }
 
@@ -95,8 +96,8 @@ public final class Operations {
         .isPresent();
   }
 
-  /// A learner without a recorded operation: status was lost, or somebody added it. Its deadline
-  /// starts now.
+  /// Starts an operation, with a new deadline, for a learner that has none because the status was
+  /// lost or the learner was added manually.
   private static Optional<OperationStatus> adopted(ClusterView view) {
     return view.membersByPod().entrySet().stream()
         .filter(entry -> entry.getValue().learner())
@@ -187,7 +188,7 @@ public final class Operations {
     };
   }
 
-  /// RFC 3339, UTC, whole seconds.
+  /// Formats a time as RFC 3339, in UTC and whole seconds.
   public static String timestamp(Instant instant) {
     return instant.truncatedTo(ChronoUnit.SECONDS).toString();
   }

@@ -12,15 +12,15 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Quorums that were recovered, as status remembers them. Members are told of all of them at each start, so that
-/// nobody goes on with a cluster that was given up.
+/// Computes `status.recoveries`, the recent quorum recoveries. Members read this list at every
+/// start, so that none rejoins an abandoned cluster.
 public final class Recoveries {
-  /// Whoever has data of an earlier one had time to be cleaned up.
+  /// Older entries are dropped, because members with their data have had time to be replaced.
   private static final int REMEMBERED_MAX = 4;
 
   private Recoveries() {}
 
-  /// What status says of them after a decision; null: there were none.
+  /// The recoveries to record after a decision; null if there are none.
   public static @Nullable List<RecoveryStatus> after(ClusterView view, Decision decision) {
     List<RecoveryStatus> known = new ArrayList<>(view.status().knownRecoveries());
     if (isNeedless(view)) {
@@ -47,7 +47,7 @@ public final class Recoveries {
                     new RecoveryStatus(old, view.names().pod(0), restore.startedAt(), null)));
   }
 
-  /// The restore for which this decision gives up the cluster before.
+  /// The restore that this decision marks as succeeded, which abandons the previous cluster.
   static Optional<RestoreStatus> restored(Decision decision) {
     return decision instanceof Decision.Act(Step.SetRestore(var restore), Reason _, String _)
             && restore.phase() == RestoreStatus.Phase.SUCCEEDED
@@ -55,7 +55,8 @@ public final class Recoveries {
         : Optional.empty();
   }
 
-  /// Enough members are back: nothing has to be given up. A restore gives the cluster up in any case.
+  /// Whether the old cluster has regained its quorum, which cancels a pending recovery. A restore
+  /// is never cancelled this way.
   private static boolean isNeedless(ClusterView view) {
     return view.status()
         .openRecovery()

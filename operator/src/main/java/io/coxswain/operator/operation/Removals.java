@@ -12,13 +12,13 @@ import io.coxswain.operator.view.VolumeView;
 import java.util.Objects;
 import java.util.Optional;
 
-/// Members that the operator removes, and their volumes. Only a volume that status names by its UID,
-/// written before its member was removed, is ever deleted: whoever removes a member by hand, or makes a
-/// new cluster of one survivor, may need the others' copies.
+/// Tracks the removal of a member and its PVC. The PVC is deleted only if its UID was recorded in
+/// the status before the member was removed. After a manual removal or a manual quorum recovery,
+/// the user may still need the other copies.
 public final class Removals {
   private Removals() {}
 
-  /// To be written before a member is removed: its volume goes with it.
+  /// The record to write before a removal that also deletes the member's PVC.
   public static Leaving withVolume(ClusterView view, String pod, MemberId member) {
     return new Leaving(
         member.toString(),
@@ -28,17 +28,19 @@ public final class Removals {
             .orElse(null));
   }
 
-  /// Whether no member has a higher ordinal. A StatefulSet can do without the pods at its end alone.
+  /// Whether no member has a higher ordinal. Scaling a StatefulSet down removes only the highest
+  /// ordinals.
   public static boolean last(ClusterView view, String pod) {
     int ordinal = view.names().ordinal(pod).orElse(0);
     return view.membersByPod().keySet().stream()
         .allMatch(member -> view.names().ordinal(member).orElse(0) <= ordinal);
   }
 
-  /// The next step to remove a member with its volume: first status says so, then it hands the lead over.
+  /// The next step in removing a member: record the intent, transfer leadership if it leads, and
+  /// then remove it.
   ///
-  /// @param intent what status has to say
-  /// @param why what follows, such as `it joins again from a new volume`
+  /// @param intent the operation to record in the status
+  /// @param why the end of the message, such as `it will rejoin with a new volume`
   public static Decision next(
       Situation situation, OperationStatus intent, Reason reason, String why) {
     ClusterView view = situation.view();
@@ -58,7 +60,8 @@ public final class Removals {
             "removing %s: %s".formatted(pod, why));
   }
 
-  /// Whether status names the member that is to go, and the very volume that goes with it: one may have been made since.
+  /// Whether the status records this removal, including the PVC's current UID. The PVC may have
+  /// been recreated since the intent was written.
   public static boolean isAnnounced(ClusterView view, OperationStatus intent) {
     return Optional.ofNullable(view.status().operation())
         .filter(present -> present.type() == intent.type())
@@ -67,12 +70,12 @@ public final class Removals {
         .isPresent();
   }
 
-  /// What is on its way out, as status has it.
+  /// The member and PVC that the status records as being removed.
   public static Optional<Leaving> of(ClusterView view) {
     return Optional.ofNullable(view.status().operation()).map(OperationStatus::leaving);
   }
 
-  /// Whether the member is removed and something of it is still there.
+  /// Whether the member has been removed, but its pod or PVC still has to be deleted.
   public static boolean halfGone(ClusterView view, OperationStatus operation) {
     Leaving leaving = operation.leaving();
     if (leaving == null
@@ -84,25 +87,25 @@ public final class Removals {
     return pod || volume(view, operation).isPresent();
   }
 
-  /// The operation in flight, if its member is removed and something of it is still there.
+  /// The current operation, if its member has been removed but the pod or PVC remains.
   public static Optional<OperationStatus> halfGone(ClusterView view) {
     return Optional.ofNullable(view.status().operation())
         .filter(operation -> halfGone(view, operation));
   }
 
-  /// Whether that is the member to go, and not one that came after it.
+  /// Whether the operation removes this member ID, as opposed to a successor in the same pod.
   public static boolean isLeaving(OperationStatus operation, MemberId member) {
     Leaving leaving = operation.leaving();
     return leaving != null && leaving.memberId().equals(member.toString());
   }
 
-  /// Whether nothing of what was to go is left.
+  /// Whether the member has been removed and the cleanup is complete.
   static boolean gone(ClusterView view, OperationStatus operation) {
     Leaving leaving = operation.leaving();
     return leaving != null && !listed(view, leaving) && !halfGone(view, operation);
   }
 
-  /// The volume that goes with the member; empty: it is gone, or it is kept.
+  /// The PVC to delete with the member; empty if it is already deleted or is retained.
   public static Optional<VolumeView> volume(ClusterView view, OperationStatus operation) {
     Leaving leaving = operation.leaving();
     return leaving == null

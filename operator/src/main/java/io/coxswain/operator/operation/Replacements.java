@@ -11,11 +11,11 @@ import java.time.Instant;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Members that are replaced because they have lost their data, as status remembers them.
+/// Tracks the automatic replacement of members that have lost their data.
 public final class Replacements {
   private Replacements() {}
 
-  /// What status says of the last one after a decision; null: there was none.
+  /// The value of `status.lastReplacement` after a decision; null if no member was ever replaced.
   public static @Nullable ReplacementStatus last(ClusterView view, Decision decision) {
     return decision instanceof Decision.Act(Step.BeginOperation(var begun), var _, var _)
             && begun.type() == OperationStatus.Type.REPLACE_MEMBER
@@ -32,7 +32,7 @@ public final class Replacements {
         .filter(operation -> operation.type() == OperationStatus.Type.REPLACE_MEMBER);
   }
 
-  /// When the next one may begin, if that is not now.
+  /// The earliest start of the next replacement; empty if it may start immediately.
   public static Optional<Instant> pausedUntil(ClusterView view, Duration pause) {
     return Optional.ofNullable(view.status().lastReplacement())
         .map(last -> Instant.parse(last.startedAt()).plus(pause))

@@ -16,8 +16,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/// Restarts healthy members, for a changed spec or because somebody asked for it: one after the other, the highest ordinal first, the leader last,
-/// after it has handed over.
+/// Plans a rolling restart of healthy members, for a spec change or on request. The highest ordinal
+/// goes first, and the leader last, after a leader transfer.
 public final class Restarts {
   private static final Duration RECHECK = Duration.ofSeconds(2);
 
@@ -40,9 +40,10 @@ public final class Restarts {
         });
   }
 
-  /// The next restart of a healthy member, once there is no obstacle. It waits until the other voters reach each other.
+  /// The next step of the restart, for use once [#obstacle] is empty. It waits until the other
+  /// voters can reach each other.
   ///
-  /// @param why goes on after `restarting config-1`
+  /// @param why the text that follows `restarting config-1` in the message
   public static Decision next(Situation situation, List<PodView> members, String why) {
     String leader = situation.view().confirmedLeader().orElseThrow().pod();
     Comparator<PodView> byOrdinal =

@@ -13,13 +13,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Why a healthy member is not touched now: another one may not be back yet.
+/// The safety checks before a healthy member is disrupted, which ensure that the others have
+/// recovered. Each check returns the reason to wait, or empty if it passes.
 public final class StabilityGate {
   private StabilityGate() {}
 
-  /// Empty: every member is ready, votes and keeps up, and has done so for as long as the spec asks.
+  /// Requires an open maintenance window, if any is configured, and the conditions of [#forRepair].
   ///
-  /// @param what is to be done then, such as `the next member restarts`
+  /// @param what the pending action for the message, such as `the next member restarts`
   public static Optional<String> of(Situation situation, String what) {
     ClusterView view = situation.view();
     Optional<Instant> window = MaintenanceWindow.opensAt(view);
@@ -31,7 +32,8 @@ public final class StabilityGate {
     return forRepair(situation, what);
   }
 
-  /// The same for a repair, which does not wait for a maintenance window.
+  /// Requires that all members are ready, and that all voters have been healthy for as long as the
+  /// spec asks. A repair does not wait for a maintenance window.
   public static Optional<String> forRepair(Situation situation, String what) {
     ClusterView view = situation.view();
     if (situation.health().isEmpty()) {
@@ -55,11 +57,11 @@ public final class StabilityGate {
             "%s when all voters have been healthy for %d s".formatted(what, stable.toSeconds()));
   }
 
-  /// Empty: the healthy voters that stay reach each other, so any of them can lead. The member's own links do not count, for a restart or
-  /// a replacement may fix them.
+  /// Requires that the remaining healthy voters can reach each other, so that any of them can lead.
+  /// The member's own links are ignored, because a restart or a replacement may fix them.
   ///
-  /// @param pod the member that is to stop
-  /// @param how such as `restarts`
+  /// @param pod the member to stop
+  /// @param how the verb for the message, such as `restarts`
   public static Optional<String> linksWithout(Situation situation, String pod, String how) {
     Set<MemberId> staying =
         situation.health().orElseThrow().healthy().stream()
@@ -68,7 +70,8 @@ public final class StabilityGate {
     return awaitedLink(situation, staying, pod, how);
   }
 
-  /// The same before an eviction. The member's own links count too while they close the PodDisruptionBudget, which cannot tell pods apart.
+  /// Checks the links before an eviction. The member's own broken links also count if they make the
+  /// PDB refuse evictions, because a PDB cannot exempt one pod.
   static Optional<String> linksBeforeEviction(Situation situation, String pod) {
     ClusterView view = situation.view();
     Health health = situation.health().orElseThrow();
@@ -87,7 +90,8 @@ public final class StabilityGate {
                 .formatted(pod, how, situation.podOf(link.from()), situation.podOf(link.to())));
   }
 
-  /// The same before a removal. Removing a learner or an unhealthy voter takes nothing from the quorum, so it does not wait.
+  /// Checks the links before a removal. Removing a learner or an unhealthy voter does not weaken
+  /// the quorum, so it never waits.
   public static Optional<String> linksAfterRemoval(Situation situation, MemberId member) {
     return situation.health().orElseThrow().healthy().contains(member)
         ? linksWithout(situation, situation.podOf(member), "is removed")

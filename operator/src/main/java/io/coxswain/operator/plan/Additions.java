@@ -19,10 +19,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/// Adds a member: when all voters are healthy, on a volume to which none has written, and not too soon
-/// after an attempt that came to nothing.
+/// Plans the addition of a member. All voters must be healthy, the volume must be unused, and the
+/// backoff after a failed attempt must have passed.
 final class Additions {
-  /// Voters must be healthy for so long before another one is added.
+  /// How long the voters must have been healthy before a member is added.
   private static final Duration HEALTHY_FOR = Duration.ofSeconds(5);
 
   private static final Duration PAUSE_RECHECK = Duration.ofSeconds(10);
@@ -32,7 +32,7 @@ final class Additions {
 
   private Additions() {}
 
-  /// The next step towards this pod's member; empty: another learner is tended first.
+  /// The next step in adding a pod's member; empty while another learner exists.
   static Optional<Decision> next(Situation situation, String pod) {
     ClusterView view = situation.view();
     Health health = situation.health().orElseThrow();
@@ -111,8 +111,8 @@ final class Additions {
                 : ScaleByOne.begin(Joins.again(view, join.orElseThrow()), Reason.SCALING_OUT));
   }
 
-  /// An ordinal's old volume must be gone before the ordinal is used again if a member has written to
-  /// it: its id is removed for good.
+  /// An ordinal can be reused only after its previous member's PVC is deleted, because the member
+  /// ID in that data is permanently removed.
   private static Optional<Decision> beforeReuse(ClusterView view, String pod) {
     return Optional.ofNullable(view.volumes().get(view.names().volume(pod)))
         .flatMap(volume -> standingInTheWay(view, volume));
@@ -120,7 +120,7 @@ final class Additions {
 
   private static Optional<Decision> standingInTheWay(ClusterView view, VolumeView leftover) {
     if (leftover.deleting()) {
-      // Somebody has deleted it, and it stays until its pod, which runs no member, is gone.
+      // A deleted PVC stays Terminating until its pod, which has no member, is gone.
       return Optional.of(
           FreshVolume.next(view, leftover, Reason.SCALING_OUT, "its member was removed"));
     }
@@ -137,10 +137,11 @@ final class Additions {
     return leftover.memberId().map(member -> kept(view, leftover, member));
   }
 
-  /// A claim that a pod uses stays until the pod is gone.
+  /// Asks the user to delete a retained PVC, and also its pod, which would keep the PVC
+  /// Terminating.
   private static Decision kept(ClusterView view, VolumeView leftover, String member) {
     String namespace = view.names().namespace();
-    // The operator deletes the pod too, and may be first.
+    // Use --ignore-not-found, because the operator may delete the pod first.
     String command =
         view.pods().containsKey(leftover.pod())
             ? "kubectl -n %s delete pvc %s --wait=false && kubectl -n %s delete pod %s --ignore-not-found"

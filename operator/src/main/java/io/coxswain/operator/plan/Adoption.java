@@ -15,8 +15,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Volumes that an earlier StoreCluster of the same name has left behind. If the user says so, the members start from them as after a
-/// restart: with their data, their ids and their member list. Nothing is founded anew, and nothing on a volume is changed.
+/// Adopts the PVCs left by an earlier StoreCluster of the same name. If the user allows it, the
+/// members start from them as after a restart, with their data, IDs and member list. No new cluster
+/// is bootstrapped, and no data is changed.
 final class Adoption {
   private static final Duration RECHECK = Duration.ofSeconds(2);
 
@@ -27,7 +28,8 @@ final class Adoption {
     return foreign(view).or(() -> withoutTls(view)).or(() -> adopt(view));
   }
 
-  /// The StatefulSet would mount any PVC with the right name.
+  /// Blocks on another program's PVC, because the StatefulSet would mount any PVC with the right
+  /// name.
   private static Optional<Decision> foreign(ClusterView view) {
     int genesis =
         view.names().podsWith(Objects.requireNonNullElse(view.status().genesis(), List.of()));
@@ -56,7 +58,8 @@ final class Adoption {
                 view.names().name()));
   }
 
-  /// The members would serve the data in plaintext, and could not reach each other.
+  /// Blocks the adoption of a TLS cluster's data without `spec.tls`. The members would serve it in
+  /// plaintext, and could not reach each other.
   private static Optional<Decision> withoutTls(ClusterView view) {
     boolean stopped = !view.bootstrapped() && view.pods().isEmpty() && view.statefulSet().isEmpty();
     return Encryption.recorded(view)
@@ -80,7 +83,7 @@ final class Adoption {
     if (left.isEmpty()) {
       return Optional.empty();
     }
-    // One that a pod still uses stays until that pod goes, and its member runs on.
+    // Do not wait for a Terminating PVC that a pod uses: it stays as long as that member runs.
     Optional<VolumeView> going =
         left.stream()
             .filter(volume -> volume.deleting() && !view.pods().containsKey(volume.pod()))

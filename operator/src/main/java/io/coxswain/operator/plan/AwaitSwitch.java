@@ -8,7 +8,7 @@ import io.coxswain.operator.event.Reason;
 import java.time.Duration;
 import java.util.Optional;
 
-/// A cluster that follows an etcd is not at rest.
+/// Reports an import from etcd as in progress until its switchover.
 final class AwaitSwitch implements Rule {
   private static final Duration RECHECK = Duration.ofSeconds(5);
 

@@ -15,11 +15,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/// Birth: the first members are latched in status before the first pod, then all start at once, and
-/// nothing else happens until all of them have joined.
+/// Bootstraps a cluster. The initial members are recorded in the status before any pod exists. They
+/// then start together, and no later rule runs until all have joined.
 ///
-/// Without the latch: two of three pods elect, the user edits to five, the next three pods start with
-/// a list of five and elect too, and there are two clusters.
+/// Recording them first prevents a split brain. Otherwise two of three pods could elect a leader,
+/// the user could scale to five, and the other three pods could start with a list of five and elect
+/// a second leader.
 final class BootstrapCluster implements Rule {
   private static final Duration RECHECK = Duration.ofSeconds(2);
   private static final Duration CERTIFICATES_RECHECK = Duration.ofMillis(200);
@@ -59,7 +60,7 @@ final class BootstrapCluster implements Rule {
             .orElseGet(() -> waiting(view, latched)));
   }
 
-  /// A pod that finds none waits for minutes before it looks again.
+  /// Waits for the certificate Secrets, because the kubelet takes minutes to retry a failed mount.
   private static Optional<Decision> certificates(ClusterView view) {
     List<String> missing = Certificates.missing(view);
     return missing.isEmpty()
@@ -74,7 +75,7 @@ final class BootstrapCluster implements Rule {
                         CERTIFICATES_RECHECK)));
   }
 
-  /// Somebody has scaled it down.
+  /// Restores the replica count if the StatefulSet was scaled down during bootstrap.
   private static Optional<Decision> raise(StatefulSetView set, int founders) {
     return set.replicas() >= founders
         ? Optional.empty()
@@ -86,7 +87,7 @@ final class BootstrapCluster implements Rule {
                     .formatted(set.replicas(), founders)));
   }
 
-  /// Until every first member has joined, the member list isn't what it will be.
+  /// The member list is incomplete until all initial members have joined.
   @Override
   public boolean lastWord() {
     return true;
@@ -108,7 +109,8 @@ final class BootstrapCluster implements Rule {
 
   private static Decision latch(Situation situation, List<String> latched) {
     ClusterView view = situation.view();
-    // Status can be lost (a backup tool, a GitOps restore); the ConfigMap is immutable.
+    // Prefer the immutable ConfigMap, because a backup tool or a GitOps restore can lose the
+    // status.
     List<String> genesis =
         latched.isEmpty()
             ? view.genesis()
@@ -133,14 +135,15 @@ final class BootstrapCluster implements Rule {
     return view.spec().bringsData() ? 1 : Math.max(1, view.spec().wantedReplicas());
   }
 
-  /// How many pods a StatefulSet needs that somebody deleted: as many as the last known member list.
+  /// The replica count for a new StatefulSet. After bootstrap, it covers the last known member
+  /// list.
   private static int podsOf(ClusterView view, List<String> genesis) {
     if (view.spec().joinsSites()) {
       return Math.max(LastKnownList.pods(view), view.names().podsWith(view.pods().keySet()));
     }
     return view.bootstrapped()
         ? Math.max(LastKnownList.pods(view), 1)
-        // Those that run already are members that joined an earlier StoreCluster.
+        // Pods that already exist are members adopted from an earlier StoreCluster.
         : Math.max(genesis.size(), view.names().podsWith(view.pods().keySet()));
   }
 }

@@ -12,7 +12,8 @@ import io.coxswain.operator.view.Transport;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/// Changes the peer URLs of a running cluster between http and https, one after the other, while every member takes both. [RollByOne] goes before and after.
+/// Switches the peer URLs of a running cluster between http and https, one at a time, while all
+/// members accept both. [RollByOne] restarts the members before and after.
 final class ChangePeerUrls implements Rule {
   @Override
   public Optional<Decision> consider(Situation situation) {

@@ -14,8 +14,9 @@ import io.coxswain.operator.view.ClusterView;
 import java.util.Comparator;
 import java.util.Optional;
 
-/// Tells one member after the other its quota and compaction. Their flags are those of the birth and never change: a running member
-/// learns here what the spec says now, and a new one soon after it has joined.
+/// Sends the spec's quota and compaction settings to the members, one at a time. Changing these
+/// settings does not update the pod flags, so running members and newly joined ones get the current
+/// values from this rule.
 final class ConfigureSpace implements Rule {
   @Override
   public Optional<Decision> consider(Situation situation) {
@@ -36,7 +37,7 @@ final class ConfigureSpace implements Rule {
                         wanted.retention().orElseThrow())));
   }
 
-  /// A member that is silent, or too old to be told, is left alone.
+  /// False for a member that does not respond, or whose version does not report these settings.
   private static boolean goesByOther(ClusterView view, String pod, SpaceSettings wanted) {
     return view.report(pod)
         .flatMap(MemberReport::space)

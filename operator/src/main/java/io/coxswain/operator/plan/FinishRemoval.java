@@ -14,8 +14,9 @@ import io.coxswain.operator.view.StatefulSetView;
 import io.coxswain.operator.view.VolumeView;
 import java.util.Optional;
 
-/// A removed member's pod goes, then its volume if it was the operator that removed it. Only after the
-/// live list no longer holds the member: before, its vote and its data count.
+/// Deletes the pod of a removed member, and then its PVC if the operator removed the member. It
+/// waits until the member has left the confirmed member list, because its vote and data count until
+/// then.
 final class FinishRemoval implements Rule {
   @Override
   public Optional<Decision> consider(Situation situation) {
@@ -44,7 +45,8 @@ final class FinishRemoval implements Rule {
         .or(() -> neverBound(view, set.get()));
   }
 
-  /// A claim that nothing could be found for, such as one of a storage class that does not exist, would stop the next member of its ordinal.
+  /// Deletes a surplus PVC that was never bound, for example because its storage class does not
+  /// exist. It would block the next member with that ordinal.
   private static Optional<Decision> neverBound(ClusterView view, StatefulSetView set) {
     return view.volumes().values().stream()
         .filter(volume -> view.owns(volume) && !volume.mayHoldData() && !volume.deleting())

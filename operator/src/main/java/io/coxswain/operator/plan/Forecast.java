@@ -27,30 +27,32 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// The acts that lead from a view to its spec, if nothing else happens meanwhile: what `kubectl coxswain plan` shows. Each rule is asked as
-/// the [Planner] would; those that take one member after the other are spelled out to their end. `ForecastTest` holds it against what is then done.
+/// Predicts the steps that bring a cluster to its spec if nothing else changes, for `kubectl
+/// coxswain plan`. It evaluates the same rules as the [Planner], and expands those that handle one
+/// member at a time to all affected members. `ForecastTest` compares the prediction with the steps
+/// actually taken.
 public final class Forecast {
   private final Situation situation;
   private final ClusterView view;
   private final List<Stage> stages = new ArrayList<>();
 
-  /// What kind of stage it is.
+  /// The type of a stage.
   public enum Kind {
     RESTART,
     ADD,
     REMOVE,
     EXCHANGE_VOLUME,
     GROW_VOLUME,
-    /// Any other act, or a wait that ends by itself.
+    /// Any other step, or a wait that needs no intervention.
     OTHER,
-    /// Nothing comes of it until a person acts.
+    /// No progress is possible until the user intervenes.
     BLOCKED
   }
 
-  /// Acts that belong together.
+  /// A group of related steps.
   ///
-  /// @param members in the order in which they have their turns; empty: the text says whom it is about
-  /// @param gate what each act waits for; empty: nothing
+  /// @param members the affected members, in order; empty if the text names them
+  /// @param gate the condition that each step waits for; empty if there is none
   public record Stage(Kind kind, String text, List<String> members, String gate) {}
 
   private Forecast(Situation situation) {
@@ -58,7 +60,8 @@ public final class Forecast {
     this.view = situation.view();
   }
 
-  /// In the order of the rules; stages of different kinds may overlap. Empty: no member is touched.
+  /// Returns the stages in rule order, or none if no member is affected. Stages of different kinds
+  /// may overlap in time.
   public static List<Stage> of(ClusterView view, PlanSettings settings) {
     Forecast forecast = new Forecast(Situation.of(settled(view), settings, RefusedObjects.NONE));
     for (Rule rule : Planner.RULES) {
@@ -71,7 +74,7 @@ public final class Forecast {
     return List.copyOf(forecast.stages);
   }
 
-  /// As if members that are healthy now had been so for long.
+  /// Advances the view, so that healthy members count as having been stable for long enough.
   private static ClusterView settled(ClusterView view) {
     return view.later(Duration.ofDays(1), MemoryUpdate.of(view, Map.of()));
   }
@@ -108,7 +111,7 @@ public final class Forecast {
     }
   }
 
-  /// Restarts by hand are no refusal.
+  /// Whether a change is blocked. Waiting for manual restarts under `OnDelete` does not count.
   private static boolean isRefusal(Decision decision) {
     return decision instanceof Decision.Blocked && decision.why() != Reason.ROLLING_OUT;
   }
@@ -160,7 +163,7 @@ public final class Forecast {
     stage(Kind.RESTART, text + outage, members, gate);
   }
 
-  /// The gate of everything that takes a healthy member away, and whether it is shut now.
+  /// Describes the precondition for disrupting a healthy member, and why it is unmet if it is.
   private String calm() {
     UpdateSpec update = view.spec().wantedUpdate();
     return "all voters have been healthy for %d s%s%s"
@@ -218,7 +221,7 @@ public final class Forecast {
     return pods.stream().filter(pod -> !situation.members().containsKey(pod)).toList();
   }
 
-  /// The highest ordinal first, the leader last.
+  /// Sorts pods by descending ordinal, with the leader last.
   private List<String> inTurn(Collection<String> pods) {
     Optional<String> leader = view.confirmedLeader().map(LeaderView::pod);
     return pods.stream()

@@ -11,8 +11,8 @@ import io.coxswain.operator.view.StatefulSetView;
 import java.util.List;
 import java.util.Optional;
 
-/// `replicas: 0`: all members stop at once and nothing else is changed. They stay in the member list, and their volumes stay, so any other number
-/// wakes them as they were ([KeepAPodForEveryMember]).
+/// Handles `replicas: 0` by stopping all members at once. The member list and the PVCs are kept, so
+/// any other replica count resumes the same cluster ([KeepAPodForEveryMember]).
 final class Hibernate implements Rule {
   private static final int REPLICAS_MAX = 9;
 
@@ -52,7 +52,7 @@ final class Hibernate implements Rule {
                                 view.names().namespace()))));
   }
 
-  /// A member may have been on its way in or out.
+  /// The member count can be even if a member was joining or leaving at hibernation.
   private static int odd(int members) {
     return Math.min(members | 1, REPLICAS_MAX);
   }

@@ -12,10 +12,10 @@ import io.coxswain.operator.view.StatefulSetView;
 import java.time.Duration;
 import java.util.Optional;
 
-/// A member without a pod is a lost vote: the StatefulSet is raised at once to the member list. This
-/// also is how a new member gets its pod: first it is in the list, then the StatefulSet grows.
+/// Scales the StatefulSet up to cover the member list, because a member without a pod cannot vote.
+/// This is also how a new member gets its pod after it is added to the list.
 final class KeepAPodForEveryMember implements Rule {
-  /// A member that starts answers within this time, unless something is wrong with it.
+  /// A healthy member responds within this time after its pod is created.
   private static final Duration START_MAX = Duration.ofMinutes(2);
 
   private static final Duration RECHECK = Duration.ofSeconds(2);
@@ -32,8 +32,9 @@ final class KeepAPodForEveryMember implements Rule {
                 : mayHaveLeft(view).orElseGet(() -> raise(set, needed)));
   }
 
-  /// Nobody can be asked for the list, and a member that has just started or belongs to another cluster may be the survivor of a lost quorum that
-  /// was recovered: the others would come back beside it with the old cluster, and clients would reach both.
+  /// While the member list is unknown, waits for a member that is starting or reports another
+  /// cluster ID. It may be the survivor of a quorum recovery. Starting the other members would then
+  /// revive the old cluster, and clients would reach both.
   private static Optional<Decision> mayHaveLeft(ClusterView view) {
     return view.pods().values().stream()
         .filter(pod -> starts(view, pod) || isInAnotherCluster(view, pod))

@@ -15,14 +15,14 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.Optional;
 
-/// Makes the users of the spec, and removes those that are no longer in it, one after the other.
+/// Creates, updates and deletes store users to match the spec, one at a time.
 final class ManageUsers implements Rule {
   private static final Duration RECHECK = Duration.ofSeconds(1);
 
   @Override
   public Optional<Decision> consider(Situation situation) {
     ClusterView view = situation.view();
-    // Until the switch they are those of etcd.
+    // An import, a standby and a site that is not the owner get their users from elsewhere.
     Optional<UserPlan> plan =
         Imports.isFollowing(view) || Standbys.inheritsUsers(view) || !SiteOwner.isHere(view)
             ? Optional.empty()

@@ -24,10 +24,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/// Another storage class or smaller volumes, and larger ones where the class can't grow them ([VolumeMigration]). The StatefulSet is made anew
-/// around its running pods, for the volumes it makes can't be changed. One member more joins ([ScaleByOne]); once it votes, the others are
-/// removed one by one, their volumes go ([FinishRemoval]), and they join again from new ones; the leader is the last. Then the one that was
-/// too many leaves.
+/// Moves members to new volumes: for another storage class, a smaller size, or a larger size that
+/// the class cannot expand to ([VolumeMigration]).
+///
+/// 1. The StatefulSet is recreated while its pods run, because its PVC template is immutable.
+/// 2. An extra member joins and becomes a voter ([ScaleByOne]).
+/// 3. Each member is removed, loses its PVC ([FinishRemoval]) and rejoins, the leader last.
+/// 4. The extra member is removed.
 final class MigrateVolumes implements Rule {
   private static final Duration RECHECK = Duration.ofSeconds(2);
 
@@ -63,7 +66,8 @@ final class MigrateVolumes implements Rule {
         : hold("the StatefulSet is recreated for the new spec.storage when all voters are healthy");
   }
 
-  /// A claim that was never bound, such as one of a storage class that does not exist, is made anew once the StatefulSet makes others.
+  /// Recreates a PVC that was never bound, for example because its storage class does not exist,
+  /// once the StatefulSet has a different PVC template.
   private static Optional<Decision> claimAnew(ClusterView view, StatefulSetView set) {
     return view.volumes().values().stream()
         .filter(volume -> view.owns(volume) && !volume.mayHoldData())
@@ -77,8 +81,9 @@ final class MigrateVolumes implements Rule {
                 "PVC %s was never bound; recreating it".formatted(volume.name())));
   }
 
-  /// The one member more comes first if its own volume is older than the spec: so it is known that new ones can be had. But
-  /// its copy is not discarded while another member's PVC is Terminating.
+  /// Migrates the next member. The extra member goes first if its own volume is outdated, to prove
+  /// that new volumes can be provisioned. Its copy is kept, however, while another member's PVC is
+  /// Terminating.
   private static Optional<Decision> exchange(Situation situation) {
     ClusterView view = situation.view();
     int replicas = view.spec().wantedReplicas();

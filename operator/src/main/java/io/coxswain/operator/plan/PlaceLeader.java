@@ -15,10 +15,13 @@ import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
 
-/// Moves the lead to a member that suits better ([LeaderChoice]): off a node that is about to be
-/// drained, to where the user wants it. Comes last, so that a transfer that fails again and again holds nothing up. An unfit leader goes by itself.
+/// Transfers leadership to a better member ([LeaderChoice]): away from a node that is about to be
+/// drained, or to where the user prefers it. It runs after repairs and updates, so a failing
+/// transfer does not delay them. A leader that is ineligible to lead transfers leadership by
+/// itself.
 final class PlaceLeader implements Rule {
-  /// The user's wishes wait until a member that has just come back has proved itself.
+  /// User preferences apply only once the voters are stable, so that a member that has just
+  /// restarted does not become the leader.
   private static final Set<Objection> PATIENT = EnumSet.of(Objection.AVOIDED, Objection.ELSEWHERE);
 
   @Override
@@ -33,7 +36,9 @@ final class PlaceLeader implements Rule {
                 .flatMap(heir -> move(situation, leader, heir)));
   }
 
-  /// A rolling restart takes leadership from the last member that it has to restart. If that restart is held up, the two would alternate.
+  /// Whether the target would keep leadership. A rolling restart moves leadership away from the
+  /// last member to restart. If that restart is delayed, the two rules would move it back and
+  /// forth.
   private static boolean wouldStay(Situation situation, LeaderView leader, MemberId other) {
     return Restarts.isPending(situation.view(), leader.pod())
         || !Restarts.isPending(situation.view(), situation.podOf(other));

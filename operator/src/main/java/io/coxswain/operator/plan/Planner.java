@@ -18,8 +18,8 @@ import io.coxswain.operator.view.ClusterView;
 import java.util.List;
 import java.util.Optional;
 
-/// The policy: which concern comes before which. Safety before progress, and never two changes in
-/// flight.
+/// Chooses the next step by evaluating the rules in priority order. Safety comes before progress,
+/// and only one change is in flight at a time.
 public final class Planner {
   static final List<Rule> RULES =
       List.of(
@@ -63,22 +63,22 @@ public final class Planner {
     this.settings = settings;
   }
 
-  /// What to do now.
+  /// Makes the decision for one reconcile.
   ///
-  /// @param refused the objects that can't be brought to what they should be
+  /// @param refused the objects that could not be applied
   public Decision decide(ClusterView view, RefusedObjects refused) {
     Decision decision = first(Situation.of(view, settings, refused));
-    // Refused objects are told unless something is done, or a person has to do something first.
+    // Report refused objects unless there is a step to take or another blocker to report.
     return decision instanceof Decision.Act || decision instanceof Decision.Blocked
         ? decision
         : refused.told().orElse(decision);
   }
 
-  /// What the open StoreTasks should be told after a decision on the same view.
+  /// The desired status of each unfinished StoreTask, given the decision for the same view.
   public List<TaskAnswer> answers(ClusterView view, RefusedObjects refused, Decision decision) {
     Situation situation = Situation.of(view, settings, refused);
-    // A task waits for whoever has the last word before it, or for what its own rule says, and
-    // never for another rule's troubles.
+    // A task waits only for the task rule or for a rule that stops later rules, so the waits of
+    // other rules are not reported in its status.
     Decision told =
         RULES.stream()
             .filter(rule -> rule.lastWord() || rule instanceof CarryOutTask)
@@ -106,7 +106,7 @@ public final class Planner {
         return said.get();
       }
       turnAwaited |= said.get().why() == Reason.WAITING_FOR_TURN;
-      // A decision that needs a person is told before one that only takes time.
+      // A decision that needs the user takes precedence over a wait.
       boolean louder =
           said.get() instanceof Decision.Blocked
               && hold.filter(Decision.Blocked.class::isInstance).isEmpty();
@@ -117,7 +117,8 @@ public final class Planner {
         .orElse(hold.or(() -> turn).orElseGet(() -> atRest(situation.view())));
   }
 
-  /// An act, or why its step rests: an object that it relies on is refused, or it was refused itself.
+  /// Returns `act` if its step may run. Otherwise returns what comes first: a refused object, a
+  /// guard's decision, the site's turn or the step's backoff.
   private static Decision orRest(Situation situation, Decision.Act act) {
     return situation.refused().stop(situation, act.step())
         ? situation.refused().told().orElse(act)

@@ -14,8 +14,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/// A recovery that status tells of, whatever has become of the task that asked for it. The others start anew, and read in their ConfigMap that they are
-/// not to go on with their data; then the survivor, which reads that it goes on alone, and leads another cluster from then on.
+/// Executes the quorum recovery recorded in the status, even if its StoreTask is gone. The other
+/// members restart first, and the members ConfigMap keeps them from serving their old data. The
+/// survivor then restarts as the only member of a cluster with a new ID.
 final class RecoverQuorum implements Rule {
   private static final Duration RECHECK = Duration.ofSeconds(2);
 

@@ -7,7 +7,7 @@ import io.coxswain.operator.event.Reason;
 import java.util.List;
 import java.util.Optional;
 
-/// A spec with fields that can't be understood says only half of what is wanted; acting on half could do
+/// Blocks all changes while the spec is invalid, because acting on only its valid part could do
 /// harm.
 final class RefuseInvalidSpec implements Rule {
   @Override

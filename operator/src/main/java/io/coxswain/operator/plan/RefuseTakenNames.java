@@ -13,8 +13,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// Server-side apply would take over an object of the same name that belongs to somebody else. What an earlier StoreCluster of this name has
-/// left on purpose (`--cascade=orphan`) is taken over if the user says so, and its members run on.
+/// Blocks while an object that the cluster needs has another owner, because server-side apply would
+/// take it over. Objects orphaned by an earlier StoreCluster of this name (`--cascade=orphan`) are
+/// adopted if the user allows it, and their members keep running.
 final class RefuseTakenNames implements Rule {
   @Override
   public Optional<Decision> consider(Situation situation) {
@@ -34,7 +35,8 @@ final class RefuseTakenNames implements Rule {
                 .map(RefuseTakenNames::take));
   }
 
-  /// [Adoption] asks about the volumes, and the answer settles the Secret.
+  /// Whether an object is a retained Secret that is kept or discarded with the PVCs, which
+  /// [Adoption] handles.
   private static boolean followsTheVolumes(ClusterView view, ObjectView object) {
     return RetainedSecret.DISCARD.appliesTo(view, object)
         || RetainedSecret.AWAIT_VOLUMES.appliesTo(view, object);
@@ -53,7 +55,8 @@ final class RefuseTakenNames implements Rule {
             .formatted(secret.name(), view.names().namespace(), all));
   }
 
-  /// Its claims would go on being made for the earlier StoreCluster, and that can't be changed.
+  /// An adopted StatefulSet is recreated, because its immutable PVC template names the earlier
+  /// StoreCluster.
   private static Decision take(StatefulSetView set) {
     return new Decision.Act(
         new Step.OrphanPods(set),

@@ -19,9 +19,12 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 
-/// A voter that has lost its data, or can't get to them any more, is removed, its volume and its pod go ([FinishRemoval]), and [ScaleByOne] adds a fresh member in its place. One at a time,
-/// and only while the others make a quorum without it. One that the spec does without is removed as well: nothing else may change while it
-/// counts as a voter.
+/// Removes a voter whose data is lost or inaccessible. [FinishRemoval] then deletes its PVC and
+/// pod, and [ScaleByOne] adds a replacement. Members are replaced one at a time, and only while the
+/// others form a quorum.
+///
+/// A lost voter beyond the desired replica count is removed too, because it blocks all other
+/// changes.
 final class ReplaceLostMember implements Rule {
   private static final Duration RECHECK = Duration.ofSeconds(2);
 
@@ -44,13 +47,15 @@ final class ReplaceLostMember implements Rule {
         : Optional.empty();
   }
 
-  /// Any other change may wait for the very member that is lost: it is found and taken up again afterwards, unless something that it has
-  /// removed would be forgotten.
+  /// A replacement preempts other operations, which may be waiting for the lost member and are
+  /// planned again afterwards. It does not preempt the cleanup of a removed member, which would be
+  /// forgotten.
   private static boolean mayBegin(ClusterView view) {
     return Removals.halfGone(view).isEmpty();
   }
 
-  /// The leader must miss it, too. A learner has a deadline of its own.
+  /// Requires that the leader also sees the voter as unhealthy. Learners are handled by the join
+  /// deadline.
   private static boolean isLost(
       Situation situation, Map.Entry<String, MemberReport.Listed> member) {
     Health health = situation.health().orElseThrow();

@@ -13,15 +13,15 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/// Lets a corrected spec take effect while the first members have not all joined: an image that does not
-/// exist, a storage class that does not exist, more CPU than any node has. Pods are made anew; a volume on
-/// which one of them may have written is kept and serves the next one.
+/// Applies a corrected spec before all initial members have joined, for example after a wrong
+/// image, a missing storage class or an unschedulable CPU request. The pods are recreated. Bound
+/// PVCs are kept, because a member may have written to them.
 final class RestartBootstrap {
   private static final Duration RECHECK = Duration.ofSeconds(1);
 
   private RestartBootstrap() {}
 
-  /// Takes away what was made from another spec; empty: it is the present one.
+  /// Deletes a StatefulSet that was created from another spec; empty if it is up to date.
   static Optional<Decision> leave(ClusterView view, StatefulSetView present) {
     if (view.hasFormed()) {
       return Optional.empty();
@@ -39,9 +39,9 @@ final class RestartBootstrap {
                 "the spec changed before all initial members joined; restarting the bootstrap"));
   }
 
-  /// What has to be settled before a StatefulSet is made in the place of another; empty: nothing.
+  /// The next step that must precede the creation of the StatefulSet; empty if there is none.
   ///
-  /// @param wanted what the spec says now
+  /// @param wanted the version that the current spec requests
   static Optional<Decision> prepare(ClusterView view, List<String> genesis, VersionStatus wanted) {
     if (view.hasFormed()) {
       return Optional.empty();
@@ -49,7 +49,7 @@ final class RestartBootstrap {
     return relatch(view, genesis, wanted).or(() -> reclaim(view));
   }
 
-  /// Writes a corrected image into status; empty: it stands there.
+  /// Records a corrected image in the status; empty if it is already recorded.
   static Optional<Decision> relatch(ClusterView view, List<String> genesis, VersionStatus wanted) {
     if (!WantedVersion.same(wanted, view.status().version())) {
       return Optional.of(

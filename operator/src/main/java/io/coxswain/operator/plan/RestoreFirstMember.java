@@ -70,7 +70,8 @@ final class RestoreFirstMember implements Rule {
                         "restoring the data of the first member before it starts")));
   }
 
-  /// The pod of a restore that has ended, and one that holds a volume which is terminating or needed on another node.
+  /// Deletes a restore pod whose restore has ended, or that holds a PVC which is Terminating or
+  /// needed on another node.
   private static Optional<Decision> removeSurplusPod(
       ClusterView view, Optional<RestoreStatus> running) {
     boolean hasVolume = Restores.volume(view).filter(volume -> !volume.deleting()).isPresent();
@@ -208,7 +209,8 @@ final class RestoreFirstMember implements Rule {
         : new Decision.Blocked(Reason.RESTORE_FAILING, helper.words());
   }
 
-  /// Pods that somebody started just before the ConfigMap named the restore run the previous cluster.
+  /// Stops pods that started just before the ConfigMap named the restore, and so run the old
+  /// cluster.
   private static Optional<Decision> stopPreviousCluster(ClusterView view) {
     List<String> previous =
         view.status().openRecovery().filter(open -> Restores.isOf(view, open)).stream()
@@ -232,7 +234,7 @@ final class RestoreFirstMember implements Rule {
                     "waiting for the pods %s to terminate".formatted(String.join(", ", previous))));
   }
 
-  /// Alone: the others have the data of the cluster before.
+  /// Starts only member 0, because the others still hold the old cluster's data.
   private static Optional<Decision> startFirstMember(ClusterView view) {
     return Restores.toStartFrom(view)
         .flatMap(_ -> view.statefulSet())

@@ -26,11 +26,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// Brings the pods to a changed spec, one after the other: first those that don't run, for the change may be their cure; then the
-/// followers, the highest ordinal first; the leader last, after it has handed over. The next one has its turn when all are healthy
-/// again, so a spec that can't work costs one member at most, and setting it back brings that one back.
+/// Performs a rolling update. Pods that are not running go first, because the change may fix them.
+/// The followers come next, by descending ordinal, and the leader last, after a leader transfer.
+///
+/// Each restart waits until all voters are healthy again. A broken spec therefore takes down at
+/// most one member, and reverting it restores that member.
 final class RollByOne implements Rule {
-  /// Ends the last words of a member that is not to go on beside the survivor of a lost quorum (`docs/errors.md`).
+  /// The error code with which a member exits after a quorum recovery has abandoned it
+  /// (`docs/errors.md`).
   private static final String GIVEN_UP = "[CLUSTER_GIVEN_UP]";
 
   @Override
@@ -73,7 +76,7 @@ final class RollByOne implements Rule {
     Rollout rollout = Rollout.of(view);
     List<PodView> outdated =
         rollout.outdated().stream()
-            // Its volume can't follow: it restarts with another one.
+            // A pod whose volume is on excluded nodes is restarted by the volume migration instead.
             .filter(pod -> !pod.deleting() && !VolumeMigration.isLeftBehind(view, pod.name()))
             .toList();
     List<PodView> members =
@@ -112,8 +115,9 @@ final class RollByOne implements Rule {
             outdated.stream().map(PodView::name).collect(Collectors.joining(", ")));
   }
 
-  /// A pod from the changed spec that does not run. A moment later it may; until then no other one follows it. A member that has lost its
-  /// data, has no volume yet, or belongs to a cluster that was given up, says nothing about the spec of pods.
+  /// Finds an updated pod that is not running, which pauses the rollout until it runs. Members that
+  /// lost their data, have no volume yet or were abandoned by a quorum recovery are ignored,
+  /// because the pod spec is not their problem.
   private static Optional<PodView> failing(ClusterView view, Rollout rollout) {
     // Without a quorum no pod is ready, and the quorum may need the outdated ones.
     boolean hasLeader = view.confirmedLeader().isPresent();

@@ -23,9 +23,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/// Brings the member list one member nearer to the spec. Out: the lowest ordinal that is missing, as a
-/// learner. In: a surplus learner, then the highest ordinal, after the lead was moved away from it. The intent is in status before the store
-/// is asked.
+/// Adds or removes one member to approach the desired count. Scaling out adds the lowest missing
+/// ordinal as a learner. Scaling in removes a surplus learner first, and otherwise the highest
+/// ordinal, after a leader transfer if needed. The intent is recorded in the status before the
+/// membership change.
 final class ScaleByOne implements Rule {
   private static final Duration RECHECK = Duration.ofSeconds(2);
 
@@ -50,8 +51,8 @@ final class ScaleByOne implements Rule {
     if (list.get().changing()) {
       return Optional.of(hold("waiting for a membership change to complete"));
     }
-    // Another operation would take the place of this one in status, and its volume would be
-    // forgotten.
+    // A new operation would overwrite the removal in the status, and its PVC would never be
+    // deleted.
     if (Removals.halfGone(view).isPresent()) {
       return Optional.of(hold("waiting for the pod and PVC of a removed member to be deleted"));
     }

@@ -7,8 +7,8 @@ import io.coxswain.operator.event.Reason;
 import io.coxswain.operator.view.ClusterView;
 import java.util.Optional;
 
-/// The members belong to another cluster than before. That is right after a lost quorum was recovered, and
-/// a disaster after data was put back by mistake; only a person knows.
+/// Blocks all changes when the cluster ID changes unexpectedly. Only the user can tell a deliberate
+/// quorum recovery from an accidental restore of other data.
 final class StopAtAnotherCluster implements Rule {
   @Override
   public Optional<Decision> consider(Situation situation) {

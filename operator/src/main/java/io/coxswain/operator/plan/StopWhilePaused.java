@@ -6,7 +6,7 @@ import io.coxswain.operator.decision.Situation;
 import io.coxswain.operator.event.Reason;
 import java.util.Optional;
 
-/// The user stopped all changes.
+/// Blocks all changes while `spec.paused` is set.
 final class StopWhilePaused implements Rule {
   @Override
   public Optional<Decision> consider(Situation situation) {

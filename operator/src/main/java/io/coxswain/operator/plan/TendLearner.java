@@ -19,10 +19,11 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 
-/// A learner is promoted once it has caught up by the leader's own match index, or taken out again
-/// when nothing is heard of it in time: one that never starts would block every later change.
+/// Promotes a learner once the leader's match index shows that it has caught up. Removes a learner
+/// that is inactive after the join deadline, because it would block all later changes.
 final class TendLearner implements Rule {
-  /// Two looks this far apart must both find it caught up: one may be a lull in the writes.
+  /// How long a learner must stay caught up. A single observation may fall into a pause in the
+  /// writes.
   static final long CAUGHT_UP_FOR_MILLIS = 1000;
 
   private static final Duration RECHECK = Duration.ofSeconds(1);
@@ -54,7 +55,8 @@ final class TendLearner implements Rule {
             }));
   }
 
-  /// A pod needs a moment for its volume and its container, which is no trouble yet.
+  /// Describes a learner that has not started. The usual startup delay is not reported as a
+  /// problem.
   private static String starting(ClusterView view, String pod) {
     boolean clean =
         !view.hindrances().containsKey(pod)
@@ -65,8 +67,8 @@ final class TendLearner implements Rule {
         : "%s has not started yet: %s".formatted(pod, Joins.trouble(view, pod));
   }
 
-  /// A learner that the leader hears of is busy, however long it takes: another one would have to begin
-  /// anew.
+  /// Removes a learner that missed the join deadline. An active learner is kept however long it
+  /// takes, because a replacement would start from scratch.
   private static Optional<Decision> overdue(
       Situation situation, String pod, MemberReport.Listed member) {
     ClusterView view = situation.view();

@@ -10,14 +10,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/// Holds back every step, of whichever rule, that would stop a pod with a needed copy on a Terminating PVC ([TerminatingVolumes]), or leave
-/// the data on such PVCs alone.
+/// Holds back any rule's step that would stop a pod with a needed copy on a Terminating PVC
+/// ([TerminatingVolumes]), or that would remove the last voter whose PVC is not Terminating.
 final class TerminatingVolumeGuard {
   private static final Duration RECHECK = Duration.ofSeconds(2);
 
   private TerminatingVolumeGuard() {}
 
-  /// The decision that replaces an act; empty if the act is safe.
+  /// The decision that replaces the step; empty if the step is safe.
   static Optional<Decision> check(ClusterView view, Decision.Act act) {
     if (act.step() instanceof Step.RemoveMember removal
         && TerminatingVolumes.hasOnlySoundCopy(view, removal.pod())) {

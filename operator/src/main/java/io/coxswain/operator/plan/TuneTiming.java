@@ -14,8 +14,9 @@ import io.coxswain.tempo.Timing;
 import java.util.Objects;
 import java.util.Optional;
 
-/// Carries `spec.timing` to the leader: first whether it tunes, so that it does not undo the user's own numbers, then those. Also while members
-/// are unhealthy: a longer timeout may be what they need.
+/// Applies `spec.timing` on the leader. The tuning policy is set first, so that automatic tuning
+/// does not overwrite the fixed timeouts that follow. The rule also runs while members are
+/// unhealthy, because a longer timeout may be the fix.
 final class TuneTiming implements Rule {
   @Override
   public Optional<Decision> consider(Situation situation) {

@@ -25,7 +25,7 @@ public final class PublishPeerUrls implements Rule {
     if (view.site().isEmpty() || view.membership().filter(list -> !list.changing()).isEmpty()) {
       return Optional.empty();
     }
-    // The change may be what brings an unhealthy member back.
+    // Unhealthy members go first, because the new URL may fix them.
     return outdated(view)
         .filter(member -> isProven(view, member))
         .min(Comparator.comparing(member -> situation.isHealthy(member.getValue())))
@@ -59,7 +59,8 @@ public final class PublishPeerUrls implements Rule {
             !member.getValue().peerUrls().contains(SiteUrls.wanted(view, member.getKey())));
   }
 
-  /// A learner that has not started under an earlier `peerURL` cannot respond, and has nothing to lose.
+  /// Whether the member responds at its new URL. An unstarted learner is exempt: it cannot respond,
+  /// and the change cannot harm it.
   private static boolean isProven(ClusterView view, Map.Entry<String, MemberReport.Listed> member) {
     MemberReport.Listed listed = member.getValue();
     return (listed.learner() && !listed.started() && Sites.isRegistered(view))
@@ -83,7 +84,8 @@ public final class PublishPeerUrls implements Rule {
                 changing(pod, url)));
   }
 
-  /// This operator cannot try a URL from the other sites, so their members must have connected to the previous one.
+  /// Why the change must wait. This operator cannot test a URL from the other sites, so their
+  /// members must first have connected to the URL that was changed last.
   private static Optional<String> risk(Situation situation, MemberReport.Listed member) {
     return Sites.remoteMembers(situation.view()).isEmpty() || !situation.isHealthy(member)
         ? Optional.empty()

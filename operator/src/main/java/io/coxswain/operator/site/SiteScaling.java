@@ -32,7 +32,8 @@ public final class SiteScaling {
         .or(() -> RegisterSite.pending(view).map(RegisterSite::hold));
   }
 
-  /// The cluster has room for one learner. Its own operator removes it after the join deadline, so twice that time shows that it is down.
+  /// A cluster allows only one learner. Another site's operator removes its inactive learner after
+  /// the join deadline, so after twice that time that operator is assumed to be down.
   private static Decision awaitOrRemove(
       Situation situation, MemberReport.Listed learner, String pod) {
     ClusterView view = situation.view();

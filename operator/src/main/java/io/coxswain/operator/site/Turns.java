@@ -16,21 +16,25 @@ import io.coxswain.operator.view.PodView;
 import java.time.Duration;
 import java.util.Optional;
 
-/// The sites take turns at stopping and removing voters, so that each can trust the health that it sees.
+/// Lets only one site at a time stop or remove voters, so that its health checks cannot race with
+/// another site's disruptions. This permission is called the site's turn.
 ///
-/// 1. A site opens its turn by a compare-and-swap. Its next reconcile checks the health again, and opens the PodDisruptionBudget.
-/// 2. When no step or drain needs the turn, the site starts closing it, and closes the budget.
-/// 3. The turn ends once the budget is closed and the leader's view of this site's voters is true again.
+/// 1. A site opens its turn with a compare-and-swap. Its next reconcile checks the health again,
+///    and relaxes its PDB to allow an eviction.
+/// 2. When no step or drain needs the turn, the site starts closing it, and tightens the PDB.
+/// 3. The turn ends once the PDB allows no eviction and the leader's view of this site's voters is
+///    accurate again.
 ///
-/// A turn never expires, because the budget of a site whose operator is down stays open.
+/// A turn never expires, because a site whose operator is down keeps its relaxed PDB.
 public final class Turns {
   /// After this time, a turn that is kept for a drain yields to a waiting site. A drain retries its eviction every five seconds.
   private static final Duration SLICE = Duration.ofSeconds(30);
 
-  /// A site that was asked for the turn leaves it to the others for this long.
+  /// After a contended turn, a site waits this long before it takes the next one.
   private static final Duration YIELD = Duration.ofSeconds(15);
 
-  /// A voter that is not back by then is known to all sites as unhealthy, and must not hold up their repairs.
+  /// How long a closing turn waits for a voter to return. By then all sites see the voter as
+  /// unhealthy, and it must not delay their repairs.
   private static final Duration RETURN_MAX = Duration.ofMinutes(2);
 
   private static final Duration RECHECK = Duration.ofSeconds(1);
@@ -63,13 +67,14 @@ public final class Turns {
       case Step.RemoveMember remove ->
           situation.health().orElseThrow().voters().contains(remove.member());
       case Step.ChangePeerUrl change -> isHealthy(situation, change.pod());
-      // The store could move the leader back while the restart waits for its turn.
+      // A transfer to another site needs the turn, or the store could move leadership back while
+      // the restart waits for it.
       case Step.MoveLeader move -> !situation.isOurs(move.to());
       default -> false;
     };
   }
 
-  /// Takes the turn for a drain, or gives it back. For a reconcile in which no rule takes a step.
+  /// Acquires the turn for a drain, or releases it. Called when no rule takes a step.
   ///
   /// @param awaited whether a rule's step is waiting for the turn
   public static Optional<Decision> whenIdle(Situation situation, boolean awaited) {
@@ -142,14 +147,15 @@ public final class Turns {
             .allMatch(member -> isSettled(situation, turn, member.getKey()));
   }
 
-  /// A terminating member still responds to the leader, so the other sites would count on it.
+  /// Whether the other sites see this voter's real state. A terminating member still responds to
+  /// the leader, so they would wrongly rely on it.
   private static boolean isSettled(Situation situation, Turn turn, String name) {
     ClusterView view = situation.view();
     Optional<PodView> pod = Optional.ofNullable(view.pods().get(name));
     boolean stopping =
         pod.filter(found -> found.deleting() && !FreshVolume.isStuck(view, found)).isPresent();
     boolean healthy = isHealthy(situation, name);
-    // The leader misses a stopped member only after an election timeout.
+    // The leader notices a stopped member only after an election timeout.
     boolean seenTruly = !healthy || view.report(name).isPresent();
     return !stopping
         && ((view.isReady(name) && healthy) || (seenTruly && hasLasted(view, turn, RETURN_MAX)));

@@ -14,7 +14,8 @@ import io.coxswain.operator.view.TaskView;
 import java.util.List;
 import java.util.Optional;
 
-/// StoreTasks: one at a time, the oldest first that can begin, and none after its deadline. What one has begun is in its status before the cluster is changed for it.
+/// Executes StoreTasks one at a time, starting with the oldest that can run. A task ends at its
+/// deadline. Its start is recorded in its status before it changes the cluster.
 public final class CarryOutTask implements Rule {
   @Override
   public Optional<Decision> consider(Situation situation) {
@@ -32,9 +33,10 @@ public final class CarryOutTask implements Rule {
             });
   }
 
-  /// What each open task should be told after a pass.
+  /// The desired status of each unfinished task after a reconcile.
   ///
-  /// @param told what the operator does instead, or what the one whose turn it is waits for. The others wait for their own reasons, or for that one
+  /// @param told the decision to report on the current task: its own step or wait, or whatever
+  ///     preempts it. Other tasks report their own wait, or that they are queued.
   public static List<TaskAnswer> answers(Situation situation, Decision told) {
     Optional<TaskView> current = current(situation);
     return situation.view().tasks().orElse(List.of()).stream()

@@ -17,7 +17,8 @@ import io.coxswain.operator.view.AuxiliaryPod;
 import io.coxswain.operator.view.ClusterView;
 import java.util.Optional;
 
-/// Orders one attempt to switch over from etcd. The importer carries it to its end, whatever becomes of the operator or of this task.
+/// Requests one attempt to switch over from etcd. The importer completes the attempt even if the
+/// operator stops or the task is deleted.
 record FinishImportTask(String uid, StoreTaskSpec.FinishImport asked) implements TaskAct {
   @Override
   public TaskVerdict begin(Situation situation) {

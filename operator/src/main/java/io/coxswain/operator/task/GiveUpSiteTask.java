@@ -64,7 +64,8 @@ record GiveUpSiteTask(String site) implements SiteTask {
                 .formatted(Health.describe(member)));
   }
 
-  /// The site may have returned since it was marked.
+  /// Checks the quorum and the leader first, because the site may have returned since it was
+  /// marked.
   private static TaskVerdict remove(Situation situation, MemberReport.Listed member) {
     Health health = situation.health().orElseThrow();
     MemberReport leader = situation.view().confirmedLeader().orElseThrow().report();

@@ -18,8 +18,8 @@ import io.coxswain.operator.view.LeaderView;
 import java.util.Objects;
 import java.util.Optional;
 
-/// Hands the lead over within the term in which it began. In a later one somebody was elected already, and a second transfer would be one
-/// that nobody has asked for.
+/// Transfers leadership, but only within the Raft term in which the task started. In a later term
+/// an election has already happened, and another transfer would repeat the request.
 record MoveLeaderTask(MoveLeader asked) implements TaskAct {
   private static final String NO_LEADER =
       "the leader transfer is waiting for the cluster to have a confirmed leader";
@@ -38,7 +38,8 @@ record MoveLeaderTask(MoveLeader asked) implements TaskAct {
             .orElseGet(() -> withoutHeir(situation)));
   }
 
-  /// Why a certain member can't take over; empty: it could, if it is healthy.
+  /// The task's result if the named member is unknown, already leads or would not keep leadership;
+  /// otherwise empty.
   private static Optional<TaskVerdict> obstacle(Situation situation, LeaderView leader, String to) {
     MemberReport.Listed member = situation.members().get(to);
     if (member == null) {

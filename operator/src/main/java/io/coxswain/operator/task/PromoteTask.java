@@ -76,7 +76,7 @@ record PromoteTask(String uid, StoreTaskSpec.Promote asked) implements TaskAct {
         .orElseGet(() -> awaitReplicator(view));
   }
 
-  /// The replicator takes the kind of promotion from the name.
+  /// The request's name, whose prefix tells the replicator the kind of promotion.
   private String request() {
     return (asked.forces() ? "force-" : "switch-") + uid;
   }

@@ -31,16 +31,18 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Gives up a quorum: the member whose log is the longest goes on alone ([io.coxswain.operator.plan.RecoverQuorum]). Only while those that answer can't make a quorum, and
-/// none of the others may still run unheard: it could serve clients beside the survivor.
+/// Starts a quorum recovery ([io.coxswain.operator.plan.RecoverQuorum]), by default from the member
+/// with the most up-to-date log. The responding members must be too few for a quorum. Every
+/// unresponsive voter must be known not to serve, because it could otherwise serve clients
+/// alongside the survivor.
 record RecoverQuorumTask(StoreTaskSpec.RecoverQuorum asked) implements TaskAct {
-  /// A member that starts answers within this time, unless something is wrong with it.
+  /// A healthy member responds within this time after it starts.
   private static final Duration START_MAX = Duration.ofMinutes(1);
 
   /// How long to wait for the restarts that prove a volume empty. Without that proof the volume is kept, and a person must delete it.
   private static final Duration CONFIRM_EMPTY_MAX = Duration.ofMinutes(3);
 
-  /// As in an election (thesis section 3.6.1).
+  /// Compares logs by last term and then last index, as an election does (Raft thesis, 3.6.1).
   private static final Comparator<Map.Entry<String, MemberReport>> LONGEST_LOG =
       Comparator.comparingLong(
               (Map.Entry<String, MemberReport> one) -> one.getValue().raft().lastTerm())
@@ -154,7 +156,7 @@ record RecoverQuorumTask(StoreTaskSpec.RecoverQuorum asked) implements TaskAct {
         .map(leader -> leader + " is the leader and has a quorum");
   }
 
-  /// The members of this cluster that answer and have its data, by pod.
+  /// The responding members that belong to this cluster and have its data, by pod.
   private static Map<String, MemberReport> answering(ClusterView view) {
     String known = view.status().clusterId();
     return view.pods().keySet().stream()
@@ -166,15 +168,15 @@ record RecoverQuorumTask(StoreTaskSpec.RecoverQuorum asked) implements TaskAct {
         .collect(Collectors.toMap(pod -> pod, pod -> view.report(pod).orElseThrow()));
   }
 
-  /// One that has only just been added has none of the data, and knows nobody.
+  /// A newly added member has neither the data nor the member list yet.
   private static boolean hasJoined(MemberReport report) {
     return report.membership().members().stream()
         .anyMatch(member -> member.memberId().equals(report.memberId()) && member.started());
   }
 
-  /// Why nothing may be given up now.
+  /// Why the recovery must wait; empty if it may start.
   ///
-  /// @param survivor it knows who votes
+  /// @param survivor the survivor's report, which supplies the list of voters
   private static Optional<String> obstacle(
       ClusterView view, Map<String, MemberReport> answering, MemberReport survivor) {
     List<MemberReport.Listed> voters =
@@ -226,7 +228,7 @@ record RecoverQuorumTask(StoreTaskSpec.RecoverQuorum asked) implements TaskAct {
                 .formatted(danger, survivor, runbook));
   }
 
-  /// Why a silent member may still serve clients, or come back by itself; empty: it does neither.
+  /// Why an unresponsive member may still serve clients or return; empty if it can do neither.
   private static Optional<String> mayRun(ClusterView view, String name) {
     PodView pod = view.pods().get(name);
     if (pod == null) {
@@ -245,7 +247,7 @@ record RecoverQuorumTask(StoreTaskSpec.RecoverQuorum asked) implements TaskAct {
     }
     Optional<NodeView> node = pod.node().map(view.nodes()::get);
     boolean off = node.filter(NodeView::outOfService).isPresent();
-    // Its kubelet is heard, and says that it serves nobody.
+    // A reachable kubelet reports the pod as not ready, so it gets no clients.
     boolean idle = !pod.ready() && node.filter(NodeView::answers).isPresent();
     return pod.running() && !off && !idle
         ? Optional.of(

@@ -20,10 +20,12 @@ import io.coxswain.operator.view.ClusterView;
 import java.util.Objects;
 import java.util.Optional;
 
-/// Gives up the data of a member, whether it is well or gone for good: it is removed, its volume and its pod go ([io.coxswain.operator.plan.FinishRemoval]), and [io.coxswain.operator.plan.ScaleByOne] adds
-/// a fresh member in its place. `begun` names the one to go by its id, which never comes back.
+/// Replaces a member, healthy or not, and discards its data. After the member is removed,
+/// [io.coxswain.operator.plan.FinishRemoval] deletes its PVC and pod, and
+/// [io.coxswain.operator.plan.ScaleByOne] adds a new member. The task records the old member's ID,
+/// which is never reused, so it cannot remove the replacement.
 record ReplaceMemberTask(ReplaceMember asked) implements TaskAct {
-  /// With fewer, the quorum would have no member to spare while the fresh one copies the data.
+  /// With fewer voters, only one copy would remain while the new member catches up.
   private static final int VOTERS_MIN = 3;
 
   private static final String NO_LEADER =
@@ -107,7 +109,7 @@ record ReplaceMemberTask(ReplaceMember asked) implements TaskAct {
                 .formatted(pod));
   }
 
-  /// Why the others can't do without it now.
+  /// Why the member cannot be removed yet; empty if it can.
   private Optional<String> obstacle(Situation situation, MemberId id) {
     Health health = situation.health().orElseThrow();
     int voters = health.voterCount();

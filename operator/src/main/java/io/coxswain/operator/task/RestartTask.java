@@ -20,8 +20,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// Restarts members as a changed spec does ([Restarts]), one after the other. Only pods that were there when it began are made anew, each by
-/// its UID, and so none twice.
+/// Performs a rolling restart ([Restarts]). The task records the pods' UIDs at its start and
+/// restarts only those, so no member restarts twice.
 record RestartTask(Restart asked) implements TaskAct {
   private static final String WHY = "as requested by a StoreTask";
 
@@ -74,7 +74,8 @@ record RestartTask(Restart asked) implements TaskAct {
             new TaskVerdict.End(Phase.SUCCEEDED, "restarted " + String.join(", ", uids.keySet())));
   }
 
-  /// One that is ill anyway comes first, for a restart may be its cure. The others wait until all are well.
+  /// Unhealthy members go first, because a restart may fix them. The others wait until all are
+  /// healthy.
   private static Decision next(Situation situation, List<PodView> pods) {
     return pods.stream()
         .filter(pod -> !pod.deleting() && isIll(situation, pod))
@@ -88,7 +89,8 @@ record RestartTask(Restart asked) implements TaskAct {
         .orElseGet(() -> Restarts.next(situation, pods, WHY));
   }
 
-  /// Neither the kubelet nor the leader finds it well, so the quorum does without it already.
+  /// Whether both the kubelet and the leader see a member as unhealthy, so that the quorum does not
+  /// depend on it.
   private static boolean isIll(Situation situation, PodView pod) {
     Optional<Health> health = situation.health();
     MemberReport.Listed member = situation.members().get(pod.name());

@@ -62,7 +62,7 @@ sealed interface SiteTask extends TaskAct permits GiveUpSiteTask, TakeOwnershipT
         new Decision.Act(new Step.UpdateSites("task", changed), Reason.TASK_IN_PROGRESS, message));
   }
 
-  /// An objection to a name that is not that of another site.
+  /// A reason to reject the task unless `site` names another existing site.
   static Optional<String> unlessOtherSite(ClusterView view, SiteRecord record, String site) {
     if (site.equals(Sites.name(view))) {
       return Optional.of(site + " is this site; create the task in another one");

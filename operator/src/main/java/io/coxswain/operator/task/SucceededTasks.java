@@ -18,11 +18,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The record of the destructive StoreTasks that have succeeded, so that one which a backup or GitOps tool recreates does not run again.
+/// Records the destructive StoreTasks that have succeeded, so that a task recreated by a backup or
+/// GitOps tool does not run again.
 ///
-/// Such tools drop the status and the UID, and GitOps also drops annotations that are not in Git. So the record is an annotation on every member's
-/// PVC, which lasts as long as the data. It has one line per task: the start time, the name, and hashes of the operation and of the
-/// annotation [ClusterNames#REPEAT_ANNOTATION]. As a rule, this class copies the record to PVCs that lack it.
+/// Such tools drop the status and the UID, and GitOps also drops annotations that are not in Git.
+/// So the record is an annotation on every member's PVC, which lasts as long as the data. It has
+/// one line per task: the start time, the name, and hashes of the operation and of the annotation
+/// [ClusterNames#REPEAT_ANNOTATION]. This class is also the planner rule that copies the record to
+/// PVCs that lack it.
 public final class SucceededTasks implements Rule {
   private static final int KEPT_MAX = 100;
   private static final int HASH_LETTERS = 12;
@@ -58,7 +61,8 @@ public final class SucceededTasks implements Rule {
         || newerOperation(spec).isPresent();
   }
 
-  /// These are hashed apart, so that the records of the other operations stay valid.
+  /// Site operations and promotions are hashed separately, so that existing records of the other
+  /// operations stay valid.
   private static Optional<Object> newerOperation(StoreTaskSpec spec) {
     boolean aboutSites =
         spec.giveUpSite() != null || spec.takeOwnership() != null || spec.endTurn() != null;

@@ -10,7 +10,8 @@ import io.coxswain.operator.storeclient.SiteRecord;
 import io.coxswain.operator.view.ClusterView;
 import java.util.Optional;
 
-/// Makes this site the owner. Its spec then replaces the users and settings of the last one, so a difference needs consent.
+/// Makes this site the owner. Its spec then replaces the previous owner's users and settings, so
+/// the task must explicitly accept any differences.
 record TakeOwnershipTask(StoreTaskSpec.TakeOwnership asked) implements SiteTask {
   @Override
   public Optional<String> objection(Situation situation, SiteRecord record) {

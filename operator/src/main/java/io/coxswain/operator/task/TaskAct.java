@@ -7,7 +7,8 @@ import io.coxswain.operator.view.TaskView;
 import java.util.Objects;
 import java.util.Optional;
 
-/// One kind of act that a StoreTask can ask for. It passes the gates of the operator's own acts.
+/// One kind of operation that a StoreTask can request. It is subject to the same safety checks as
+/// the operator's own steps.
 sealed interface TaskAct
     permits MoveLeaderTask,
         RestartTask,
@@ -17,10 +18,11 @@ sealed interface TaskAct
         FinishImportTask,
         PromoteTask,
         SiteTask {
-  /// Whether it can begin. Nothing was done for it yet.
+  /// Decides whether a task that has not started may start.
   TaskVerdict begin(Situation situation);
 
-  /// How it goes on, also after a crash at any time: what is done already is told from the world and from `begun`.
+  /// Decides the next step of a started task. Progress is derived from the observed state and
+  /// `begun`, so the task resumes after an operator crash at any point.
   TaskVerdict goOn(Situation situation, Begun begun);
 
   static TaskAct of(TaskView task) {
@@ -54,7 +56,7 @@ sealed interface TaskAct
         : new ReplaceMemberTask(Objects.requireNonNull(spec.replaceMember()));
   }
 
-  /// Why nothing can be done to a pod; empty: it has a member. The member list must be known.
+  /// Rejects the task if a pod has no member; otherwise empty. The member list must be known.
   static Optional<TaskVerdict> stranger(Situation situation, String pod) {
     return situation.members().containsKey(pod)
         ? Optional.empty()

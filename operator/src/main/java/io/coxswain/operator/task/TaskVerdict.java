@@ -6,15 +6,15 @@ import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.event.Reason;
 import java.time.Duration;
 
-/// What comes next for a StoreTask.
+/// The result of evaluating a StoreTask.
 sealed interface TaskVerdict {
-  /// It may begin. Its status has to say so before anything is done.
+  /// The task may start. Its status must record the start before any side effect.
   record Begin(Begun begun, String message) implements TaskVerdict {}
 
-  /// Its next step, or what it waits for.
+  /// The task's next step, or the reason why it waits.
   record Next(Decision decision) implements TaskVerdict {}
 
-  /// It is over.
+  /// The task has reached a terminal phase.
   record End(Phase phase, String message) implements TaskVerdict {}
 
   static TaskVerdict hold(String why) {
