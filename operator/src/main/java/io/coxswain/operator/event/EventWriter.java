@@ -17,7 +17,8 @@ import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Writes Kubernetes Events about StoreClusters: one for each act, one for all failures of the same.
+/// Writes Kubernetes Events about StoreClusters. Repeats of the same failure are aggregated into
+/// one Event.
 public final class EventWriter {
   private static final Logger LOG = LoggerFactory.getLogger(EventWriter.class);
   private static final String REPORTER = "coxswain-operator";
@@ -36,15 +37,15 @@ public final class EventWriter {
   /// The StoreCluster that an Event is about.
   public record Subject(String namespace, String name, String uid) {}
 
-  /// Tells of something that went as it should.
+  /// Emits a Normal Event.
   public void normal(Subject subject, Reason reason, String message) {
     write(event(subject, "Normal", reason, message));
   }
 
-  /// Tells of something that failed. A failure that repeats is one Event that counts.
+  /// Emits a Warning Event, or updates the count of the existing Event for the same failure.
   ///
-  /// @param what names what failed: the same failure has the same name
-  /// @param times how often it has failed so far
+  /// @param what a key that is equal for repeats of the same failure
+  /// @param times how often the failure has occurred
   public void failure(Subject subject, Reason reason, String message, String what, int times) {
     Event event = event(subject, "Warning", reason, message);
     event.getMetadata().setGenerateName(null);
@@ -71,7 +72,8 @@ public final class EventWriter {
     }
   }
 
-  /// Whether the Event is there still: the API server forgets them after an hour.
+  /// Updates an existing Event. Returns false if there is none, as when it has expired after an
+  /// hour.
   private boolean countAgain(Event event) {
     try {
       client

@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.ResourceBundle;
 import java.util.stream.Collectors;
 
-/// Why something is so, in one word. The same word stands in conditions, Events and logs. Its texts are in `reasons.properties`.
+/// The reasons used in conditions, Events and logs. Their descriptions are in `reasons.properties`.
 public enum Reason {
   QUORUM_HEALTHY(Where.AVAILABLE),
   HIBERNATING(Where.RESTING),
@@ -170,12 +170,12 @@ public enum Reason {
     this.diagnosed = true;
   }
 
-  /// As conditions and Events spell it, such as `QuorumHealthy`.
+  /// The name in conditions and Events, such as `QuorumHealthy`.
   public String pascalCase() {
     return pascalCase;
   }
 
-  /// For a cause that the members' diagnosis names.
+  /// The reason for a cause reported by the members' diagnosis.
   public static Reason ofFinding(String cause) {
     return Arrays.stream(values())
         .filter(reason -> reason.pascalCase().equals(cause))
@@ -188,12 +188,12 @@ public enum Reason {
     return where.word();
   }
 
-  /// What is so.
+  /// The explanation for the documentation.
   public String meaning() {
     return text("meaning");
   }
 
-  /// What a person should do.
+  /// The recommended action for the user.
   public String nextAction() {
     return diagnosed
         ? "See [diagnosis](diagnosis.md#%s).".formatted(pascalCase.toLowerCase(Locale.ROOT))

@@ -6,11 +6,12 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Events for what the members have done and found by themselves. They follow the status that was written, so no restart of the operator repeats one.
+/// Emits Events for the members' timeout changes and diagnosis findings. They are derived from
+/// changes of the written status, so an operator restart does not repeat them.
 public final class TimingEvents {
   private TimingEvents() {}
 
-  /// Null: no timing was known.
+  /// Emits an Event for each change between two timing statuses, which are null if unknown.
   public static void tell(
       EventWriter events,
       EventWriter.Subject subject,

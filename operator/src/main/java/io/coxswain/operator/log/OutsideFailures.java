@@ -16,10 +16,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Marker;
 import org.slf4j.helpers.MessageFormatter;
 
-/// Puts a `reason` in place of the stack trace where the API server has refused or the network has failed: our calls explain neither. It is a filter because
-/// the framework logs such failures by itself, at every attempt to watch.
+/// Replaces the stack trace of an API server or network error with a `reason` field, because the
+/// trace does not explain such errors. It is a Logback filter because the framework logs them
+/// itself, at every watch attempt.
 public final class OutsideFailures extends TurboFilter {
-  /// Causes may form a circle.
+  /// Bounds the walk along a cause chain, which can be cyclic.
   private static final int CAUSES_MAX = 20;
 
   @Override
@@ -45,7 +46,7 @@ public final class OutsideFailures extends TurboFilter {
     return FilterReply.DENY;
   }
 
-  /// The words of the innermost cause that lies outside; empty: none does.
+  /// The message of the innermost external cause; empty if there is none.
   private static Optional<String> reason(@Nullable Throwable failure) {
     List<Throwable> causes =
         Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(CAUSES_MAX).toList();
@@ -58,7 +59,7 @@ public final class OutsideFailures extends TurboFilter {
           Optional.ofNullable(refusal.getStatus())
               .map(status -> status.getMessage())
               .or(() -> Optional.of("HTTP status " + refusal.getCode()));
-      // Our classes don't fit the JSON.
+      // A JSON mapping error is an IOException too, but indicates a bug, so it keeps its trace.
       case JacksonException _ -> Optional.empty();
       case IOException _, TimeoutException _ -> Optional.of(cause.toString());
       default -> Optional.empty();

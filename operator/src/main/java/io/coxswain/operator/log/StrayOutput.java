@@ -3,11 +3,12 @@ package io.coxswain.operator.log;
 import org.slf4j.LoggerFactory;
 import org.slf4j.bridge.SLF4JBridgeHandler;
 
-/// What would be printed past the log, in a format of its own: by gRPC, which uses the JDK's logging, and by a thread that dies.
+/// Redirects output that would bypass Logback: gRPC's `java.util.logging` records and uncaught
+/// exceptions.
 public final class StrayOutput {
   private StrayOutput() {}
 
-  /// From now on it goes into the log.
+  /// Installs the redirection for the whole process.
   public static void capture() {
     SLF4JBridgeHandler.removeHandlersForRootLogger();
     SLF4JBridgeHandler.install();

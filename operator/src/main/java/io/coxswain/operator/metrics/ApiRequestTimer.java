@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// Times requests to the API server until the answer begins, each attempt by itself. The Kubernetes client tells of
-/// a request's begin and end in two calls that share nothing but the consumer of the answer's body, so that carries
-/// the time.
+/// Times each attempt of an API server request until its response starts. The Kubernetes client
+/// reports the start and the end in two callbacks that share only the response body's consumer, so
+/// a wrapper around it carries the start time.
 public final class ApiRequestTimer implements Interceptor {
   private final OperatorMetrics metrics;
 

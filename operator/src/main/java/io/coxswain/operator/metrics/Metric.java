@@ -3,7 +3,7 @@ package io.coxswain.operator.metrics;
 import io.micrometer.core.instrument.Meter;
 import java.util.List;
 
-/// Every metric family of the operator's own; `docs/operator-metrics.md` is made from it.
+/// The operator's own metric families. `docs/operator-metrics.md` is generated from this enum.
 public enum Metric {
   RECONCILE_TIME(
       Meter.Type.TIMER,
@@ -65,7 +65,7 @@ public enum Metric {
     return familyName;
   }
 
-  /// The name that Micrometer makes [#familyName()] of.
+  /// The meter name that Micrometer converts to [#familyName()].
   String meterName() {
     return familyName.replace('_', '.');
   }

@@ -20,13 +20,13 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
-/// The registry of one operator, with the figures of its process. Safe for any number of threads.
+/// The operator's metric registry, including JVM and process metrics. Thread-safe.
 public final class OperatorMetrics implements AutoCloseable {
   /// The content type of [#text()].
   public static final String CONTENT_TYPE = "text/plain; version=0.0.4; charset=utf-8";
 
-  /// Upper bounds of the buckets of all histograms, without infinity: the defaults of Prometheus' Go client, and half
-  /// a minute, because a pass waits for answers one after the other.
+  /// The finite bucket bounds of all histograms. They are the defaults of Prometheus' Go client
+  /// plus 30 s, because a reconcile can wait for several slow responses in sequence.
   static final List<Double> BOUNDS_SECONDS =
       List.of(0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1.0, 2.5, 5.0, 10.0, 30.0);
 
@@ -34,7 +34,7 @@ public final class OperatorMetrics implements AutoCloseable {
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
   private final JvmGcMetrics collections = new JvmGcMetrics();
 
-  /// @param version of the operator
+  /// @param version the operator's version
   public OperatorMetrics(String version) {
     registry.config().meterFilter(new Buckets());
     new JvmMemoryMetrics().bindTo(registry);
@@ -61,7 +61,7 @@ public final class OperatorMetrics implements AutoCloseable {
     }
   }
 
-  /// For libraries that bring their own names.
+  /// The underlying registry, for libraries that register their own metrics.
   public MeterRegistry registry() {
     return registry;
   }
@@ -80,7 +80,7 @@ public final class OperatorMetrics implements AutoCloseable {
         .register(registry);
   }
 
-  /// Asks for the value at every scrape.
+  /// Registers a gauge whose supplier is called at every scrape.
   public void gauge(Metric metric, Supplier<Number> now, String... labelValues) {
     Gauge.builder(metric.meterName(), now)
         .description(metric.help())

@@ -27,14 +27,16 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// The backup agent, the importer, the replicator, and the pod that restores.
+/// Builds the objects of the backup agent, the importer, the replicator and the restore pod.
 public final class AuxiliaryObjects {
   private AuxiliaryObjects() {}
 
-  /// Those that should be there now, but for the pod that restores, which is a step. Status must name an image.
+  /// The desired helper objects, except the restore pod, which a step creates. The status must
+  /// already record an image.
   static List<HasMetadata> of(ClusterView view) {
     List<HasMetadata> wanted = new ArrayList<>();
-    // Status first: by it the agent is found when the spec no longer names one.
+    // Wait for status.backup, through which the agent is found for deletion if spec.backup is
+    // removed.
     BackupSchedule.effectiveSpec(view)
         .filter(_ -> view.status().backup() != null)
         .ifPresent(spec ->
@@ -60,7 +62,8 @@ public final class AuxiliaryObjects {
     return wanted;
   }
 
-  /// The importer goes only when status says that it is done: its volume knows whether etcd is fenced.
+  /// Whether a helper object should be deleted. The importer is kept until the status says that it
+  /// has finished, because its volume records whether etcd is fenced.
   static boolean isSurplus(ClusterView view, ObjectView object) {
     return view.owns(object)
         && ((object.name().equals(AuxiliaryPod.BACKUP.objectName(view.names()))
@@ -100,7 +103,7 @@ public final class AuxiliaryObjects {
         view, agent.deployment(Backups.rest(view).isEmpty(), Backups.revision(view)));
   }
 
-  /// The agent takes hours and days.
+  /// Converts weeks to days, because the agent accepts only hours and days.
   private static @Nullable String agentAge(@Nullable String age) {
     return age != null && age.endsWith("w")
         ? 7 * Integer.parseInt(age.substring(0, age.length() - 1)) + "d"
@@ -136,7 +139,8 @@ public final class AuxiliaryObjects {
     return importer.deployment(true, "");
   }
 
-  /// It already runs during the bootstrap, because the primary keeps its Raft log after the snapshot only for a short time.
+  /// The replicator already runs during bootstrap, because the primary keeps the Raft log after the
+  /// snapshot only for a short time.
   private static Deployment replicator(ClusterView view, StandbySpec spec) {
     AuxiliaryPodBuilder replicator =
         new AuxiliaryPodBuilder(view, AuxiliaryPod.REPLICATOR, "standby", "run");
@@ -147,7 +151,7 @@ public final class AuxiliaryObjects {
     return replicator.deployment(!view.spec().hibernates(), "");
   }
 
-  /// The kubelet starts it again, after growing pauses, until it succeeds.
+  /// Builds the restore pod. The kubelet restarts its container, with backoff, until it succeeds.
   public static Pod restoring(ClusterView view, RestoreStatus restore, RestoreSource.Found source) {
     ClusterNames names = view.names();
     String first = names.pod(0);
@@ -183,7 +187,6 @@ public final class AuxiliaryObjects {
         .build();
   }
 
-  /// A restore pod with its source.
   private static AuxiliaryPodBuilder reading(ClusterView view, RestoreSource.Found source) {
     return switch (source) {
       case RestoreSource.Stored stored -> readingStorage(view, stored.storage());

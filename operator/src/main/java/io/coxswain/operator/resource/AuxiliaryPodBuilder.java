@@ -25,17 +25,19 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Makes the pod of a helper: the store's image, with the members' memory and on their kind of node, since it loads their state.
+/// Builds a helper pod. It uses the members' image, memory limit and node constraints, because it
+/// loads their state.
 final class AuxiliaryPodBuilder {
-  /// It is idle for most of the time.
+  /// The request is low because a helper is idle most of the time.
   private static final Quantity MEMORY_REQUEST = new Quantity("192Mi");
 
   private static final Quantity LITTLE_CPU = new Quantity("100m");
 
-  /// A switch takes a minute at most.
+  /// Long enough to finish a switchover, which takes at most a minute.
   private static final long STOP_SECONDS = 90;
 
-  /// Instead of five minutes: nothing is copied meanwhile, and two agents or replicators do no harm.
+  /// How long a helper tolerates a failed node, instead of the default five minutes. Nothing is
+  /// copied in that time, and running two agents or replicators at once is safe.
   private static final long SILENT_NODE_SECONDS = 15;
 
   final Flags flags;
@@ -48,7 +50,7 @@ final class AuxiliaryPodBuilder {
     this.view = view;
     this.kind = kind;
     this.flags = new Flags(command).add("port", AuxiliaryClient.PORT);
-    // Rules that keep members apart would leave no node for it.
+    // Drop the members' spread and anti-affinity rules, which could leave no node for the helper.
     this.pod =
         StatefulSets.basePod(view)
             .withTopologySpreadConstraints(List.of())
@@ -68,9 +70,9 @@ final class AuxiliaryPodBuilder {
             .endResources();
   }
 
-  /// Mounts a Secret, if one is named, and gives a flag the path.
+  /// Mounts a Secret, if one is named, and passes its path in a flag.
   ///
-  /// @param entry the file in it; empty: the directory
+  /// @param entry the file that the flag points to; empty for the directory
   void secret(String flag, @Nullable String secret, String entry) {
     if (secret != null) {
       pod.addNewVolume()
@@ -84,7 +86,7 @@ final class AuxiliaryPodBuilder {
     }
   }
 
-  /// Mounts a claim, and answers where.
+  /// Mounts a PVC and returns the mount path.
   String claim(String volume, String claim, String path) {
     pod.addNewVolume()
         .withName(volume)
@@ -139,7 +141,8 @@ final class AuxiliaryPodBuilder {
     }
   }
 
-  /// Schedules it next to the pod with these labels, whose ReadWriteOnce volume it mounts.
+  /// Schedules the helper on the node of the pod with these labels, whose ReadWriteOnce volume it
+  /// mounts.
   void shareNodeWith(Map<String, String> labels) {
     pod.editOrNewAffinity()
         .withNewPodAffinity()
@@ -172,13 +175,13 @@ final class AuxiliaryPodBuilder {
     }
   }
 
-  /// Lets it reach the other cluster of a primary and standby pair.
+  /// Adds the endpoints and credentials of the other cluster in a primary and standby pair.
   void remote(StandbySpec spec) {
     flags.add("remote-endpoints", String.join(",", spec.remoteEndpoints()));
     secret("remote-credentials", spec.credentialsSecretName(), "");
   }
 
-  /// Lets it reach the members as the operator does.
+  /// Adds the members' endpoint and the operator's credentials.
   void members() {
     ClusterNames names = view.names();
     boolean tls = AuxiliaryAccess.usesTls(view);
@@ -204,7 +207,7 @@ final class AuxiliaryPodBuilder {
         .build();
   }
 
-  /// Of one pod at most.
+  /// Builds a Deployment with one replica, or with none if `runs` is false.
   Deployment deployment(boolean runs, String revision) {
     return new DeploymentBuilder()
         .withMetadata(Ownership.metadata(view, kind.objectName(view.names())))

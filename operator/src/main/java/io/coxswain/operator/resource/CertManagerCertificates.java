@@ -11,13 +11,13 @@ import io.coxswain.operator.view.Plane;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.Optional;
 
-/// The Certificates by which cert-manager is asked for those of the members.
+/// Builds the cert-manager Certificates for the members' ports.
 final class CertManagerCertificates {
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private CertManagerCertificates() {}
 
-  /// Empty: the plane has no `issuerRef`.
+  /// The Certificate for a port; empty if the port has no `issuerRef`.
   static Optional<HasMetadata> of(ClusterView view, Plane plane) {
     return plane
         .issuer(view.spec())
@@ -29,7 +29,7 @@ final class CertManagerCertificates {
         });
   }
 
-  /// Lifetime and kind of key are left to cert-manager, whose defaults most issuers take.
+  /// The lifetime and key type are left at cert-manager's defaults, which most issuers accept.
   private static ObjectNode spec(ClusterView view, Plane plane) {
     CertificateProfile profile = CertificateProfile.of(view, plane);
     ObjectNode spec = JSON.createObjectNode().put("secretName", plane.issuedName(view.names()));

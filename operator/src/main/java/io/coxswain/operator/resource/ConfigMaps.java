@@ -20,9 +20,10 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The birth certificate, and what a member with an empty volume is told about whom to join.
+/// Builds the genesis ConfigMap, which records the initial members, and the members ConfigMap,
+/// which tells a member with an empty volume which cluster to join.
 public final class ConfigMaps {
-  /// Keys; the pod template reads those of the members' map.
+  /// The ConfigMap keys. The pod template references those of the members ConfigMap.
   static final String INITIAL_CLUSTER = "initial-cluster";
 
   static final String INITIAL_CLUSTER_STATE = "initial-cluster-state";
@@ -34,7 +35,7 @@ public final class ConfigMaps {
 
   private ConfigMaps() {}
 
-  /// Written once, never changed: Kubernetes itself refuses a change.
+  /// The genesis ConfigMap is immutable, so the API server rejects any change to its data.
   static ConfigMap genesis(ClusterView view, List<String> genesis) {
     return new ConfigMapBuilder()
         .withMetadata(Ownership.metadata(view, view.names().genesisConfig()))
@@ -48,19 +49,19 @@ public final class ConfigMaps {
         .build();
   }
 
-  /// The one of an earlier StoreCluster with its new owner. Its data can't be changed, so nothing is said of them.
+  /// A patch that adopts an earlier StoreCluster's genesis ConfigMap. It omits the immutable data.
   static ConfigMap takenGenesis(ClusterView view) {
     return new ConfigMapBuilder()
         .withMetadata(Ownership.metadata(view, view.names().genesisConfig()))
         .build();
   }
 
-  /// Whether an object only names the owner of data that stay as they are.
+  /// Whether an object is a ConfigMap patch that changes only ownership.
   public static boolean isTaken(HasMetadata object) {
     return object instanceof ConfigMap map && (map.getData() == null || map.getData().isEmpty());
   }
 
-  /// What a genesis ConfigMap says.
+  /// Parses a genesis ConfigMap.
   public static GenesisView genesisOf(ConfigMap map) {
     return new GenesisView(
         Stream.of(map.getData().getOrDefault(MEMBERS, "").split(",", -1))
@@ -70,12 +71,14 @@ public final class ConfigMaps {
         Boolean.parseBoolean(map.getData().get(CHECKS_CORRUPTION)));
   }
 
-  /// `new` only until the first members have all joined; from then on `existing`, with the list as
-  /// it is, or as it was known last: a pod that is raised for a remembered member must find itself in
-  /// it. Empty: nothing is known, so what stands there stays.
+  /// Builds the members ConfigMap. The cluster state is `new` until all initial members have
+  /// joined, and `existing` afterwards. It lists the current or else the last known members,
+  /// because a recreated pod must find itself in the list. Returns empty, which keeps the existing
+  /// ConfigMap, if no members are known.
   static Optional<ConfigMap> members(ClusterView view, List<String> genesis) {
     if (!view.bootstrapped() && !view.spec().joinsSites()) {
-      // One that is to have data must never found a cluster without them.
+      // A member that should start from restored or imported data must never bootstrap an empty
+      // cluster.
       boolean withData = view.spec().bringsData() || Restores.toStartFrom(view).isPresent();
       return Optional.of(members(view, genesis, withData ? "existing" : "new"));
     }
@@ -91,17 +94,17 @@ public final class ConfigMaps {
             .anyMatch(object ->
                 object.kind().equals("ConfigMap")
                     && object.name().equals(view.names().membersConfig()));
-    // Status is lost, and somebody deleted it while nobody leads. In doubt "existing": a member
-    // that has
-    // voted before must not found a second cluster.
+    // No members are known and there is no leader. Write the ConfigMap only if it is missing or
+    // must announce a recovery. Use "existing", so that a former voter cannot bootstrap a second
+    // cluster.
     boolean told = view.status().openRecovery().isEmpty();
     return there && told
         ? Optional.empty()
         : Optional.of(members(view, podsThereAre(view), "existing"));
   }
 
-  /// All that the StatefulSet is raised to: what is remembered may lack a member that never started. Another one may have been added just before
-  /// nobody could be asked any more.
+  /// All ordinals below `pods`, because the last known list may lack a member that never started.
+  /// Also includes a member that may have been added just before the leader was lost.
   private static Collection<String> withNewcomer(ClusterView view, int pods) {
     Set<String> names = new TreeSet<>(view.names().pods(pods));
     Optional.ofNullable(view.status().operation())
@@ -126,7 +129,7 @@ public final class ConfigMaps {
         .build();
   }
 
-  /// As the store's `--quorum-survivors` has it.
+  /// The value of the store's `--quorum-survivors` flag.
   private static String survivors(ClusterView view) {
     return view.status().knownRecoveries().stream()
         .map(recovery -> recovery.lostClusterId() + "=" + recovery.survivor())

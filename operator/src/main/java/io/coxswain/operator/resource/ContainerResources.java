@@ -11,8 +11,8 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Resources of the store's container. What the spec leaves out is filled in field by field: without a
-/// limit a member would plan with the memory of its whole node.
+/// The resources of the store container. Each field that the spec omits gets its default. Without a
+/// memory limit, a member would size itself for its whole node.
 final class ContainerResources {
   private static final String DISK = "ephemeral-storage";
   private static final Quantity CPU_REQUEST = new Quantity("100m");
@@ -54,7 +54,7 @@ final class ContainerResources {
     return requested.filter(memory -> BY_AMOUNT.compare(memory, usual) > 0).orElse(usual);
   }
 
-  /// What is asked for, or else the usual amount as far as the limit allows.
+  /// The request from the spec, or else the default capped at the limit.
   private static Quantity request(
       Optional<PodSpec.Amounts> requests,
       Function<PodSpec.Amounts, @Nullable Quantity> resource,

@@ -21,23 +21,24 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/// Everything but the StatefulSet as it should be now: idempotent, applied in every pass, not an act.
+/// The writes that bring a cluster's objects, except the StatefulSet, to their desired state. They
+/// are idempotent, run in every reconcile, and do not count as a step.
 ///
-/// @param apply objects that are missing, differ from what was last applied, or were touched since
-/// @param delete objects that are there and should not be
-/// @param marks volumes on which it should be written whose they are
+/// @param apply objects that are missing, differ from the last applied content, or were modified
+///     since
+/// @param delete objects that should not exist
+/// @param marks PVCs whose member annotations or owner reference must be updated
 public record DesiredObjects(
     List<HasMetadata> apply, List<ObjectView> delete, List<VolumeMark> marks) {
   private static final DesiredObjects NONE = new DesiredObjects(List.of(), List.of(), List.of());
 
-  /// Whether everything is as it should be.
   public boolean isNothing() {
     return apply.isEmpty() && delete.isEmpty() && marks.isEmpty();
   }
 
-  /// What differs in this view. Nothing differs before the initial members are in the status. While
-  /// the cluster is paused, or has a cluster ID that nobody has accepted, only the retention
-  /// changes. Objects that follow the spec stay as they are while it is invalid.
+  /// Computes the writes for a view. There are none until the status records the initial members.
+  /// While the cluster is paused or has an unaccepted cluster ID, only the retention of PVCs and
+  /// Secrets is updated. Objects derived from the spec are left unchanged while it is invalid.
   public static DesiredObjects of(ClusterView view, PlanSettings settings) {
     List<String> genesis = view.status().genesis();
     if (genesis == null || genesis.isEmpty()) {
@@ -76,7 +77,8 @@ public record DesiredObjects(
     return new DesiredObjects(changed(view, wanted), surplus, marks(view));
   }
 
-  /// A stopped cluster can be deleted too, and its PVCs and Secrets must then share one fate.
+  /// A paused cluster can still be deleted, and its PVCs and Secrets must then be kept or deleted
+  /// together.
   private static DesiredObjects retentionOnly(ClusterView view) {
     return new DesiredObjects(
         List.copyOf(Secrets.withNewRetention(view)),
@@ -124,7 +126,6 @@ public record DesiredObjects(
     }
   }
 
-  /// Names an object as views do.
   public static ObjectView.Key key(HasMetadata object) {
     return new ObjectView.Key(object.getKind(), object.getMetadata().getName());
   }
@@ -139,9 +140,9 @@ public record DesiredObjects(
             .isEmpty();
   }
 
-  /// Whether nobody changed it since the operator applied it last. Who changed what can't be told from
-  /// here: applying it again repairs our fields, leaves those of others, and costs nothing if only
-  /// theirs have changed.
+  /// Whether an object is unmodified since the operator last applied it. The view does not show
+  /// which fields changed. Reapplying restores the operator's fields, keeps those of other
+  /// managers, and is a no-op if only theirs changed.
   private static boolean untouched(ClusterView view, ObjectView object) {
     return object.resourceVersion().equals(view.memory().applied().get(object.key()));
   }
@@ -153,7 +154,7 @@ public record DesiredObjects(
     return ours(view, "PodDisruptionBudget", view.names().disruptionBudget());
   }
 
-  /// One that this StoreCluster has made, or takes over from an earlier one.
+  /// Finds an object that this StoreCluster owns or may adopt.
   private static Optional<ObjectView> ours(ClusterView view, String kind, String name) {
     return find(view, kind, name).filter(found -> view.owns(found) || view.mayTake(found));
   }
@@ -178,7 +179,8 @@ public record DesiredObjects(
             report.membership().members().stream()
                 .filter(MemberReport.Listed::started)
                 .flatMap(member -> mark(view, report.clusterId(), member).stream()))
-        // Else a person would have to delete what never was a copy.
+        // In a quorum recovery, leave empty PVCs unmarked, or the user would have to delete them by
+        // hand.
         .filter(mark -> !givingUp || !LostData.isVolumeEmpty(view, mark.volume().pod()))
         .toList();
   }
@@ -199,7 +201,8 @@ public record DesiredObjects(
         .toList();
   }
 
-  /// The member that tells whose data the volumes hold: the leader; or the survivor of a lost quorum, before it goes on and forgets the others.
+  /// The report whose member list is used to annotate the PVCs. It is the leader's, or the
+  /// survivor's from before a quorum recovery removes the other members.
   private static Optional<MemberReport> witness(ClusterView view) {
     return view.confirmedLeader()
         .map(LeaderView::report)

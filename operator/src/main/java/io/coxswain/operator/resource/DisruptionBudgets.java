@@ -12,13 +12,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/// What keeps a drain from taking the quorum. Learners are not ready, so they don't count.
+/// Builds the PDB that keeps a drain from breaking the quorum. Learners are never ready, so it does
+/// not count them as available.
 final class DisruptionBudgets {
   private DisruptionBudgets() {}
 
-  /// The voters to protect: those there are, and the learner once it has caught up and is about to vote.
-  /// Before, it would only keep drains from the voters. Raised before a promotion, lowered after a
-  /// removal. Empty: the list is unknown.
+  /// The number of voters to size the PDB for; empty if the member list is unknown. It rises before
+  /// a promotion and falls after a removal. A learner counts only once it has caught up, because
+  /// counting it earlier would block drains needlessly.
   static OptionalInt voters(ClusterView view, List<String> genesis) {
     if (!view.bootstrapped()) {
       return OptionalInt.of(genesis.size());
@@ -31,23 +32,26 @@ final class DisruptionBudgets {
         .orElse(OptionalInt.empty());
   }
 
-  /// Empty: one voter has no majority to protect; a drain is an outage either way.
+  /// The PDB for this many voters. Empty for a single voter, whose drain causes an outage either
+  /// way.
   static Optional<PodDisruptionBudget> protecting(ClusterView view, int voters) {
     if (voters <= 1) {
       return Optional.empty();
     }
-    // The links of a learner that is about to vote are unknown, so its pod replaces no other.
+    // A learner about to be promoted has unknown links, so it cannot stand in for a connected
+    // voter.
     int connected =
         ConnectedQuorum.minAvailable(view) + (MemoryUpdate.caughtUp(view).isPresent() ? 1 : 0);
     return Optional.of(budget(view, Math.max(QuorumMath.quorum(voters), connected)));
   }
 
-  /// For one of several sites.
+  /// The PDB of one site in a multi-site cluster.
   static PodDisruptionBudget ofSite(ClusterView view) {
     return budget(view, SiteBudget.minAvailable(view));
   }
 
-  /// With a minimum of 0, `IfHealthyBudget` would never let an unready pod go.
+  /// A minimum of 0 uses `AlwaysAllow`, because `IfHealthyBudget` would never allow evicting an
+  /// unready pod.
   private static PodDisruptionBudget budget(ClusterView view, int minAvailable) {
     return new PodDisruptionBudgetBuilder()
         .withMetadata(Ownership.metadata(view, view.names().disruptionBudget()))

@@ -10,8 +10,8 @@ import io.fabric8.kubernetes.api.model.apps.Deployment;
 import java.util.List;
 import java.util.Optional;
 
-/// The ephemeral storage for the backup agent's working files. The agent's Deployment only notes
-/// its need, because the request that a namespace accepts is found with dry runs.
+/// The ephemeral storage for the backup agent's working files. The desired Deployment only carries
+/// the required size as an annotation. Dry runs then find a request that the namespace accepts.
 public final class EphemeralStorage {
   private static final String RESOURCE = "ephemeral-storage";
   private static final String NEED_ANNOTATION = "coxswain.dev/working-files-mebibytes";
@@ -24,7 +24,8 @@ public final class EphemeralStorage {
 
   private EphemeralStorage() {}
 
-  /// Notes three times the quota, unless the spec provides the space itself.
+  /// Annotates the Deployment with the required size, three times the quota plus the buffer, unless
+  /// the spec configures scratch space or ephemeral storage.
   static Deployment withNeed(ClusterView view, Deployment agent) {
     PodTemplateSpec pod = agent.getSpec().getTemplate();
     if (!ScratchVolumes.usesWritableLayer(pod.getSpec()) || !amounts(pod).equals(Amounts.NONE)) {
@@ -39,8 +40,9 @@ public final class EphemeralStorage {
         .build();
   }
 
-  /// The forms of a pod that meet the need of its Deployment, the best first; empty without a need.
-  /// A limit can evict the agent, so it only serves to override a smaller default of a LimitRange.
+  /// Pod templates that request the annotated size, best first; empty without the annotation. A
+  /// limit can get the agent evicted, so it is only a fallback that overrides a LimitRange's
+  /// smaller default.
   public static List<PodTemplateSpec> candidates(Deployment helper, PodTemplateSpec pod) {
     String need = helper.getMetadata().getAnnotations().get(NEED_ANNOTATION);
     if (need == null) {

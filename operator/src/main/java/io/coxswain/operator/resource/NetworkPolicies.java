@@ -24,16 +24,16 @@ import java.util.Optional;
 /// The ingress rules of member and helper pods. The kubelet's probes need none, because a pod's own node can always connect: Kubernetes
 /// requires that of every network plugin.
 final class NetworkPolicies {
-  /// Kubernetes puts it on every namespace.
+  /// Kubernetes sets this label on every namespace.
   private static final String NAMESPACE_LABEL = "kubernetes.io/metadata.name";
 
-  /// On the operator's pods, by the chart.
+  /// The label that the Helm chart sets on the operator's pods.
   private static final Map<String, String> OPERATOR =
       Map.of("app.kubernetes.io/name", "coxswain-operator");
 
   private NetworkPolicies() {}
 
-  /// The members' policy, then the helpers'; empty: the user wants none.
+  /// The members' policy and the helpers' policy; empty unless the spec enables them.
   static List<NetworkPolicy> guarding(ClusterView view, PlanSettings settings) {
     NetworkPolicySpec wanted = view.spec().wantedNetworkPolicy();
     if (!wanted.wanted()) {

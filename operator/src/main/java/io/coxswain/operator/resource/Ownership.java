@@ -17,11 +17,13 @@ public final class Ownership {
   /// The hash of what was last applied, so that unchanged objects are not written again.
   public static final String APPLIED_HASH_ANNOTATION = "coxswain.dev/applied";
 
-  /// How an observer reads what this package writes. Not in the controller: the command line can't load that.
+  /// The formats with which the observer reads this package's objects. They are defined here
+  /// because the CLI cannot load the controller.
   public static final Observer.Words WORDS =
       new Observer.Words(APPLIED_HASH_ANNOTATION, ConfigMaps::genesisOf);
 
-  /// Argo CD's own mark as well: it removes what has it but neither an owner nor a file in Git.
+  /// Argo CD also tracks objects by this label, and prunes those that have no owner and are not in
+  /// Git.
   static final String INSTANCE_LABEL = "app.kubernetes.io/instance";
 
   private Ownership() {}
@@ -35,7 +37,8 @@ public final class Ownership {
         .build();
   }
 
-  /// For a Secret, which shares the fate of the volumes: it has an owner reference only under `whenDeleted: Delete`.
+  /// The metadata of a Secret. Like the PVCs, it has an owner reference only under `whenDeleted:
+  /// Delete`.
   static ObjectMeta retainedMetadata(ClusterView view, String name) {
     return metadata(view, name)
         .edit()
@@ -62,7 +65,7 @@ public final class Ownership {
     return labels;
   }
 
-  /// With such an owner, what belongs to a StoreCluster is deleted with it.
+  /// A controller reference to the StoreCluster, so that the object is garbage-collected with it.
   public static OwnerReference owner(ClusterView view) {
     return new OwnerReferenceBuilder()
         .withApiVersion(StoreCluster.GROUP + "/v1alpha1")

@@ -40,13 +40,14 @@ final class PodSettings {
         .toList();
   }
 
-  /// The user's labels and the operator's, which win.
+  /// Merges the user's labels with the operator's, which take precedence.
   Map<String, String> labels(Map<String, String> own) {
     return both(wanted.map(PodSpec::labels).orElse(Map.of()), own);
   }
 
-  /// The same for a helper, without the labels that would make it count as a member: for the Services and the PodDisruptionBudget, or for
-  /// a required anti-affinity, which keeps every matching pod off the members' nodes.
+  /// The merged labels for a helper pod, without those that select members. With them, the helper
+  /// would match the Services and the PDB, or a required anti-affinity would keep it off the
+  /// members' nodes.
   Map<String, String> helperLabels(Map<String, String> own) {
     Map<String, String> users = new TreeMap<>(wanted.map(PodSpec::labels).orElse(Map.of()));
     Stream.concat(Stream.of(members), repelled()).flatMap(PodSettings::keys).forEach(users::remove);
@@ -73,7 +74,7 @@ final class PodSettings {
             .flatMap(expression -> Stream.ofNullable(expression.getKey())));
   }
 
-  /// The user's annotations and the operator's, which win.
+  /// Merges the user's annotations with the operator's, which take precedence.
   Map<String, String> annotations(Map<String, String> own) {
     return both(wanted.map(PodSpec::annotations).orElse(Map.of()), own);
   }
@@ -84,7 +85,6 @@ final class PodSettings {
     return both;
   }
 
-  /// Says where the pods may run.
   PodSpecBuilder place(PodSpecBuilder pod) {
     return pod.withNodeSelector(wanted.map(PodSpec::nodeSelector).orElse(Map.of()))
         .withTolerations(wanted.map(PodSpec::tolerations).orElse(List.of()))

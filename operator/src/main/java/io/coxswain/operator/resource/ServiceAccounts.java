@@ -12,7 +12,8 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/// The members' identity: without a token, they need nothing from Kubernetes. Pods that name no pull secrets have those that stand here.
+/// Builds the members' ServiceAccount. No token is mounted, because members never call the
+/// Kubernetes API. Pods without their own pull secrets inherit those of the ServiceAccount.
 public final class ServiceAccounts {
   /// The entries of `imagePullSecrets` that the operator has added, separated by commas.
   private static final String OWN_PULL_SECRETS = "coxswain.dev/pull-secrets";

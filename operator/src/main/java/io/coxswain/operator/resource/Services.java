@@ -14,7 +14,7 @@ import io.fabric8.kubernetes.api.model.ServicePortBuilder;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;
 
-/// Where clients and members connect.
+/// Builds the client, peer and helper Services.
 final class Services {
   private static final ServicePort CLIENT = port("client", ClusterNames.CLIENT_PORT);
   private static final ServicePort PEER = port("peer", ClusterNames.PEER_PORT);
@@ -22,7 +22,7 @@ final class Services {
 
   private Services() {}
 
-  /// Ready members, under one address.
+  /// The client Service, which routes to ready members.
   static Service client(ClusterView view) {
     ClientServiceSpec wanted = view.spec().wantedClientService();
     return new ServiceBuilder()
@@ -40,8 +40,9 @@ final class Services {
         .build();
   }
 
-  /// Declares a helper's ports. The operator calls it by pod IP, which a service mesh allows only for the ports of a Service. The members
-  /// of an etcd reach an importer that is their learner under this name.
+  /// A headless Service that declares a helper's ports. The operator calls helpers by pod IP, which
+  /// a service mesh allows only for the ports of a Service. A source etcd also uses this name to
+  /// reach an importer that has joined it as a learner.
   static Service helper(ClusterView view, AuxiliaryPod kind) {
     ImportSpec source = view.spec().importFrom();
     boolean learner = kind == AuxiliaryPod.IMPORT && source != null && source.learner() != null;
@@ -56,7 +57,8 @@ final class Services {
         .build();
   }
 
-  /// A DNS name for each member, also while it is not ready: it has to find its peers to become so.
+  /// The headless Service that gives each member a DNS name. It includes unready members, because a
+  /// member must reach its peers to become ready.
   static Service peers(ClusterView view) {
     return new ServiceBuilder()
         .withMetadata(Ownership.metadata(view, view.names().peerService()))

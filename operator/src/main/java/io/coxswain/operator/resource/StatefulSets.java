@@ -22,16 +22,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// The members' pods and volumes. `OnDelete`: no pod is ever restarted because the template changed.
-/// `Parallel`: all first members start at once, for none is ready without the others.
+/// Builds the members' StatefulSet. With `OnDelete`, a template change never restarts a pod by
+/// itself. With `Parallel`, the initial members start together, because none becomes ready alone.
 ///
-/// Volumes are always retained by the StatefulSet controller: a stray `kubectl scale sts` would
-/// delete them otherwise. The operator deletes the volume of a removed member itself.
+/// The StatefulSet always retains PVCs, so that a stray `kubectl scale sts` cannot delete them. The
+/// operator itself deletes the PVC of a removed member.
 public final class StatefulSets {
   private StatefulSets() {}
 
-  /// The StatefulSet of a cluster that has none. Until all first members have joined, a changed spec has it
-  /// made anew; from then on it changes its template.
+  /// Builds the StatefulSet to create. During bootstrap a spec change recreates it. Afterwards a
+  /// spec change updates its template.
   public static StatefulSet desired(ClusterView view, VersionStatus version, int replicas) {
     ClusterNames names = view.names();
     return new StatefulSetBuilder()
@@ -60,7 +60,8 @@ public final class StatefulSets {
         .build();
   }
 
-  /// What `kubectl rollout restart` has left on the pods that a new StatefulSet takes over: without it, all would restart once more.
+  /// The latest `kubectl rollout restart` time on the existing pods. A recreated StatefulSet must
+  /// carry it, or the adopted pods would look outdated and restart.
   private static String lastRestart(ClusterView view) {
     return view.pods().values().stream()
         .map(pod -> pod.template().restartedAt())
@@ -68,9 +69,9 @@ public final class StatefulSets {
         .orElse("");
   }
 
-  /// The template of its pods.
+  /// Builds the members' pod template.
   ///
-  /// @param restartedAt when somebody typed `kubectl rollout restart`; empty: never
+  /// @param restartedAt the time of the last `kubectl rollout restart`; empty if there was none
   public static PodTemplateSpec template(
       ClusterView view, VersionStatus version, String restartedAt) {
     Map<String, String> annotations = new TreeMap<>();
@@ -125,7 +126,7 @@ public final class StatefulSets {
         .toList();
   }
 
-  /// The claim that the StatefulSet would make for its first pod, and takes as its own.
+  /// The PVC of pod 0, exactly as the StatefulSet would create it, so that the StatefulSet uses it.
   public static PersistentVolumeClaim firstClaim(ClusterView view) {
     return claim(view)
         .edit()

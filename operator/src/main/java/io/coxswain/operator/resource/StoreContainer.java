@@ -26,19 +26,21 @@ final class StoreContainer {
   static final String MOUNT = "/var/lib/coxswain";
   static final String DATA_DIR = MOUNT + "/data";
 
-  /// The process alone, never the quorum: a restart cures no lost quorum.
+  /// Liveness checks only the process, because a restart does not fix a lost quorum.
   private static final String ALIVE = "/livez";
 
-  /// Started, voting, not corrupt, and in touch with a leader that has a quorum: a member that is cut
-  /// off must not get clients whose reads would time out there.
+  /// A ready member is started, is a voter, is not corrupt, and reaches a leader with a quorum. A
+  /// partitioned member must not get clients, whose reads would time out.
   private static final String READY = "/readyz";
 
-  /// The store answers a read that found no leader after 5 s and two election timeouts, which is
-  /// within this as long as they are short. A read that meets an election waits for the next
-  /// leader: with [#READY_FAILURES] in a row, one slow election doesn't empty the client Service.
+  /// Without a leader, the store fails a read after 5 s plus two election timeouts, which fits in
+  /// this timeout if those are short. A read during an election waits for the new leader.
+  /// [#READY_FAILURES] consecutive failures are required, so one slow election does not empty the
+  /// client Service.
   ///
-  /// The probe must not depend on the timing, because a changed template restarts the pods. It need not: a read that outlasts one probe
-  /// answers the next, so the member stays ready while its reads take less than two of these timeouts.
+  /// The probe cannot follow the tuned timeouts, because a template change restarts the pods. Nor
+  /// does it have to: a read that outlasts one probe serves the next, so a member stays ready while
+  /// its reads take less than twice this timeout.
   private static final int READY_SECONDS_MAX = 8;
 
   private static final int READY_FAILURES = 2;
@@ -69,7 +71,7 @@ final class StoreContainer {
         .build();
   }
 
-  /// The part that it shares with the helpers' containers.
+  /// The settings shared by the store container and the helper containers.
   static ContainerBuilder base(ClusterView view, VersionStatus version) {
     return new ContainerBuilder()
         .withImage(version.image())
@@ -113,8 +115,8 @@ final class StoreContainer {
     return arguments;
   }
 
-  /// Whom to join is in a ConfigMap and read when the container starts: it changes with the member
-  /// list, and the template must not.
+  /// The initial cluster comes from a ConfigMap that is read at container start, so that membership
+  /// changes do not change the pod template.
   private static List<EnvVar> environment(ClusterView view) {
     ClusterNames names = view.names();
     List<EnvVar> environment = new ArrayList<>();
@@ -130,7 +132,7 @@ final class StoreContainer {
     environment.add(fromMembers(names, "ETCD_INITIAL_CLUSTER", ConfigMaps.INITIAL_CLUSTER, false));
     environment.add(
         fromMembers(names, "ETCD_INITIAL_CLUSTER_STATE", ConfigMaps.INITIAL_CLUSTER_STATE, false));
-    // An earlier operator wrote fewer keys.
+    // These keys are optional, because a ConfigMap written by an older operator lacks them.
     environment.add(
         fromMembers(names, ClusterNames.SURVIVORS_VARIABLE, ConfigMaps.QUORUM_SURVIVORS, true));
     environment.add(fromMembers(names, ClusterNames.STAGED_VARIABLE, ConfigMaps.TAKE_STAGED, true));

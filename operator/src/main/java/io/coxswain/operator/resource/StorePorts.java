@@ -16,31 +16,32 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// What a member listens on, and the certificates it needs for that.
+/// A member's ports, with the flags and certificate mounts that they need.
 ///
-/// @param transport what its ports take
+/// @param transport the connections that the ports accept
 record StorePorts(ClusterNames names, Transport transport, String peerCertificateName) {
   private static final String SERVER = "server-tls";
   private static final String PEER = "peer-tls";
   static final String MOUNTS = "/etc/coxswain/";
 
-  /// The group of the process may read it, and nobody else.
+  /// The mode of mounted Secret files: readable through the pod's fsGroup, but not by others.
   static final int MODE = 0440;
 
   static StorePorts of(ClusterView view) {
     return new StorePorts(view.names(), Encryption.wanted(view), SiteUrls.certificateName(view));
   }
 
-  /// Flags, as etcd has them.
+  /// The listen, advertise and TLS flags, which are the same as etcd's.
   List<String> arguments(String host) {
     List<String> arguments = new ArrayList<>();
     arguments.add("--listen-peer-urls=" + listen(ClusterNames.PEER_PORT));
     arguments.add("--listen-client-urls=" + listen(ClusterNames.CLIENT_PORT));
     if (!transport.takesTls()) {
-      // With TLS a member advertises what the member list says: its URL may be either.
+      // With TLS the peer URL may be http or https, so the member takes it from the member list.
       arguments.add("--initial-advertise-peer-urls=http://" + host + ":" + ClusterNames.PEER_PORT);
     }
-    // Clients that follow it came without TLS, as long as they may.
+    // Advertise http while it is accepted, because clients that sync endpoints may not have TLS
+    // yet.
     arguments.add(
         "--advertise-client-urls=%s://%s:%d"
             .formatted(
@@ -48,9 +49,9 @@ record StorePorts(ClusterNames names, Transport transport, String peerCertificat
     if (transport.takesTls()) {
       arguments.addAll(certificates("", SERVER));
       arguments.addAll(certificates("peer-", PEER));
-      // Whoever else the same authority may have signed for is no peer.
+      // Other certificates from the same CA must not be accepted as peers.
       arguments.add("--peer-cert-allowed-hostname=" + peerCertificateName);
-      // Neither the kubelet nor Prometheus has a certificate.
+      // A plaintext port, because neither the kubelet nor Prometheus has a client certificate.
       arguments.add("--listen-metrics-urls=http://0.0.0.0:" + ClusterNames.METRICS_PORT);
     }
     return arguments;
@@ -76,7 +77,6 @@ record StorePorts(ClusterNames names, Transport transport, String peerCertificat
         "--%sclient-cert-auth=true".formatted(side));
   }
 
-  /// The ports by name.
   List<ContainerPort> ports() {
     List<ContainerPort> ports =
         new ArrayList<>(
@@ -92,12 +92,12 @@ record StorePorts(ClusterNames names, Transport transport, String peerCertificat
     return new ContainerPortBuilder().withName(name).withContainerPort(number).build();
   }
 
-  /// Where probes are answered without a certificate.
+  /// The name of the port that serves probes without a client certificate.
   String probed() {
     return transport.takesTls() ? "metrics" : "client";
   }
 
-  /// Where the container finds its certificates. They change under it when they are renewed, and the member reads them again.
+  /// The certificate mounts. The kubelet updates the files on renewal, and the member reloads them.
   List<VolumeMount> mounts() {
     return mounted()
         .map(mount ->

@@ -8,17 +8,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// What is to be written on a volume: whose data it holds.
+/// The desired metadata of a PVC, which records whose data it holds.
 ///
-/// @param transport what the member's ports accept; empty if that is unknown
-/// @param goesWithTheCluster whether it is deleted with its StoreCluster
+/// @param transport what the member's ports accept; empty if unknown
+/// @param goesWithTheCluster whether the PVC is deleted with its StoreCluster
 public record VolumeMark(
     VolumeView volume,
     MemberId memberId,
     MemberId clusterId,
     Optional<Transport> transport,
     boolean goesWithTheCluster) {
-  /// Whether it stands there already.
+  /// Whether the PVC already has this metadata.
   boolean isWritten() {
     return volume.goesWithTheCluster() == goesWithTheCluster
         && volume.transport().equals(transport)

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// `AuthReady`: does every client need a user, and are they all there?
+/// `AuthReady`: is authentication enabled, and do all users in the spec exist?
 final class AuthReadyCheck implements ConditionCheck {
   @Override
   public String type() {
@@ -77,7 +77,8 @@ final class AuthReadyCheck implements ConditionCheck {
                 + " clients use their Secrets");
   }
 
-  /// A restore leaves those without a role whom the spec does not declare.
+  /// Names the users without a role. A restore removes the roles of users that the spec does not
+  /// declare.
   private static String locked(AuthState store) {
     List<String> names =
         store.users().entrySet().stream()

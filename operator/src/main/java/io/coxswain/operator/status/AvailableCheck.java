@@ -116,7 +116,7 @@ final class AvailableCheck implements ConditionCheck {
           Reason.MEMBERS_STARTING,
           "the members are starting after a planned stop and have no leader yet");
     }
-    // One unanswered look may be a lost packet, or a leader that moves.
+    // Tolerate one observation without a leader, which may be a lost packet or a leader transfer.
     return view.memory().leaderMissed()
         ? withoutLeader(view)
         : asBefore(view).orElseGet(() -> withoutLeader(view));

@@ -11,9 +11,10 @@ import io.coxswain.operator.view.ClusterView;
 import java.time.Duration;
 import java.time.Instant;
 
-/// `BackupReady`: could the cluster be restored as far as the spec asks for, if all of it were lost now?
+/// `BackupReady`: if the whole cluster were lost, could it be restored to the recovery point that
+/// the spec asks for?
 public final class BackupReadyCheck implements ConditionCheck {
-  /// Three times what is usual, so that the restart of a member raises no alarm.
+  /// Three times the usual backup lag, so that a member restart raises no alert.
   private static final Duration BEHIND_MAX = Duration.ofSeconds(15);
 
   private static final Duration AGENT_START_MAX = Duration.ofMinutes(2);
@@ -30,7 +31,7 @@ public final class BackupReadyCheck implements ConditionCheck {
     return of(input.view());
   }
 
-  /// Why no snapshot can be taken now; empty: nothing is known to hinder it.
+  /// Why no snapshot can be taken; the empty string if no problem is known.
   public static String trouble(ClusterView view) {
     return Backups.report(view).filter(report -> report.getProblemsCount() == 0).isPresent()
         ? ""

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// `CertificatesReady`: does everybody have the certificate that connections with TLS need?
+/// `CertificatesReady`: do all certificates that TLS needs exist, and are they valid?
 final class CertificatesReadyCheck implements ConditionCheck {
   private static final int NAMED_MAX = 5;
 

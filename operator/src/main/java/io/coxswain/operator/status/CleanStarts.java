@@ -12,9 +12,11 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
-/// Tells a member whose pod is being recreated, as in a rolling update or a drain, from a member that has failed.
+/// Distinguishes a member whose pod is being recreated, as in a rolling update or a drain, from a
+/// member that has failed.
 ///
-/// A start counts as planned until the pod shows an error or [#START_MAX] has passed. After a fault, no start does until the fault has ended.
+/// A start counts as planned until the pod shows an error or [#START_MAX] has passed. While a fault
+/// is reported, no start counts as planned.
 final class CleanStarts {
   private static final Duration START_MAX = Duration.ofMinutes(3);
 
@@ -69,7 +71,7 @@ final class CleanStarts {
     return condition.is(Reason.MEMBERS_STARTING) && condition.hasLasted(START_MAX);
   }
 
-  /// The errors of a pod that is being deleted are history.
+  /// Ignores the errors of a terminating pod, which are obsolete.
   private static boolean showsError(ClusterView view, String pod) {
     return view.hindrances().containsKey(pod)
         || Optional.ofNullable(view.pods().get(pod))
@@ -79,7 +81,7 @@ final class CleanStarts {
             .isPresent();
   }
 
-  /// Whether the pod is on its way out, is missing, or has not served yet.
+  /// Whether the pod is terminating, is missing, or has not served yet.
   private static boolean isNew(ClusterView view, String name) {
     PodView pod = view.pods().get(name);
     if (pod == null || pod.deleting()) {

@@ -2,7 +2,7 @@ package io.coxswain.operator.status;
 
 import io.coxswain.operator.view.ClusterView;
 
-/// One question about the cluster.
+/// Computes one status condition.
 interface ConditionCheck {
   /// The condition's type.
   String type();
@@ -12,6 +12,6 @@ interface ConditionCheck {
     return true;
   }
 
-  /// Its answer now.
+  /// Computes the condition's status, reason and message.
   Finding check(StatusInput input);
 }

@@ -19,7 +19,8 @@ import java.util.stream.Stream;
 final class Conditions {
   private static final int MESSAGE_CHARACTERS_MAX = 1024;
 
-  /// Chosen or planned states, and warnings. A fault that follows one of them must not inherit its age.
+  /// Reasons for intended states and warnings. Entering or leaving one resets `lastTransitionTime`,
+  /// so that a subsequent fault does not inherit its age.
   private static final Set<Reason> TIMED_APART =
       Set.of(
           Reason.NO_BACKUP,
@@ -92,7 +93,8 @@ final class Conditions {
         view.now());
   }
 
-  /// One condition, whose time moves only if its status changes, or a state of [#TIMED_APART] begins or ends.
+  /// Builds a condition. Its `lastTransitionTime` changes only with its status, or when a reason in
+  /// [#TIMED_APART] starts or ends.
   static Condition condition(
       List<Condition> present, String type, Finding finding, long generation, Instant now) {
     Optional<Condition> before =

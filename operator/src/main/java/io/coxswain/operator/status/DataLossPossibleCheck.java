@@ -7,7 +7,7 @@ import io.coxswain.operator.view.ClusterView;
 import java.util.List;
 import java.util.Optional;
 
-/// `DataLossPossible`: has the cluster gone on from one survivor, and nobody has looked at it yet?
+/// `DataLossPossible`: does a quorum recovery or an in-place restore await acknowledgement?
 final class DataLossPossibleCheck implements ConditionCheck {
   @Override
   public String type() {

@@ -13,7 +13,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// `Degraded`: does something need a person's eye, although it may still work?
+/// `Degraded`: does the cluster need attention, even if it still serves?
 final class DegradedCheck implements ConditionCheck {
   @Override
   public String type() {

@@ -5,7 +5,7 @@ import io.coxswain.operator.view.ClusterView;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/// The answer to one condition's question.
+/// The computed status, reason and message of one condition.
 ///
 /// @param status `True`, `False` or `Unknown`
 record Finding(String status, Reason reason, String message) {
@@ -17,7 +17,6 @@ record Finding(String status, Reason reason, String message) {
     return new Finding("False", reason, message);
   }
 
-  /// Nothing is amiss, and nothing runs.
   static Finding hibernating() {
     return no(
         Reason.HIBERNATING, "the cluster is hibernated: replicas is 0 and all members are stopped");
@@ -39,7 +38,7 @@ record Finding(String status, Reason reason, String message) {
             + " writes, and then create it again as a standby (docs/standby.md)");
   }
 
-  /// What keeps pods from running, one after the other.
+  /// Lists each blocked pod with its reason.
   static String hindered(Map<String, String> hindrances) {
     return hindrances.entrySet().stream()
         .map(entry -> entry.getKey() + ": " + entry.getValue())

@@ -7,7 +7,8 @@ import io.coxswain.operator.storeclient.Tuning;
 import java.util.List;
 import java.util.Optional;
 
-/// `HeartbeatHealthy`: do heartbeats come in time, and if not, who or what is to blame? The members' diagnosis says it.
+/// `HeartbeatHealthy`: do heartbeats arrive in time? If not, it names the cause from the members'
+/// diagnosis.
 final class HeartbeatHealthyCheck implements ConditionCheck {
   @Override
   public String type() {

@@ -17,10 +17,10 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/// Every member and every pod, by pod name. While the list is unknown, what was known of a member's
-/// id and role stays.
+/// Computes `status.members`, with one entry for each member or pod. While the member list is
+/// unknown, each entry keeps its last known ID and role.
 final class Members {
-  /// The definition's own limits: a status beyond them would be refused as a whole.
+  /// The CRD's limits. The API server would reject the whole status if they were exceeded.
   private static final int LAST_ERROR_CHARACTERS_MAX = 512;
 
   private static final int MEMBERS_MAX = 16;
@@ -35,12 +35,12 @@ final class Members {
     names.addAll(view.pods().keySet());
     names.addAll(listed.keySet());
     if (view.membership().isEmpty()) {
-      // Whoever took a member's pod away must not make the operator forget the member.
+      // Keep the known members even if their pods were deleted.
       before(view)
           .filter(member -> member.memberId() != null)
           .forEach(member -> names.add(member.name()));
     }
-    // Somebody may have told the StatefulSet to keep any number of pods.
+    // A manually scaled StatefulSet can have more pods than the limit.
     return names.stream().limit(MEMBERS_MAX).map(name -> member(view, name)).toList();
   }
 

@@ -25,7 +25,8 @@ final class MembersUpToDateCheck implements ConditionCheck {
     return anotherVersion(input.view()).orElseGet(() -> pods(input.view()));
   }
 
-  /// Pods are made from the version in status, which follows the spec in a step of its own.
+  /// Reports a version change that has not reached the status yet. Pods are built from the version
+  /// in the status, which a separate step updates.
   private static Optional<Finding> anotherVersion(ClusterView view) {
     return Optional.ofNullable(view.status().version())
         .flatMap(present ->
@@ -46,8 +47,7 @@ final class MembersUpToDateCheck implements ConditionCheck {
           "these pods do not match the current spec yet: "
               + rollout.outdated().stream().map(PodView::name).collect(Collectors.joining(", ")));
     }
-    // The change is through when the last one is ready; one that goes down later has nothing to do
-    // with it.
+    // A rollout ends when its last pod is ready. A pod that fails later does not reopen it.
     return view.pods().keySet().stream()
         .filter(pod -> !view.isReady(pod) && hasBegun(view))
         .findFirst()

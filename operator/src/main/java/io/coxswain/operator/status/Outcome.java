@@ -5,31 +5,31 @@ import io.coxswain.tempo.Timing;
 import java.util.List;
 import java.util.Optional;
 
-/// What came of a decision.
+/// The result of executing a decision.
 public sealed interface Outcome {
-  /// There was nothing to do.
+  /// The decision had no step.
   record Idle() implements Outcome {}
 
-  /// It was done.
+  /// The step succeeded.
   record Done() implements Outcome {}
 
-  /// It was not done, or nobody knows whether it was.
+  /// The step failed, or its result is unknown.
   record NotDone(String why) implements Outcome {}
 
-  /// The birth was latched: this status write is the act.
+  /// The initial members and image are to be recorded. The status write completes the step.
   record Latched(List<String> genesis, VersionStatus version) implements Outcome {
     public Latched {
       genesis = List.copyOf(genesis);
     }
   }
 
-  /// All members are to run another version: this status write is the act.
+  /// A new target version is to be recorded. The status write completes the step.
   record VersionSet(VersionStatus version) implements Outcome {}
 
-  /// New timing is in force under a new epoch.
+  /// A new heartbeat interval and election timeout apply, under a new epoch.
   record Retimed(long epoch, Timing timing) implements Outcome {}
 
-  /// Why it was not done; empty: it was, or there was nothing to do.
+  /// Why the step failed; empty if it succeeded or there was none.
   default Optional<String> refusal() {
     return this instanceof NotDone(String why) ? Optional.of(why) : Optional.empty();
   }

@@ -70,7 +70,8 @@ final class PartialFailures {
             .collect(Collectors.joining(", ", prefix, ""));
   }
 
-  /// While most voters are down, the survivors would be blamed for being cut off.
+  /// The reports to take findings from. None are used while most voters are down, because the
+  /// survivors would be reported as cut off.
   private static List<MemberReport> reports(ClusterView view) {
     if (!view.bootstrapped()) {
       return List.of();

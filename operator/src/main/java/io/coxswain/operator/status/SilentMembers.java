@@ -13,12 +13,12 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Members that don't answer, each with what is known of the cause: the words of whoever keeps its pod from
-/// running, or what came instead of an answer. Also those that have no pod any more.
+/// Describes the members that do not respond, including those without a pod. Each is listed with
+/// the reason why its pod is not running, or with the request's error.
 final class SilentMembers {
   private SilentMembers() {}
 
-  /// Such as `config-1 (it takes no connections), config-2 (its pod does not exist)`; empty: all answer.
+  /// Returns a list such as `config-2 (its pod does not exist)`; empty if all members respond.
   static Optional<String> of(ClusterView view) {
     SortedSet<String> pods =
         new TreeSet<>(Comparator.comparing((String pod) -> view.names().ordinal(pod).orElse(0)));

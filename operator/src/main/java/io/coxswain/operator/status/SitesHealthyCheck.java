@@ -39,7 +39,8 @@ final class SitesHealthyCheck implements ConditionCheck {
         .orElseGet(() -> ofOwner(view));
   }
 
-  /// A site of one member is silent during each restart, which `Degraded` reports if it takes too long.
+  /// Reports sites in which no member responds. The site that holds the turn is exempt until
+  /// `Degraded` reports a fault, because a one-member site is unreachable during each restart.
   private static Optional<Finding> unreachable(ClusterView view) {
     Set<String> silent = new TreeSet<>();
     List<SitesStatus.Member> remote = Sites.remoteMembers(view);

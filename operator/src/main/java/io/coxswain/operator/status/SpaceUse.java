@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/// How full the store is, as its leader knows it, in a person's words.
+/// Builds the messages about the store's space usage, as the leader reports it.
 final class SpaceUse {
   private static final int WARNED_FROM_PERCENT = 80;
   private static final int USED_UP_PERCENT = 100;
@@ -20,7 +20,7 @@ final class SpaceUse {
 
   private SpaceUse() {}
 
-  /// Why writes are refused, and the way out; empty: they are not.
+  /// The cause of a NOSPACE alarm and its remedy; empty if there is no alarm.
   static Optional<String> exceeded(ClusterView view) {
     return space(view)
         .filter(space -> !space.fullMembers().isEmpty())
@@ -46,7 +46,7 @@ final class SpaceUse {
         .formatted(share(space));
   }
 
-  /// The pods whose members say so of themselves.
+  /// The pods whose own space report matches the predicate.
   private static List<String> those(ClusterView view, Predicate<Space> trouble) {
     return view.answers().entrySet().stream()
         .filter(entry ->
@@ -55,7 +55,7 @@ final class SpaceUse {
         .toList();
   }
 
-  /// That writes will be refused soon, and how soon; empty: there is room.
+  /// A warning that the quota or the key memory is nearly full; empty if neither is.
   static Optional<String> runningOut(ClusterView view) {
     return space(view)
         .flatMap(space -> {

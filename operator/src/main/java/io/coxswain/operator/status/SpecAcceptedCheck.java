@@ -7,7 +7,7 @@ import io.coxswain.operator.event.Reason;
 import io.coxswain.operator.tenant.TenantPlan;
 import java.util.Optional;
 
-/// `SpecAccepted`: can the spec be carried out at all?
+/// `SpecAccepted`: is the spec valid, and can the operator apply it?
 final class SpecAcceptedCheck implements ConditionCheck {
   @Override
   public String type() {

@@ -25,12 +25,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// The whole status, made anew from one view. What a view can't show (the birth, the change in
-/// flight, since when) is carried over from the status before.
+/// Computes the whole status from one view. Facts that cannot be observed, such as the initial
+/// members, the running operation and timestamps, are carried over from the previous status.
 public final class StatusAssembler {
   private StatusAssembler() {}
 
-  /// The status after a pass.
+  /// The status at the end of a reconcile.
   public static StoreClusterStatus assemble(ClusterView view, Decision decision, Outcome outcome) {
     StoreClusterStatus before = view.status();
     boolean bootstrapped = view.hasFormed();
@@ -49,7 +49,7 @@ public final class StatusAssembler {
             .leader(leader(view))
             .build();
     if (view.specFields().anyPruned()) {
-      // The other fields are the operator's memory, which an incomplete spec would falsify.
+      // The other fields are the operator's persistent state, which a pruned spec would corrupt.
       return observed;
     }
     return observed
@@ -84,7 +84,7 @@ public final class StatusAssembler {
         .build();
   }
 
-  /// The status before, with word of a pass that failed.
+  /// The previous status, with conditions that report a failed reconcile.
   public static StoreClusterStatus afterFailure(ClusterView view, String why) {
     Finding failed = Finding.unknown(Reason.PASS_FAILED, why);
     SequencedMap<String, Finding> findings = Summary.of(failed, false);

@@ -14,21 +14,21 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// How much a status differs from the one that stands there. Status is not a metrics stream: a
-/// difference in numbers alone can wait.
+/// Classifies how a new status differs from the stored one. The status is not a metrics stream, so
+/// a change in measurements alone need not be written immediately.
 public enum StatusChange {
   /// Nothing differs.
   NONE,
-  /// Measured numbers only.
+  /// Only measurements changed.
   NUMBERS,
-  /// Also that heartbeats cannot be assessed at the moment, or findings that do no harm.
+  /// The heartbeat assessment became unknown, or harmless findings changed.
   JUDGEMENT,
-  /// Something a person or a program acts on.
+  /// A change that users or tools may act on.
   MEANINGFUL;
 
   private static final String MEASURED_CONDITION = "HeartbeatHealthy";
 
-  /// How full the store is changes with every write.
+  /// The message of this reason contains the store's size, which changes with every write.
   private static final String SIZE_IN_MESSAGE = Reason.SPACE_RUNNING_OUT.pascalCase();
 
   /// Compares two statuses.
@@ -36,7 +36,7 @@ public enum StatusChange {
     if (before.equals(after)) {
       return NONE;
     }
-    // The first round trips after a birth or under a new leader are no mere change of a number.
+    // The first round-trip times after bootstrap or a leader change are written immediately.
     boolean firstRoundTrips = !knowsRoundTrips(before) && knowsRoundTrips(after);
     // Tools wait for the condition, so it must not stay Unknown for longer than that is true.
     boolean measuredAgain = isUnmeasured(before) && !isUnmeasured(after);
@@ -120,7 +120,7 @@ public enum StatusChange {
         .build();
   }
 
-  /// In a fixed order, because similar members take turns as the worst.
+  /// Sorts the findings, because their order by severity fluctuates between similar members.
   private static Stream<TimingStatus.Finding> findings(@Nullable TimingStatus timing) {
     return Optional.ofNullable(timing).map(TimingStatus::findings).orElse(List.of()).stream()
         .sorted(

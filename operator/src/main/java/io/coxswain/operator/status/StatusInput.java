@@ -5,12 +5,12 @@ import io.coxswain.operator.decision.Decision;
 import io.coxswain.operator.view.ClusterView;
 import java.util.Optional;
 
-/// What status is made from.
+/// The inputs for computing a status.
 ///
-/// @param view the world
-/// @param decision what the planner said
-/// @param outcome what came of its act
-/// @param bootstrapped whether all first members have joined, as of this view
+/// @param view the observed state
+/// @param decision the planner's decision
+/// @param outcome the result of its step
+/// @param bootstrapped whether all initial members have joined, as of this view
 public record StatusInput(
     ClusterView view, Decision decision, Outcome outcome, boolean bootstrapped) {
   /// Health as the confirmed leader sees it.

@@ -48,7 +48,7 @@ final class Summary {
   private static final Set<Reason> PERMANENT_OUTAGES =
       Set.of(Reason.SPACE_EXCEEDED, Reason.CORRUPT, Reason.FENCED, Reason.REPLICATION_FAILING);
 
-  /// The operator is repairing a fault, which says more than the fault itself.
+  /// The reasons of repairs, which are reported instead of the fault being repaired.
   private static final Set<Reason> REPAIRS = Set.of(Reason.RECOVERING_QUORUM, Reason.REPLACING);
 
   /// The operator does nothing because the spec says so.
@@ -73,17 +73,18 @@ final class Summary {
           Reason.SITE_SPEC_DIFFERS,
           Reason.LIMITS_PENDING);
 
-  /// Kubernetes gives a silent node this long too. Flux fails a rollout as soon as it sees `Stalled`.
+  /// How long a fault may last before it is `Stalled`, on which Flux fails a rollout immediately.
+  /// Kubernetes tolerates an unreachable node for the same time.
   private static final Duration SELF_HEALING_MAX = Duration.ofMinutes(5);
 
   /// The default progress deadline of a Deployment, which allows for new nodes and image pulls.
   private static final Duration BOOTSTRAP_MAX = Duration.ofMinutes(10);
 
-  /// What must hold, in the order in which a person would ask.
+  /// The conditions that `Ready` requires. The first unmet one is reported.
   private static final List<String> NEEDED =
       List.of("SpecAccepted", "VolumesReady", "Available", "MembersUpToDate");
 
-  /// The members don't go by the whole spec yet.
+  /// The reasons that mean that part of the spec has not been applied to the members yet.
   private static final Set<Reason> UNFINISHED =
       EnumSet.of(
           Reason.BOOTSTRAPPING,
@@ -110,7 +111,7 @@ final class Summary {
     this.findings = findings;
   }
 
-  /// @param findings of the other conditions, by type
+  /// @param findings the other conditions, by type
   static SequencedMap<String, Finding> of(StatusInput input, Map<String, Finding> findings) {
     Verdict verdict = new Summary(input, findings).verdict();
     return of(verdict.ready(), verdict.stalled());
@@ -130,7 +131,7 @@ final class Summary {
   private Verdict verdict() {
     if (Restores.running(view).isPresent()
         || (view.statefulSet().isEmpty() && NO_CERTIFICATE.contains(decision.why()))) {
-      // That there are no volumes and no members only follows from it.
+      // Report the cause, because the missing volumes and members are only its effects.
       return notReady(ofDecision());
     }
     return outage()
@@ -186,7 +187,7 @@ final class Summary {
         .map(available -> fault(available, true));
   }
 
-  /// @param permanent whether it is unlikely to end by itself
+  /// @param permanent whether the fault is unlikely to resolve itself
   private Verdict fault(Finding fault, boolean permanent) {
     if (REPAIRS.contains(decision.why())) {
       return notReady(ofDecision());
@@ -276,7 +277,7 @@ final class Summary {
     return new Verdict(why, isBlocked());
   }
 
-  /// Hibernation needs nobody, even while the last pods stop.
+  /// Hibernation needs no intervention, so it is not blocked even while the last pods stop.
   private boolean isBlocked() {
     return decision instanceof Decision.Blocked && decision.why() != Reason.HIBERNATING;
   }
@@ -289,7 +290,8 @@ final class Summary {
     return Objects.requireNonNull(findings.get(type));
   }
 
-  /// Timeouts that follow the network are never finished; those of the spec are once they are in force.
+  /// Whether part of the spec is still being applied. Fixed timeouts count until they take effect.
+  /// Automatic tuning does not count, because it never finishes.
   private boolean isUnfinished() {
     Reason doing = decision.why();
     boolean fixed = view.spec().wantedTiming().wantedMode() == TimingSpec.Mode.FIXED;
@@ -297,7 +299,7 @@ final class Summary {
         || (view.site().isPresent() && SiteOwner.name(view).isEmpty())
         || NO_CERTIFICATE.contains(doing)
         || (fixed && doing == Reason.TUNING)
-        // A rejected step leaves unfinished what it was to finish.
+        // A cluster that was not ready stays so while a rejected step backs off.
         || (doing == Reason.WAITING_FOR_STORE && Earlier.of(view, "Ready").hasStatus("False"));
   }
 
@@ -306,7 +308,7 @@ final class Summary {
       return view.pods().isEmpty();
     }
     Set<String> wanted = Set.copyOf(view.names().pods(view.spec().wantedReplicas()));
-    // Nobody may be asked while the lead moves: then it is as it was.
+    // The member list is unknown during a leader change, so fall back to the last known one.
     return view.membership()
         .map(_ ->
             view.membersByPod().keySet().equals(wanted)

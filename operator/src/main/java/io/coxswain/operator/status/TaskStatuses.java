@@ -12,7 +12,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/// The status of a StoreTask. `Finished` is true whatever has come of it, `Succeeded` only if it was carried out.
+/// Computes a StoreTask's status. `Finished` is true in any terminal phase, and `Succeeded` only
+/// after success.
 public final class TaskStatuses {
   private TaskStatuses() {}
 

@@ -20,18 +20,20 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// The timing in force, why it is what it is, and the measurements behind it.
+/// Computes `status.timing`: the current heartbeat interval and election timeout, the reason for
+/// them, and the measurements behind them.
 final class Timings {
   private static final long NANOS_PER_MICRO = 1000;
   private static final long FIRST_EPOCH = 1;
 
-  /// With fewer samples, the 99th percentile is but the slowest answer, mostly that of a process that has
-  /// just been started.
+  /// With fewer samples, the 99th percentile is just the slowest response, which usually comes from
+  /// a newly started process.
   private static final long ROUND_TRIPS_MIN = 100;
 
   private Timings() {}
 
-  /// The member whose word on timing counts: the leader, also one that can't be confirmed in time, as on a very slow network; else any that assesses.
+  /// The report to take the timing from. It is the leader's, even if a slow network prevents
+  /// confirming the leader. Without a leader, it is that of any member with a tuning target.
   static Optional<MemberReport> source(ClusterView view) {
     return view.leader()
         .map(LeaderView::report)
@@ -43,7 +45,7 @@ final class Timings {
                 .findFirst());
   }
 
-  /// Null: never known.
+  /// Returns null if the timing has never been observed.
   static @Nullable TimingStatus of(StatusInput input) {
     ClusterView view = input.view();
     TimingStatus before = view.status().timing();

@@ -1,6 +1,6 @@
 package io.coxswain.operator.status;
 
-/// Rounds a measured number to two significant digits: more would only make it flutter.
+/// Rounds a measurement to two significant digits, so that noise does not change the status.
 final class TwoDigits {
   private TwoDigits() {}
 

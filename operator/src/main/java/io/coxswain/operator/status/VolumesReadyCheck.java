@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// `VolumesReady`: has every member the volume it needs?
+/// `VolumesReady`: does every member have a bound PVC that matches the spec?
 final class VolumesReadyCheck implements ConditionCheck {
   @Override
   public String type() {
@@ -131,7 +131,8 @@ final class VolumesReadyCheck implements ConditionCheck {
         .orElse("");
   }
 
-  /// Kubernetes does not let the request of a PVC go back to its capacity.
+  /// Names the PVCs with a cancelled expansion. Kubernetes does not let their request go back to
+  /// their capacity.
   private static String abandoned(List<VolumeView> volumes) {
     return volumes.stream()
         .filter(volume -> volume.capacityBytes() < volume.requestedBytes())
