@@ -18,14 +18,14 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Backs one cluster up, on three threads.
+/// Backs up one cluster. One thread reads the Raft log, one uploads it, and one takes snapshots.
 public final class Agent {
-  // Between attempts that fail.
+  // The maximum backoff of each worker after failed attempts.
   private static final Duration READ_PAUSE_MAX = Duration.ofSeconds(4);
   private static final Duration UPLOAD_PAUSE_MAX = Duration.ofSeconds(15);
   private static final Duration SNAPSHOT_PAUSE_MAX = Duration.ofMinutes(1);
 
-  /// While there is no archive to upload to.
+  /// How long the upload thread sleeps while no archive has been chosen.
   private static final Duration IDLE_PAUSE = Duration.ofMillis(250);
 
   private static final int REQUESTS_MAX = 100;
@@ -40,9 +40,9 @@ public final class Agent {
   private final AtomicLong failedVerifications = new AtomicLong();
   private volatile @Nullable ArchiveWriter writer;
 
-  /// The world of an agent.
+  /// The agent's dependencies.
   ///
-  /// @param clusterId in hex
+  /// @param clusterId the cluster ID in hex
   public record Parts(
       Source source,
       Archives archives,
@@ -80,7 +80,8 @@ public final class Agent {
     return current == null ? IDLE_PAUSE : current.shipper.upload();
   }
 
-  /// A writer is replaced only by this thread, and only after its last segment is stored, so two never write at once.
+  /// Runs one step of the snapshot thread. Only this thread replaces the writer, and only after the
+  /// old writer's last segment is stored, so two writers are never active at once.
   private Duration snapshot() throws IOException {
     ArchiveWriter current = writer();
     if (current.guard.hasRefused() && current.shipper.isDrained()) {
@@ -90,17 +91,19 @@ public final class Agent {
     return writer().step();
   }
 
-  /// @param fatal told of an error that has ended a thread
+  /// @param fatal called when an error terminates a worker thread
   public void start(Thread.UncaughtExceptionHandler fatal) {
     workers.forEach(worker -> worker.start(stop, fatal));
   }
 
-  /// The steps that its threads repeat, for a simulation to take by itself.
+  /// Returns the step that each worker thread repeats, so that a simulation can run without
+  /// threads.
   public List<Supplier<Duration>> steps() {
     return workers.stream().<Supplier<Duration>>map(worker -> worker::step).toList();
   }
 
-  /// Ships what it has, then what it can still get. A snapshot on its way is given up.
+  /// Uploads the spooled entries, then reads and uploads the remaining ones. A snapshot in progress
+  /// is abandoned.
   public void stop() {
     stop.countDown();
     for (Worker worker : Stream.concat(shipping.stream().skip(1), shipping.stream()).toList()) {
@@ -111,14 +114,14 @@ public final class Agent {
     }
   }
 
-  /// Asks for one backup, whose manifest will name the request. Idempotent.
+  /// Requests one backup, whose manifest will record `name`. Idempotent.
   public void request(String name) {
     if (requests.size() < REQUESTS_MAX) {
       requests.addIfAbsent(name);
     }
   }
 
-  /// Failed attempts since the start.
+  /// The number of failed attempts since the agent started.
   long failures() {
     return workers.stream().mapToLong(Worker::failures).sum() + failedVerifications.get();
   }
@@ -139,7 +142,8 @@ public final class Agent {
     } else {
       current.describe(report);
     }
-    // Anybody may read the report, and a hash confirms a guessed value.
+    // The report is served without authentication, and the entry hashes would let a reader confirm
+    // a guessed value.
     report.getBackupsBuilderList().forEach(Manifest.Builder::clearPreceding);
     return report.build();
   }

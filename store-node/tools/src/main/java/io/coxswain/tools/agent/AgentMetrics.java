@@ -9,7 +9,8 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.util.function.ToLongFunction;
 
-/// The agent's page for Prometheus. Times are 0 while there is no backup, so that an alert on their age fires then, too.
+/// The agent's Prometheus metrics. Timestamps are 0 while no backup exists, so that an alert on
+/// their age also fires in that case.
 public final class AgentMetrics {
   private final PrometheusMeterRegistry registry =
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);

@@ -13,19 +13,21 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Finds the archive that the cluster continues, or starts a new one next to those of other histories.
+/// Finds the archive that holds this cluster's history. If all archives of the cluster ID hold
+/// other histories, it starts a new one.
 final class ArchiveChooser {
   private static final Logger LOG = LoggerFactory.getLogger(ArchiveChooser.class);
 
   private final Agent.Parts parts;
 
-  /// Kept between attempts, so that their manifests are fetched once.
+  /// The archives of the cluster ID, cached between attempts so that each manifest is fetched once.
   private List<Archive> candidates = List.of();
 
-  /// By number. The members discard the entries that showed the difference, so it must be remembered.
+  /// The archives found to hold another history, by number. The result is cached because the
+  /// members eventually discard the entries that proved the difference.
   private final Map<Integer, OtherHistory> others = new HashMap<>();
 
-  /// The newest archive, while the members cannot say whether it is theirs.
+  /// The archive under examination, while it cannot be checked because the members are unavailable.
   private volatile @Nullable Listing unconfirmed;
 
   private record Listing(Archive archive, List<Manifest> backups) {}
@@ -36,9 +38,10 @@ final class ArchiveChooser {
     this.parts = parts;
   }
 
-  /// For one thread at a time.
+  /// Selects the archive to write to. Not thread-safe.
   ///
-  /// @throws OtherHistory at feature level 1, where a new archive would be invisible to the last release
+  /// @throws OtherHistory if a new archive is needed at feature level 1, because the previous
+  ///     release would not find that archive
   Choice choose() throws IOException {
     candidates = parts.archives().of(parts.clusterId()).stream().map(this::reuse).toList();
     OtherHistory newest = null;
@@ -102,7 +105,8 @@ final class ArchiveChooser {
     }
   }
 
-  /// An agent that starts during an outage still reports what can be restored.
+  /// Fills in the report before an archive is chosen, so that an agent that starts during an outage
+  /// still reports the restorable backups.
   void describe(AgentReport.Builder report) {
     Listing listing = unconfirmed;
     if (listing == null) {

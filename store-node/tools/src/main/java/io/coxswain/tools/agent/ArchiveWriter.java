@@ -10,7 +10,7 @@ import java.time.Instant;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// The agent's work on one archive, until the cluster stops continuing the history in it.
+/// Writes snapshots and the Raft log to one archive, until the cluster's history diverges from it.
 final class ArchiveWriter {
   final HistoryGuard guard;
   final LogShipper shipper;
@@ -18,7 +18,8 @@ final class ArchiveWriter {
   private final SnapshotTaker snapshots;
   private final ChainVerifier verifier;
 
-  /// The last coverage that joined a backup: it stays restorable while a later one joins none yet.
+  /// The last range of archived log that was contiguous with a backup. It stays restorable while a
+  /// later range still waits for its snapshot.
   private LogShipper.Coverage joined = new LogShipper.Coverage(0, Instant.EPOCH);
 
   ArchiveWriter(
@@ -43,7 +44,7 @@ final class ArchiveWriter {
     return pause;
   }
 
-  /// Drops a snapshot that is not stored yet. For the thread that steps.
+  /// Drops a snapshot that is not stored yet. Only the thread that calls [#step] may call this.
   void abandon() throws IOException {
     snapshots.abandon();
   }

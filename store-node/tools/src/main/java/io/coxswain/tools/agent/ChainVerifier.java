@@ -19,24 +19,27 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Replays the newest snapshot and the log after it, and compares the result with the cluster's `HashKV`. One thread steps, any may ask.
+/// Replays the newest snapshot and the Raft log after it, and compares the result with the
+/// cluster's `HashKV`. One thread calls [#step]; any thread may call [#describe].
 ///
-/// It runs when the agent starts, shortly before each scheduled snapshot, when the chain is longest, and at least daily.
+/// Verification runs when the agent starts, shortly before each scheduled snapshot (when the log to
+/// replay is longest), and at least daily.
 final class ChainVerifier {
   private static final Logger LOG = LoggerFactory.getLogger(ChainVerifier.class);
   private static final Duration INTERVAL_MIN = Duration.ofMinutes(30);
   private static final Duration INTERVAL_MAX = Duration.ofDays(1);
 
-  /// It runs in the last tenth of the time between two scheduled snapshots.
+  /// Verification runs in the last tenth of the interval between two scheduled snapshots.
   private static final int SCHEDULE_PARTS = 10;
 
   private static final Duration RETRY_AFTER = Duration.ofMinutes(1);
 
-  /// Long enough for people and alerts to see the problem, which the next snapshot usually repairs.
+  /// The backoff after a failed verification. It is long enough for users and alerts to notice the
+  /// problem, which the next snapshot usually repairs.
   private static final Backoff AFTER_FAILURE =
       new Backoff(Duration.ofMinutes(10), Duration.ofHours(6));
 
-  /// So many attempts in a row without a result are a problem.
+  /// A problem is reported after this many consecutive inconclusive attempts.
   private static final int INCONCLUSIVE_MAX = 3;
 
   private final Agent.Parts parts;
@@ -54,7 +57,8 @@ final class ChainVerifier {
   private int failedInARow;
   private int inconclusiveInARow;
 
-  /// The cluster's hash, waiting for the log to be stored up to its index.
+  /// A verification that has the cluster's hash and waits until the log is archived up to its
+  /// index.
   private record Attempt(Manifest base, Source.Hash cluster) {}
 
   ChainVerifier(

@@ -24,12 +24,13 @@ import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Asks a follower, and the leader only if no follower will do. Thread-safe.
+/// Reads from the members over gRPC. It uses the leader only if no follower can serve the request.
+/// Thread-safe.
 public final class GrpcSource implements Source, AutoCloseable {
   private static final Duration READ_MAX = Duration.ofSeconds(5);
   private static final Duration HASH_MAX = Duration.ofMinutes(10);
 
-  /// A member that has become the leader, or was the only one, is left after so many reads.
+  /// After this many reads from the leader, the reader looks for a follower again.
   private static final int READS_AT_LEADER_MAX = 200;
 
   private final Endpoints endpoints;
@@ -37,7 +38,8 @@ public final class GrpcSource implements Source, AutoCloseable {
   private final Reader reader = new Reader();
   private final Reader prober = new Reader();
 
-  /// @param clusterId members of another cluster are not used; 0: that of the first who answers
+  /// @param clusterId the expected cluster ID; members of other clusters are not used. If 0, the ID
+  ///     is taken from the first response.
   public GrpcSource(Endpoints endpoints, long clusterId) {
     this.endpoints = endpoints;
     this.clusterId = clusterId;
@@ -45,7 +47,8 @@ public final class GrpcSource implements Source, AutoCloseable {
 
   private record Choice(ManagedChannel member, ReadLogResponse answer) {}
 
-  /// Stays with one member, because a new connection costs a TLS handshake and a login.
+  /// Keeps reading from the same member, because a new connection costs a TLS handshake and a
+  /// login.
   private final class Reader {
     private volatile @Nullable ManagedChannel reading;
     private int readsAtLeader;
@@ -60,7 +63,7 @@ public final class GrpcSource implements Source, AutoCloseable {
             return answer;
           }
         } catch (StatusRuntimeException _) {
-          // All are asked next, and tell why if none answers.
+          // All members are queried next, and that throws if none responds.
         }
         close();
       }
@@ -102,7 +105,8 @@ public final class GrpcSource implements Source, AutoCloseable {
     return answer;
   }
 
-  /// All are asked at once, so that a silent one costs no time.
+  /// Selects the member to read from. All are queried in parallel, so that an unresponsive member
+  /// does not delay the choice of a healthy follower.
   private Choice choose(long fromIndex) throws IOException {
     List<ManagedChannel> members = endpoints.connect();
     try {
@@ -164,7 +168,8 @@ public final class GrpcSource implements Source, AutoCloseable {
   public HashKVResponse snapshot(OutputStream file) throws IOException {
     Choice choice = choose(0);
     try {
-      // Both at once: a compaction between them would make the hashes incomparable.
+      // Start the hash and the snapshot together: a compaction between them would make the hashes
+      // incomparable.
       Future<HashKVResponse> hash =
           MaintenanceGrpc.newFutureStub(choice.member())
               .withInterceptors(FreshHash.interceptor())

@@ -16,11 +16,13 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/// Checks that the cluster still continues the history in one archive. After one refusal it refuses permanently.
+/// Checks that the cluster's history is a continuation of the one in an archive. Once a check has
+/// refused the archive, all later checks fail too.
 ///
-/// [#read] is for one thread; the other methods are thread-safe.
+/// Only one thread may call [#read]; the other methods are thread-safe.
 final class HistoryGuard {
-  /// A cluster cannot be replaced and catch up within this time without a failed read.
+  /// Entries are compared again after a longer pause between reads. Within this time, a cluster
+  /// cannot be replaced and catch up without causing a failed read.
   private static final Duration UNCHECKED_PAUSE_MAX = Duration.ofSeconds(5);
 
   private final Source source;
@@ -29,7 +31,8 @@ final class HistoryGuard {
   private final InstantSource clock;
   private final AtomicReference<ArchiveEnd> end;
 
-  /// The archive's last index when it was opened, if that was shown to be the cluster's; else -1.
+  /// The archive's last index when it was opened, or -1 if the archive could not be confirmed as
+  /// this cluster's.
   private final long confirmedIndex;
 
   private volatile @Nullable IOException refusal;
@@ -51,7 +54,8 @@ final class HistoryGuard {
     this.confirmedIndex = confirmed ? stored.index() : -1;
   }
 
-  /// Whether the archive is empty, or was shown to be this cluster's. If not, nothing showed the opposite either.
+  /// Whether the archive is empty or proven to be this cluster's. False means that the check was
+  /// inconclusive.
   boolean isConfirmed() {
     return confirmedIndex >= 0;
   }
@@ -94,7 +98,7 @@ final class HistoryGuard {
     return answer;
   }
 
-  /// Runs all checks, and returns the cluster's position.
+  /// Checks the cluster's position and entries against the archive, and returns the position.
   ReadLogResponse check() throws IOException {
     ArchiveEnd known = end();
     ReadLogResponse position = source.probe(0);
@@ -110,7 +114,7 @@ final class HistoryGuard {
     return digest;
   }
 
-  /// Refuses if another agent has written to the archive for a later release or another incarnation.
+  /// Throws if another agent has written a manifest with a newer format or of another incarnation.
   void checkManifests(List<Manifest> backups) throws IOException {
     try {
       archive.requireKnownFormat();
@@ -128,7 +132,8 @@ final class HistoryGuard {
     end.updateAndGet(known -> known.after(position));
   }
 
-  /// Take it before a request: the other thread may advance it beyond the response.
+  /// Returns the archive's end. Call this before sending a request, because another thread may
+  /// advance the end past the position in the response.
   private ArchiveEnd end() throws IOException {
     requireNoRefusal();
     return end.get();

@@ -26,24 +26,26 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Copies the applied log into the archive. One thread reads into files on the local disk, another uploads them, so a store that is away for a while makes no gap.
+/// Copies applied Raft entries into the archive. One thread spools them to local files and another
+/// uploads the files, so that a short outage of the object store causes no gap.
 final class LogShipper {
   private static final Logger LOG = LoggerFactory.getLogger(LogShipper.class);
 
-  /// How exactly a time can be restored.
+  /// The polling interval, which is also the precision of point-in-time recovery.
   private static final Duration READ_EVERY = Duration.ofMillis(250);
 
-  /// Members keep some 5000 entries behind a flush: with many writes they are asked more often.
+  /// A response with this many entries shortens the polling interval, because members retain only
+  /// about 5000 entries behind a flush.
   private static final int MANY_ENTRIES = 200;
 
   private static final Duration READ_EVERY_UNDER_LOAD = Duration.ofMillis(50);
 
-  /// With the time of an upload, this is what can be lost.
+  /// This interval plus the duration of an upload is the window of writes that can be lost (RPO).
   private static final Duration UPLOAD_EVERY = Duration.ofSeconds(4);
 
   private static final long SEGMENT_BYTES = 16 << 20;
 
-  /// With so many waiting, a gibibyte, nothing more is read.
+  /// Reading pauses while this many segments (1 GiB) wait for upload.
   private static final int WAITING_MAX = 64;
 
   private final HistoryGuard guard;
@@ -56,13 +58,13 @@ final class LogShipper {
   private long lastIndex;
   private long uploadedIndex;
 
-  /// Of the entries up to `lastIndex`.
+  /// The digest of the entries up to `lastIndex`.
   private LogDigest digest = LogDigest.UNKNOWN;
 
-  /// A log without a gap.
+  /// A contiguous range of the Raft log.
   ///
-  /// @param afterIndex it joins snapshots from this index on
-  /// @param until it holds all that was written before
+  /// @param afterIndex the range can be replayed onto a snapshot at this index or later
+  /// @param until the range contains all writes before this time
   record Coverage(long afterIndex, Instant until) {}
 
   /// A segment that is not uploaded yet.
@@ -87,7 +89,8 @@ final class LogShipper {
     this.clock = clock;
   }
 
-  /// The least index of a snapshot that the log joins which is being read; empty: none is yet.
+  /// The lowest snapshot index that the log being read can be replayed onto, or empty before
+  /// reading starts.
   synchronized Optional<Long> start() {
     return Optional.ofNullable(read).map(Coverage::afterIndex);
   }
@@ -96,7 +99,7 @@ final class LogShipper {
     return Optional.ofNullable(stored);
   }
 
-  /// The last index that was uploaded; 0: none yet.
+  /// The last uploaded index, or 0 before the first upload.
   synchronized long uploadedIndex() {
     return uploadedIndex;
   }
@@ -110,7 +113,7 @@ final class LogShipper {
     return waiting.isEmpty();
   }
 
-  /// Reads once, and answers when to do it again.
+  /// Reads one batch of entries, and returns the delay until the next read.
   Duration read() throws IOException {
     if (start().isEmpty()) {
       resume();
@@ -126,7 +129,8 @@ final class LogShipper {
           .log(
               "the archived Raft log has a gap because the members have discarded the next entry;"
                   + " the agent will take a new snapshot");
-      // Without a digest: the members are fast enough to discard more while it is computed.
+      // Skip the digest: at this write rate, the members would discard more entries while it is
+      // computed.
       begin(answer.getAppliedIndex(), answer.getAppliedIndex(), LogDigest.UNKNOWN);
     } else {
       take(answer, asked);
@@ -148,7 +152,7 @@ final class LogShipper {
     if (guard.confirms(backups.getLast(), end) || end == now) {
       begin(backups.getLast().getIndex(), end, guard.digestAt(end));
     } else {
-      // A gap, so that the entries cannot follow a snapshot of another history.
+      // Leave a gap, so that the entries cannot be replayed onto a snapshot of another history.
       begin(now, now, guard.digestAt(now));
     }
   }
@@ -205,7 +209,7 @@ final class LogShipper {
         batch.writeDelimitedTo(Channels.newOutputStream(file.position(segment.bytes)));
         segment.bytes = file.position();
       } finally {
-        file.truncate(segment.bytes); // a full disk leaves no half batch
+        file.truncate(segment.bytes); // removes a partial batch if the disk is full
       }
     }
     lastIndex += batch.getEntriesCount();
@@ -216,7 +220,7 @@ final class LogShipper {
     }
   }
 
-  /// Uploads the oldest segment, and answers when to do it again.
+  /// Uploads the oldest segment, and returns the delay until the next upload.
   Duration upload() throws IOException {
     Instant began = clock.instant();
     Spooled oldest;

@@ -3,10 +3,11 @@ package io.coxswain.tools.agent;
 import io.coxswain.api.schedule.Schedule;
 import io.coxswain.tools.archive.Retention;
 
-/// The wishes for one cluster's backups.
+/// The backup settings of one cluster.
 ///
-/// @param clusterName written into manifests, for people
-/// @param paused only requested snapshots are taken; nothing is shipped, and nothing removed
+/// @param clusterName recorded in manifests, for information only
+/// @param paused if true, only requested snapshots are taken, the Raft log is not archived, and
+///     nothing is pruned
 public record Policy(
     String clusterName,
     Schedule schedule,

@@ -20,18 +20,22 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Takes a snapshot when one is requested or scheduled, or when the log joins none; removes old ones. One thread steps, any may ask.
+/// Takes a snapshot when one is requested or scheduled, or when the archived Raft log has a gap,
+/// and prunes expired backups. One thread calls [#step]; any thread may query the state.
 final class SnapshotTaker {
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotTaker.class);
   private static final Duration STEP_EVERY = Duration.ofMillis(500);
 
-  /// So that an idle cluster, too, learns that its store is away or was emptied.
+  /// The backups are listed periodically, so that an unavailable or emptied object store is noticed
+  /// even while the cluster is idle.
   private static final Duration LIST_EVERY = Duration.ofMinutes(1);
 
-  /// A rule of the bucket, or a person, may remove segments.
+  /// The archived log is checked periodically, because a bucket lifecycle rule or a user may delete
+  /// segments.
   private static final Duration CHECK_LOG_EVERY = Duration.ofMinutes(10);
 
-  /// Gaps or failed verifications in a row must not keep a member busy: it rests so many times as long as the last snapshot took.
+  /// The cooldown after a snapshot, as a multiple of its duration. It prevents repeated gaps or
+  /// failed verifications from keeping a member busy.
   private static final int REST_FACTOR = 4;
 
   private final Agent.Parts parts;
@@ -46,7 +50,8 @@ final class SnapshotTaker {
   private Instant listedAt = Instant.EPOCH;
   private Instant logCheckedAt = Instant.EPOCH;
 
-  /// The log was found to join no snapshot before this index.
+  /// A segment is missing before this index, so the log cannot be replayed onto an earlier
+  /// snapshot.
   private volatile long holeBefore;
 
   /// The ID of a backup that failed verification together with its log.
@@ -56,7 +61,7 @@ final class SnapshotTaker {
   private @Nullable IOException unverified;
   private String cleanedBefore = "";
 
-  /// @param requests the names of requested backups; it removes those that are stored
+  /// @param requests the names of requested backups; each is removed once its backup is stored
   SnapshotTaker(
       Agent.Parts parts,
       Policy policy,
@@ -91,7 +96,7 @@ final class SnapshotTaker {
     distrusted = backup.getId();
   }
 
-  /// Drops a snapshot that waits for the store.
+  /// Drops a snapshot that is waiting for upload.
   void abandon() throws IOException {
     if (upload != null) {
       forget(upload);
@@ -108,7 +113,7 @@ final class SnapshotTaker {
     return shipper.start().filter(start -> !joins(start)).isPresent();
   }
 
-  /// Does what is due, and answers when to look again.
+  /// Runs the work that is due, and returns the delay until the next step.
   Duration step() throws IOException {
     Instant now = parts.clock().instant();
     if (Duration.between(listedAt, now).abs().compareTo(LIST_EVERY) >= 0) {
@@ -150,7 +155,7 @@ final class SnapshotTaker {
     }
   }
 
-  /// Whether that log goes on from the newest snapshot.
+  /// Whether this range of the log can be replayed onto the newest snapshot.
   boolean joins(LogShipper.Coverage log) {
     return joins(log.afterIndex());
   }
@@ -174,7 +179,7 @@ final class SnapshotTaker {
     if (!requests.isEmpty()) {
       return true;
     }
-    // A snapshot from before the log begins would not join it.
+    // Wait until log shipping has started, because a gap would follow an earlier snapshot.
     if (policy.paused() || (policy.ships() && shipper.start().isEmpty())) {
       return false;
     }
@@ -266,7 +271,7 @@ final class SnapshotTaker {
     if (policy.paused() || backups.isEmpty() || isPruned(now)) {
       return;
     }
-    list(); // the one that is to stay may be gone
+    list(); // a backup that retention would keep may have been deleted
     List<Manifest> kept = policy.retention().kept(backups, now);
     if (!kept.isEmpty()) {
       archive.prune(kept, backups.stream().filter(backup -> !kept.contains(backup)).toList());

@@ -5,11 +5,11 @@ import io.coxswain.api.etcd.HashKVResponse;
 import java.io.IOException;
 import java.io.OutputStream;
 
-/// The cluster that is backed up. Fails with gRPC's unchecked exception.
+/// The cluster that is backed up. A failed RPC throws `StatusRuntimeException`.
 public interface Source {
-  /// Entries from an index on, from whichever member still has it.
+  /// Reads Raft entries from any member that still has them.
   ///
-  /// @param fromIndex 0: none, only where the cluster stands
+  /// @param fromIndex the first index to read, or 0 to get only the cluster's position
   ReadLogResponse read(long fromIndex) throws IOException;
 
   /// Like [#read], but on another connection, so that it does not delay log shipping.
@@ -17,14 +17,15 @@ public interface Source {
     return read(fromIndex);
   }
 
-  /// The hash of the keys after the entry `index`. A compaction just after that entry may already count in it.
+  /// The hash of the keys after entry `index` was applied. It may already reflect a compaction just
+  /// after that entry.
   record Hash(long index, HashKVResponse keys) {}
 
-  /// Hashes all that was written before the call.
+  /// Hashes the keys at a revision that includes all writes before the call.
   Hash hash() throws IOException;
 
-  /// Saves a snapshot that holds all that was written before the call.
+  /// Saves a snapshot that includes all writes before the call.
   ///
-  /// @return the hash of the keys when it began
+  /// @return the hash of the keys at the start of the snapshot
   HashKVResponse snapshot(OutputStream file) throws IOException;
 }

@@ -13,14 +13,15 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
 
-/// One snapshot between the cluster and its manifest. It waits on the local disk while the store fails, so that the members are asked once.
+/// A snapshot that has been taken but has no stored manifest yet. It stays on the local disk while
+/// uploads fail, so that a retry needs no new snapshot from a member.
 ///
-/// @param hash as the cluster told it
+/// @param hash the cluster's `HashKV` result at the start of the snapshot
 record Upload(Scratch work, Manifest unverified, HashKVResponse hash) {
   private static final String FILE = "snapshot";
   private static final String PACKED = "packed";
 
-  /// @param manifest with what the snapshot itself can't tell
+  /// @param manifest prefilled with the fields that cannot be derived from the snapshot
   static Upload take(
       Source source, Archive archive, Scratch work, Manifest.Builder manifest, InstantSource clock)
       throws IOException {
@@ -48,7 +49,7 @@ record Upload(Scratch work, Manifest unverified, HashKVResponse hash) {
     archive.putSnapshot(unverified.getId(), work.file(PACKED));
   }
 
-  /// Reads it back from the store, loads it, and compares it with the cluster.
+  /// Downloads the stored snapshot, loads it, and compares its hash with the cluster's.
   Manifest verify(Archive archive, Replica.Loader replicas) throws IOException {
     try (Scratch check = work.child()) {
       archive.getSnapshot(unverified, check.file(FILE));

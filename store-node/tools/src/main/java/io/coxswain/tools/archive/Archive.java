@@ -36,8 +36,8 @@ public final class Archive {
   private final String log;
   private final Manifests manifests;
 
-  /// @param clusterId in hex
-  /// @param number from 1
+  /// @param clusterId the cluster ID in hex
+  /// @param number the archive's number within that cluster ID, starting at 1
   Archive(Archives parent, String clusterId, int number) {
     this.store = parent.store();
     this.clusterId = clusterId;
@@ -59,7 +59,7 @@ public final class Archive {
     return clusterId;
   }
 
-  /// Tells apart the archives of one cluster ID.
+  /// The number that distinguishes the archives of one cluster ID.
   public int number() {
     return number;
   }
@@ -73,7 +73,7 @@ public final class Archive {
     return codec.keyId();
   }
 
-  /// The verified snapshots that are there now, in the order of the log.
+  /// Lists the verified snapshots in the object store, ordered by Raft index.
   public List<Manifest> backups() throws IOException {
     List<String> names = store.list(snapshots);
     return manifests.read(names).stream()
@@ -88,14 +88,15 @@ public final class Archive {
     return manifests.rejected();
   }
 
-  /// Fails if [#backups()] has met a manifest of a later release. Its objects cannot be told from garbage, so nothing may be changed.
+  /// Throws if [#backups()] has found a manifest in a newer format. The objects of such a backup
+  /// are indistinguishable from garbage, so the archive must not be modified.
   public void requireKnownFormat() throws FormatTooNew {
     for (Manifests.Rejected manifest : rejected()) {
       manifest.requireKnownFormat();
     }
   }
 
-  /// Brings a snapshot file into the form in which it is stored.
+  /// Compresses a snapshot file for upload, and encrypts it if a key is configured.
   public void pack(String id, Path file, Path packed) throws IOException {
     codec.encode(snapshotKey(id), file, packed);
   }
@@ -104,7 +105,7 @@ public final class Archive {
     store.put(snapshotKey(id), packed);
   }
 
-  /// Makes the snapshot count.
+  /// Stores a manifest, which makes its snapshot visible as a backup.
   public void putManifest(Manifest manifest) throws IOException {
     manifests.put(manifest);
   }
@@ -137,7 +138,7 @@ public final class Archive {
     return id.isEmpty() ? "no encryption key" : "the encryption key " + id;
   }
 
-  /// In hex.
+  /// Returns the file's SHA-256 in hex.
   public static String sha256(Path file) throws IOException {
     return MoreFiles.asByteSource(file).hash(Hashing.sha256()).toString();
   }
@@ -153,7 +154,7 @@ public final class Archive {
     }
   }
 
-  /// @param batches a file of them, each after its length, with the entries from `first` to `last`
+  /// @param batches a file of length-delimited batches with the entries from `first` to `last`
   public void putSegment(long first, long last, Path batches) throws IOException {
     String key = log + Segment.of(first, last, codec).name();
     try (Scratch work = scratch.child()) {
@@ -173,7 +174,7 @@ public final class Archive {
     }
   }
 
-  /// The segments that end at this index or later, by their last index.
+  /// The segments that end at this index or later, ordered by their last index.
   List<Segment> segmentsFrom(long index) throws IOException {
     List<Segment> found = new ArrayList<>();
     store.visit(
@@ -188,8 +189,8 @@ public final class Archive {
 
   /// The segments that follow an index without a gap.
   ///
-  /// @param end the last index in them
-  /// @param broken whether there are others beyond
+  /// @param end the last index in these segments
+  /// @param broken whether a gap and more segments follow
   record Chain(List<Segment> segments, long end, boolean broken) {}
 
   Chain chainAfter(long index) throws IOException {
@@ -210,14 +211,15 @@ public final class Archive {
     return chainAfter(backup.getIndex()).end();
   }
 
-  /// Removes the expired backups, all snapshot files older than the kept ones, and the log before those. May be cut off anywhere.
+  /// Deletes the expired backups, and all snapshot files and log segments older than the kept
+  /// backups. It is safe to interrupt at any point.
   ///
-  /// @param kept at least one, in the order of [#backups()]
+  /// @param kept at least one backup, in the order of [#backups()]
   public void prune(List<Manifest> kept, List<Manifest> expired) throws IOException {
     requireKnownFormat();
     Set<String> expiredIds = expired.stream().map(Manifest::getId).collect(Collectors.toSet());
     String oldest = kept.stream().map(Manifest::getId).min(Comparator.naturalOrder()).orElseThrow();
-    // Backwards, a manifest comes before its snapshot.
+    // Reverse order deletes each manifest before its snapshot.
     for (String name : store.list(snapshots).reversed()) {
       Matcher id = Manifests.OF_A_BACKUP.matcher(name);
       if (id.matches() && (id.group(1).compareTo(oldest) < 0 || expiredIds.contains(id.group(1)))) {

@@ -10,16 +10,19 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The last position that an archive knows of its cluster. An agent may add to the archive only if the cluster has passed through it.
+/// The last position of the cluster that an archive records. An agent may append to the archive
+/// only if the cluster's history contains this position.
 ///
-/// @param index 0: the archive is empty
-/// @param revision the cluster had reached at least this one
-/// @param incarnation 0: none is recorded
-/// @param digest of the last entries that can be read
+/// @param index the last Raft index, or 0 if the archive is empty
+/// @param revision a lower bound of the cluster's revision
+/// @param incarnation the incarnation ID, or 0 if none is recorded
+/// @param digest the digest of the last readable entries
 public record ArchiveEnd(long index, long revision, long incarnation, LogDigest digest) {
   private static final Logger LOG = LoggerFactory.getLogger(ArchiveEnd.class);
 
-  /// Segments of earlier releases name no preceding entries, and the last may hold only an election.
+  /// How many trailing segments are read at most. One may not suffice: segments of earlier releases
+  /// have no digest of the preceding entries, and the last may hold only a new leader's empty
+  /// entry.
   private static final int SEGMENTS_MAX = 16;
 
   private static final ArchiveEnd EMPTY = new ArchiveEnd(0, 0, 0, LogDigest.UNKNOWN);
@@ -32,7 +35,7 @@ public record ArchiveEnd(long index, long revision, long incarnation, LogDigest 
         new LogDigest(backup.getPrecedingList()));
   }
 
-  /// Combines the manifests and the last segments.
+  /// Computes the archive's end from its manifests and its last segments.
   public static ArchiveEnd of(Archive archive, List<Manifest> backups) throws IOException {
     ArchiveEnd end = backups.stream().map(ArchiveEnd::of).reduce(EMPTY, ArchiveEnd::after);
     for (Segment segment : lastOf(archive.segmentsFrom(end.index()))) {
@@ -91,7 +94,7 @@ public record ArchiveEnd(long index, long revision, long incarnation, LogDigest 
             before.append(batch.getFirstIndex(), batch.getEntriesList())));
   }
 
-  /// Combines what is known of two positions in one history.
+  /// Merges two positions of one history into the later one.
   public ArchiveEnd after(ArchiveEnd other) {
     boolean later = other.index > index && !other.digest.ranges().isEmpty();
     return new ArchiveEnd(

@@ -9,13 +9,13 @@ import java.util.List;
 public record ArchivedLog(Archives archives) {
   /// Receives consecutive entries.
   public interface Visitor {
-    /// Returns whether it wants more.
+    /// Returns true to continue with the next entries.
     boolean visit(long firstIndex, List<ByteString> entries) throws IOException;
   }
 
   /// Visits the entries that follow an index, up to the first gap.
   ///
-  /// @return whether there were any
+  /// @return whether any entry was visited
   public boolean visitAfter(long incarnation, long index, Visitor visitor) throws IOException {
     long next = index + 1;
     for (Archive archive : archives.withBackups()) {

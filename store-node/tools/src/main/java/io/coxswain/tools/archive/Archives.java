@@ -16,15 +16,15 @@ public record Archives(ObjectStore store, Codec codec, Scratch scratch) {
   private static final Pattern DIRECTORY =
       Pattern.compile("([0-9a-f]{1,16})(?:\\.([2-9]|[1-9]\\d{1,5}))?/");
 
-  /// An archive that need not exist yet.
+  /// Returns a handle to an archive, which need not exist yet.
   ///
-  /// @param clusterId in hex
-  /// @param number from 1
+  /// @param clusterId the cluster ID in hex
+  /// @param number the archive's number within that cluster ID, starting at 1
   public Archive get(String clusterId, int number) {
     return new Archive(this, clusterId, number);
   }
 
-  /// The directories of one cluster ID, by number.
+  /// Lists the archives of one cluster ID, ordered by number.
   public List<Archive> of(String clusterId) throws IOException {
     return directories().stream().filter(one -> one.clusterId().equals(clusterId)).toList();
   }

@@ -11,8 +11,8 @@ import java.util.function.BooleanSupplier;
 
 /// Rebuilds the state at one index from the stored objects, as a restore would, and hashes it.
 public record ChainReplay(Archive archive, Replica.Loader replicas, Scratch scratch) {
-  /// @param cancelled asked before each segment
-  /// @return the hash at the revision of that index; empty if it was cancelled
+  /// @param cancelled checked before each segment
+  /// @return the hash at the revision of `index`, or empty if the replay was cancelled
   public Optional<HashKVResponse> hashAt(Manifest base, long index, BooleanSupplier cancelled)
       throws IOException {
     Archive.Chain chain = archive.chainAfter(base.getIndex());

@@ -22,9 +22,11 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
 
-/// The form of stored objects: gzip, and with a key Tink's `AES256_GCM_HKDF_1MB` around that. The object's key is authenticated too, so none can stand in for another.
+/// Compresses stored objects with gzip and, given an encryption key, then encrypts them with Tink's
+/// `AES256_GCM_HKDF_1MB`. The object name is the associated data, so one object cannot be
+/// substituted for another.
 public final class Codec {
-  /// Without encryption.
+  /// The codec without encryption.
   public static final Codec PLAIN = new Codec(null, "");
 
   private static final int KEY_BYTES = 32;
@@ -41,7 +43,7 @@ public final class Codec {
     this.keyId = keyId;
   }
 
-  /// @param content at least 32 random bytes or characters; line ends after them don't count
+  /// @param content at least 32 random bytes or characters; trailing newlines are ignored
   public static Codec withKey(byte[] content) throws IOException {
     int length = content.length;
     while (length > KEY_BYTES && (content[length - 1] == '\n' || content[length - 1] == '\r')) {
@@ -63,7 +65,7 @@ public final class Codec {
     }
   }
 
-  /// Tells keys apart without giving them away; empty: there is none.
+  /// Returns an ID that identifies the encryption key without revealing it, or "" without a key.
   public String keyId() {
     return keyId;
   }
@@ -83,7 +85,7 @@ public final class Codec {
     }
   }
 
-  /// Only if it returns may `plain` be trusted.
+  /// Decodes `stored` into `plain`. If this throws, the content of `plain` must not be trusted.
   void decode(String key, Path stored, Path plain) throws IOException {
     try (InputStream file = Files.newInputStream(stored);
         InputStream in =
@@ -99,7 +101,7 @@ public final class Codec {
     }
   }
 
-  /// Encrypts a few bytes that belong to the object `key`. Only with an encryption key.
+  /// Encrypts a few bytes that belong to the object `key`. Requires an encryption key.
   byte[] seal(String key, byte[] plain) throws IOException {
     ByteArrayOutputStream sealed = new ByteArrayOutputStream();
     try (OutputStream out =

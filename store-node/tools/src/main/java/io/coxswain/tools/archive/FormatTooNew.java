@@ -12,7 +12,7 @@ public final class FormatTooNew extends IOException {
                 ToolSupport.formatTooNewCode(), subject, format, ToolSupport.newestFormat()));
   }
 
-  /// @param subject names what has the format, for the message
+  /// @param subject the object or cluster to name in the error message
   public static void check(String subject, long format) throws FormatTooNew {
     if (format > ToolSupport.newestFormat()) {
       throw new FormatTooNew(subject, format);

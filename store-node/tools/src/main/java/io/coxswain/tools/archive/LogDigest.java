@@ -15,7 +15,7 @@ import java.util.List;
 public record LogDigest(List<EntryRange> ranges) {
   public static final LogDigest UNKNOWN = new LogDigest(List.of());
 
-  /// Part of the stored format.
+  /// The number of entries in a block. It is part of the stored format.
   public static final int BLOCK = 64;
 
   /// The first index of the block that has this entry.
@@ -23,7 +23,8 @@ public record LogDigest(List<EntryRange> ranges) {
     return (index - 1) / BLOCK * BLOCK + 1;
   }
 
-  /// The digest after more entries. It starts afresh if they do not follow the known ones.
+  /// Returns the digest extended by `entries`, or a new digest if they are not contiguous with this
+  /// one.
   public LogDigest append(long firstIndex, List<ByteString> entries) {
     List<EntryRange> next = new ArrayList<>();
     if (!ranges.isEmpty() && ranges.getLast().getLastIndex() == firstIndex - 1) {
@@ -51,7 +52,7 @@ public record LogDigest(List<EntryRange> ranges) {
     return new LogDigest(List.copyOf(next));
   }
 
-  /// Whether both cover some range and have different entries in it.
+  /// Whether the two digests have different hashes for the same index range.
   public boolean contradicts(LogDigest other) {
     return ranges.stream()
         .anyMatch(ours ->
@@ -62,7 +63,7 @@ public record LogDigest(List<EntryRange> ranges) {
                         && !ours.getSha256().equals(theirs.getSha256())));
   }
 
-  /// Of two digests of the same position, the one that reaches further back.
+  /// Returns whichever of two digests of the same position covers more entries.
   LogDigest orLonger(LogDigest other) {
     return other.firstIndex() < firstIndex() ? other : this;
   }

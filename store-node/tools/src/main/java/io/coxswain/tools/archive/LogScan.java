@@ -14,9 +14,10 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 
-/// Replays the archived log of a period. After a gap or an unreadable object it continues from the next snapshot.
+/// Replays the archived log of a period. After a gap or an unreadable object it continues from the
+/// next snapshot.
 ///
-/// @param progress receives each step in words
+/// @param progress receives a message for each step
 public record LogScan(
     Archive archive, Replica.Loader replicas, Scratch scratch, Consumer<String> progress) {
   /// Applies entries to the state, and may inspect it between them.

@@ -13,9 +13,10 @@ import io.coxswain.api.backup.Manifest;
 import java.io.IOException;
 import java.time.Instant;
 
-/// A manifest as it is stored: JSON that people and earlier releases can read, and with a key also an encrypted copy that authenticates it.
+/// The stored format of a manifest: JSON that people and earlier releases can read. With an
+/// encryption key, it also contains an encrypted copy that authenticates it.
 ///
-/// @param clusterId in hex
+/// @param clusterId the cluster ID in hex
 record ManifestFormat(String clusterId, Codec codec) {
   static final int BYTES_MAX = 64 << 10;
 
@@ -29,12 +30,14 @@ record ManifestFormat(String clusterId, Codec codec) {
     return JsonFormat.printer().print(stored) + "\n";
   }
 
-  /// Earlier releases wrote neither the cluster ID nor the encrypted copy, so both may be absent. A manifest under another key cannot be checked, but
-  /// its snapshot cannot be restored either.
+  /// Parses and validates a stored manifest. Earlier releases wrote neither the cluster ID nor the
+  /// encrypted copy, so both may be absent. A manifest written with another encryption key cannot
+  /// be authenticated, but its snapshot cannot be restored either.
   ///
-  /// @param id and `began` as the object's name has them
-  /// @param json at most one byte more than [#BYTES_MAX]
-  /// @throws IOException with the reason if it must not be used
+  /// @param id the backup ID from the object's name
+  /// @param began the start time from the object's name
+  /// @param json the content, truncated to one byte more than [#BYTES_MAX]
+  /// @throws IOException if the manifest must not be used; the message gives the reason
   Manifest decode(String key, String id, Instant began, byte[] json) throws IOException {
     Manifest.Builder read = parse(key, json);
     ByteString sealed = read.getSealed();
@@ -57,8 +60,8 @@ record ManifestFormat(String clusterId, Codec codec) {
       }
       read.addAllPreceding(original.getPrecedingList());
     }
-    // The name is authenticated with the snapshot, so an edited time cannot make today's data pass
-    // for older data.
+    // The start time in the object's name is authenticated with the snapshot. Use it as a lower
+    // bound, so that an edited manifest cannot make new data look older.
     if (Timestamps.compare(manifest.getTakenAt(), Times.stamp(began)) < 0) {
       read.setTakenAt(Times.stamp(began));
     }
@@ -89,7 +92,7 @@ record ManifestFormat(String clusterId, Codec codec) {
     }
   }
 
-  /// The text ends up on terminals.
+  /// Replaces control characters, because the text is printed to terminals.
   private static String printable(String text) {
     return text.replaceAll("\\p{C}", "?");
   }

@@ -24,11 +24,11 @@ import org.slf4j.LoggerFactory;
 
 /// The manifests of one archive. They never change, so each is fetched once. Thread-safe.
 final class Manifests {
-  /// The ID of a backup.
+  /// The format of a backup ID, which is the backup's start time.
   static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss.SSS'Z'").withZone(ZoneOffset.UTC);
 
-  /// The name of any object of a backup; the group is its ID.
+  /// Matches the name of any object of a backup. Group 1 is the backup ID.
   static final Pattern OF_A_BACKUP = Pattern.compile("(\\d{8}T[\\d.]{10}Z)\\..+");
 
   private static final Logger LOG = LoggerFactory.getLogger(Manifests.class);
@@ -80,7 +80,7 @@ final class Manifests {
     return found;
   }
 
-  /// A failure here says nothing about the manifest, so it is not remembered.
+  /// Downloads a manifest. A failed download is not cached, because the manifest may be valid.
   private byte[] fetch(String name) throws IOException {
     try (Scratch work = scratch.child()) {
       store.get(directory + name, work.file("manifest"));
@@ -102,7 +102,7 @@ final class Manifests {
     }
   }
 
-  /// The newest first.
+  /// The rejected manifests, newest first.
   List<Rejected> rejected() {
     return List.copyOf(rejected.descendingMap().values());
   }

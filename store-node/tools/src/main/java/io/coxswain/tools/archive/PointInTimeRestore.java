@@ -11,27 +11,29 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// Makes etcd's snapshot file of a moment in the past: from the last backup before it, and the log after that. For one use.
+/// Builds an etcd snapshot file for a point in time, from the last backup before that time and the
+/// Raft log after the backup. An instance serves one restore.
 public final class PointInTimeRestore {
   private final Archive archive;
   private final RecoveryTarget target;
   private final Consumer<String> progress;
 
-  /// The content of the file.
+  /// Describes the state in the snapshot file.
   ///
-  /// @param base the backup that it began with
-  /// @param moment nothing in it was written later
+  /// @param base the backup that the replay started from
+  /// @param moment the state contains no write after this time
   /// @param endsEarly whether the archive ends before the target time
   public record Result(Manifest base, long revision, Instant moment, boolean endsEarly) {}
 
-  /// @param progress told each step in words
+  /// @param progress receives a message for each step
   public PointInTimeRestore(Archive archive, RecoveryTarget target, Consumer<String> progress) {
     this.archive = archive;
     this.target = target;
     this.progress = progress;
   }
 
-  /// @throws IOException also if that moment can't be had, with those that can
+  /// @throws IOException on an I/O error, or if the target cannot be restored; the message then
+  ///     names restorable points
   public Result run(Replica.Loader replicas, Scratch scratch, Path file) throws IOException {
     List<Manifest> backups = archive.backups();
     Manifest base = fetchBase(backups, file);
@@ -54,7 +56,7 @@ public final class PointInTimeRestore {
 
   /// Uses the rebuilt state, which is deleted afterwards.
   public interface StateReader {
-    /// @param moment nothing in the state was written later
+    /// @param moment the state contains no write after this time
     /// @param reachedTarget false if the archived log ends before the target time
     void read(Replica state, Instant moment, boolean reachedTarget) throws IOException;
   }
@@ -132,7 +134,8 @@ public final class PointInTimeRestore {
     return base.orElseThrow(() -> noBase(backups));
   }
 
-  /// The log ended before the target. That is the latest state only if the archive shows no later one.
+  /// Handles a log that ended before the target. Throws if an exact revision was requested, or if
+  /// the archive shows that the cluster had later writes.
   private void requireEndOfArchive(
       Archive.Chain chain, Optional<Manifest> beyond, long revision, Instant moment)
       throws IOException {

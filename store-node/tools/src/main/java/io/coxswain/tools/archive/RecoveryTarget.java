@@ -6,11 +6,12 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/// The moment that is wanted back.
+/// The target of a point-in-time recovery.
 ///
-/// @param backup the id of the snapshot to begin with; without a time or a revision also to end with. Empty: the best one
-/// @param time nothing that was written after it
-/// @param revision exactly this one
+/// @param backup the ID of the snapshot to start from, or empty for the newest suitable one.
+///     Without a time or revision, only that snapshot is restored.
+/// @param time writes after this time are excluded
+/// @param revision the exact revision to restore
 public record RecoveryTarget(
     Optional<String> backup, Optional<Instant> time, OptionalLong revision) {
   public static final RecoveryTarget LATEST =

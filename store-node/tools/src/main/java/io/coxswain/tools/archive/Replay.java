@@ -19,13 +19,14 @@ final class Replay {
   private Instant moment;
   private boolean pastTargetTime;
 
-  /// Of the entries up to the replica's index.
+  /// The digest of the entries up to the replica's index.
   private LogDigest digest;
 
-  /// 0 until an object names one.
+  /// The incarnation ID, or 0 until a manifest or batch records one.
   private long incarnation;
 
-  /// The replica is past the entry that assigned the incarnation, so every later batch names it.
+  /// Whether the replica is past the entry that assigned the incarnation ID. Every later batch must
+  /// then record that ID.
   private boolean raised;
 
   /// @param replica loaded from `base`
@@ -47,7 +48,7 @@ final class Replay {
     this.raised = incarnation != 0;
   }
 
-  /// Nothing in the replica was written later.
+  /// The time of the replica's state: it contains no later write.
   Instant moment() {
     return moment;
   }
@@ -65,7 +66,7 @@ final class Replay {
         || replica.index() >= indexMax;
   }
 
-  /// @param segment the next one of an [Archive.Chain]
+  /// @param segment the next segment of an [Archive.Chain]
   void apply(Segment segment) throws IOException {
     apply(segment, (state, entries, _) -> state.apply(entries));
   }
@@ -115,8 +116,9 @@ final class Replay {
     }
   }
 
-  /// The first entry, and as many more as cannot write past the target revision. An entry of a standby or an import holds many writes,
-  /// but never more than it has bytes.
+  /// Returns the longest prefix of `entries` that cannot pass the target revision, but at least one
+  /// entry. An entry of a standby or an import can create many revisions, so its size in bytes
+  /// serves as the upper bound.
   private List<ByteString> nextStep(List<ByteString> entries) {
     long room = target.revisionMax() - replica.revision();
     for (int i = 0; i < entries.size(); i++) {
@@ -144,8 +146,8 @@ final class Replay {
       throw new Mismatch(segment, "belongs to another incarnation of the cluster");
     }
     incarnation = batch.getIncarnation();
-    // An agent that lags reads entries from before the raise after it. A batch with a revision
-    // does not lag.
+    // A lagging agent can record the incarnation ID on entries from before the feature level was
+    // raised. Only a batch with a revision shows that the agent had caught up.
     raised |= batch.getRevision() != 0;
   }
 

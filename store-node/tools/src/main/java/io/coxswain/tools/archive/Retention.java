@@ -9,12 +9,15 @@ import java.util.Optional;
 
 /// Decides which backups to keep: those within both the count and the age, and always the newest.
 ///
-/// Snapshots that close a gap in the log can follow each other within seconds, so they count apart and never displace the others.
+/// Snapshots that close a gap in the log can follow each other within seconds, so they are counted
+/// separately and never displace the others.
 ///
-/// @param count at least 1: the limit for scheduled and requested snapshots, and the limit for gap snapshots after the oldest of those
-/// @param age how far back every moment stays restorable, so the last backup before it stays too; empty: without a limit
+/// @param count at least 1. It limits the scheduled and requested snapshots, and separately the gap
+///     snapshots after the oldest of those.
+/// @param age the point-in-time recovery window, or empty for no limit. The last backup before the
+///     window is kept too.
 public record Retention(int count, Optional<Duration> age) {
-  /// @param backups the oldest first, as is the answer
+  /// Returns the backups to keep. The argument and the result are ordered oldest first.
   public List<Manifest> kept(List<Manifest> backups, Instant now) {
     Instant horizon = age.map(now::minus).orElse(Instant.MIN);
     int limit = Math.max(1, count);

@@ -8,16 +8,16 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.stream.Stream;
 
-/// A directory for files in the making, which only its owner can read. Closing it removes all of them.
+/// A temporary directory that only its owner can read. Closing it deletes it recursively.
 public record Scratch(Path directory) implements Closeable {
   private static final String PREFIX = "coxswain-scratch-";
 
-  /// A new one below `parent`.
+  /// Creates a scratch directory below `parent`.
   public static Scratch in(Path parent) throws IOException {
     return new Scratch(Files.createTempDirectory(Files.createDirectories(parent), PREFIX));
   }
 
-  /// Removes those that were never closed.
+  /// Deletes all scratch directories below `parent`, such as those that a crash left behind.
   public static void removeAllIn(Path parent) throws IOException {
     try (DirectoryStream<Path> left =
         Files.newDirectoryStream(Files.createDirectories(parent), PREFIX + "*")) {
@@ -27,7 +27,7 @@ public record Scratch(Path directory) implements Closeable {
     }
   }
 
-  /// A new one in this one.
+  /// Creates a scratch directory inside this one.
   public Scratch child() throws IOException {
     return in(directory);
   }

@@ -5,7 +5,8 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// An object with the entries from `first` to `last`. Its name begins with the last index, so that a listing can start with what follows a snapshot.
+/// A stored object with the Raft entries from `first` to `last`. Its name begins with the last
+/// index, so that a listing can skip the segments that end before a snapshot.
 record Segment(String name, long first, long last) {
   private static final Pattern NAME = Pattern.compile("(\\d{18})-(\\d{18})\\.log\\..+");
 
@@ -14,7 +15,7 @@ record Segment(String name, long first, long last) {
         "%s-%s.log%s".formatted(digits(last), digits(first), codec.suffix()), first, last);
   }
 
-  /// Empty: somebody else's object.
+  /// Returns empty if the name is not that of a segment.
   static Optional<Segment> parse(String name) {
     return Optional.of(NAME.matcher(name))
         .filter(Matcher::matches)

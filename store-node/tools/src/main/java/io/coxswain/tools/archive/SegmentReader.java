@@ -10,7 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/// Reads the batches of one segment, and checks that they are what its name says.
+/// Reads the batches of one segment, and checks that they cover the index range in its name.
 final class SegmentReader implements Closeable {
   private final Archive archive;
   private final Segment segment;
@@ -18,7 +18,7 @@ final class SegmentReader implements Closeable {
   private final InputStream in;
   private long nextIndex;
 
-  /// A segment does not fit its name or the objects before it.
+  /// A segment's content is inconsistent with its name or with the preceding objects.
   static final class Mismatch extends IOException {
     Mismatch(Segment segment, String finding) {
       super("the segment %s %s".formatted(segment.name(), finding));

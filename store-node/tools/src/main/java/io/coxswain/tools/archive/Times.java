@@ -4,7 +4,7 @@ import com.google.protobuf.Timestamp;
 import com.google.protobuf.util.Timestamps;
 import java.time.Instant;
 
-/// Between Java's times and protobuf's.
+/// Converts between `Instant` and protobuf's `Timestamp`.
 public final class Times {
   private Times() {}
 

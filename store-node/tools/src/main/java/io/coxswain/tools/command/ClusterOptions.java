@@ -5,7 +5,7 @@ import io.coxswain.tools.process.StatusServer;
 import java.util.Optional;
 import picocli.CommandLine.Mixin;
 
-/// The flags that say how the Coxswain cluster is reached, and who may give orders about it.
+/// The flags for connecting to the Coxswain cluster and for authorizing HTTP requests.
 final class ClusterOptions {
   @Mixin EndpointOptions reached = new EndpointOptions();
 
@@ -15,7 +15,7 @@ final class ClusterOptions {
     return reached.endpoints();
   }
 
-  /// Empty: no requests are taken.
+  /// The bearer token for HTTP requests. If it is empty, no requests are accepted.
   Optional<StatusServer.Token> requestToken() {
     return tokens.token();
   }

@@ -26,7 +26,7 @@ public final class Commands {
 
   /// Returns the exit code.
   private static int run(List<String> arguments) {
-    // The JDK's HTTP server has no other switches.
+    // The JDK's HTTP server offers these settings only as system properties.
     System.setProperty("jdk.httpserver.maxConnections", "200");
     System.setProperty("sun.net.httpserver.nodelay", "true");
     return commandLine().execute(arguments.toArray(String[]::new));
@@ -110,7 +110,7 @@ public final class Commands {
     return 1;
   }
 
-  /// A process that has lost a thread must not look alive.
+  /// Halts the process, which must not appear healthy after a worker thread has crashed.
   static void die(Thread thread, Throwable error) {
     Runtime.getRuntime()
         .halt(fail("exiting because the thread " + thread.getName() + " crashed: " + error));

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// The flags that say which stopped member's data is wanted, and up to which entry.
+/// The flags that select a stopped member's data directory and the last entry to export.
 final class DataDirectoryOptions implements SnapshotSource {
   @Mixin ScratchOptions scratch = new ScratchOptions();
 

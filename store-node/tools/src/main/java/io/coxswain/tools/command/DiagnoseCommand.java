@@ -16,7 +16,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/// Prints the leader's assessment, as any member knows it.
+/// Prints the leader's assessment of the cluster, which any member can serve.
 @Command(
     name = "diagnose",
     description =
@@ -63,7 +63,7 @@ final class DiagnoseCommand implements Callable<Integer> {
         : 2;
   }
 
-  /// By the first member that answers.
+  /// Returns the response of the first member that responds.
   private DescribeResponse describe() throws IOException {
     try (Connection connection = new Connection("the cluster", cluster.endpoints())) {
       for (int tried = 1; ; tried++) {
@@ -81,7 +81,7 @@ final class DiagnoseCommand implements Callable<Integer> {
     }
   }
 
-  /// Findings quote the names of members.
+  /// Sanitizes text for the terminal, because findings contain untrusted member names.
   private static String printable(String text) {
     return SafeText.line(text, TEXT_CHARS_MAX);
   }

@@ -9,7 +9,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/// The flags that say how the Coxswain cluster is reached.
+/// The flags for connecting to the Coxswain cluster.
 final class EndpointOptions {
   @Option(
       names = "--endpoints",

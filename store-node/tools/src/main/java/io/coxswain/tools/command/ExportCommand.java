@@ -5,7 +5,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/// Any point in time of the backups, as a file that etcd's tools accept.
+/// Exports a point in time from the backups as an etcd snapshot file.
 @Command(
     name = "export",
     description = "Export the state at a point in time as an etcd snapshot file.")

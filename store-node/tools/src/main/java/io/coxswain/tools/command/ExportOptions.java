@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import picocli.CommandLine.Option;
 
-/// Writes a snapshot to a file of the user's.
+/// Writes a snapshot to the file given by `--out`.
 final class ExportOptions {
   @Option(
       names = "--out",

@@ -27,7 +27,7 @@ import picocli.CommandLine.Option;
 final class FeatureLevelCommand implements Callable<Integer> {
   private static final Duration DESCRIBE_MAX = Duration.ofSeconds(10);
 
-  /// A raise takes a linearizable read, a question to every member and a write.
+  /// Raising the level takes a linearizable read, a request to every member and a write.
   private static final Duration RAISE_MAX = Duration.ofMinutes(2);
 
   @Mixin EndpointOptions cluster = new EndpointOptions();
@@ -69,7 +69,7 @@ final class FeatureLevelCommand implements Callable<Integer> {
     return exitCode;
   }
 
-  /// One member is enough to ask, because the raise needs all of them to respond anyway.
+  /// Tries only the first endpoint, because raising the level needs all members to respond anyway.
   private int raise() throws IOException {
     URI url = cluster.urls.getFirst();
     try (Connection connection = connect(url)) {

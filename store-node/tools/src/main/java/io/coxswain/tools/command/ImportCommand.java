@@ -24,7 +24,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// The importer.
+/// Runs the importer, which replicates an etcd cluster into a new Coxswain cluster.
 @Command(
     name = "import",
     description = {

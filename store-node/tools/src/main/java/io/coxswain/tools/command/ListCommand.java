@@ -10,7 +10,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/// Shows what there is to restore.
+/// Lists the backups in a storage location.
 @Command(name = "list", description = "List the backups of all clusters in a storage location.")
 final class ListCommand implements Callable<Integer> {
   private static final String ROW = "%-18s  %-20s  %12s  %12s  %-12s  %s%n";

@@ -5,7 +5,7 @@ import java.net.InetSocketAddress;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/// The option that keeps a command's ports off other network interfaces.
+/// The flag that binds a command's ports to one IP address.
 final class ListenAddress {
   @Option(
       names = "--listen-address",

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.util.function.Consumer;
 import picocli.CommandLine.Mixin;
 
-/// The flags that say how both clusters of a primary and standby pair are reached.
+/// The flags for connecting to both clusters of a primary and standby pair.
 final class PairOptions {
   @Mixin EndpointOptions local = new EndpointOptions();
   @Mixin RemoteOptions remote = new RemoteOptions();

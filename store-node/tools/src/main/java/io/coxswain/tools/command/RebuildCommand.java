@@ -5,7 +5,8 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/// An export from a data directory and a restore in one, as the operator runs them.
+/// Exports a stopped member's data and restores it into a new data directory. The operator runs
+/// this command.
 @Command(
     name = "rebuild",
     description =

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// The flags that say which moment of which cluster is wanted.
+/// The flags that select the cluster and the point in time to restore.
 final class RecoveryOptions implements SnapshotSource {
   @Mixin StorageOptions storage = new StorageOptions();
   @Mixin TokenOptions tokens = new TokenOptions();
@@ -112,7 +112,8 @@ final class RecoveryOptions implements SnapshotSource {
         highest - result.revision());
   }
 
-  /// The archive of an idle cluster looks the same as one whose newest segments were deleted.
+  /// This is a warning and not an error, because the archive of an idle cluster looks the same as
+  /// one whose newest segments were deleted.
   static String endsEarlyWarning(String time) {
     return "Warning: the backups end before %s. If the cluster was written to in between, those writes are missing; check that the backup agent was running and that no objects were deleted"
         .formatted(time);

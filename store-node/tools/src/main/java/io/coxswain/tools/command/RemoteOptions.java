@@ -9,7 +9,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/// The flags that say how the cluster in the other site is reached.
+/// The flags for connecting to the cluster in the other site.
 final class RemoteOptions {
   @Option(
       names = "--remote-endpoints",

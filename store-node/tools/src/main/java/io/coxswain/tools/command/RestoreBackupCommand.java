@@ -5,7 +5,8 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/// An export from the backups and a restore in one, as the operator runs them.
+/// Restores a point in time from the backups into a new data directory. The operator runs this
+/// command.
 @Command(
     name = "restore",
     description = "Create the data directory for a member of a new cluster from a backup.")

@@ -71,7 +71,7 @@ final class RestoreOptions {
   private List<String> arguments(Path file, long revisionsBehind) {
     List<String> arguments = new ArrayList<>(List.of("--from=" + file));
     if (bump != 0) {
-      // Clients may have seen the revisions of an earlier restore.
+      // Also skip the revisions of an earlier restore, which clients may have seen.
       arguments.addAll(List.of("--mark-compacted", "--bump-revision=" + (bump + revisionsBehind)));
     }
     arguments.addAll(flags);

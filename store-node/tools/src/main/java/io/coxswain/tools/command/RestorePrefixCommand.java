@@ -164,7 +164,8 @@ final class RestorePrefixCommand implements Callable<Integer> {
         && (incarnation == 0 || incarnation == live.getIncarnation());
   }
 
-  /// The agent uploads every few seconds. A recent target needs those writes, and so does an undo.
+  /// Waits until the archive has the cluster's latest writes, and returns false on timeout. The
+  /// agent uploads only every few seconds, and both a recent target and an undo need those writes.
   private boolean awaitArchived(Archive archive, ReadLogResponse live)
       throws IOException, InterruptedException {
     long began = System.nanoTime();

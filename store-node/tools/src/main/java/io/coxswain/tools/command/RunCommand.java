@@ -27,7 +27,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// The backup agent.
+/// Runs the backup agent.
 @Command(
     name = "run",
     description =
@@ -38,7 +38,7 @@ final class RunCommand implements Callable<Integer> {
   private static final Duration STOP_MAX = Duration.ofSeconds(20);
   private static final int KEPT = 28;
 
-  /// A service manager may start the agent together with the members.
+  /// How long to wait for the members, which a service manager may start together with the agent.
   private static final Duration MEMBERS_START_MAX = Duration.ofMinutes(1);
 
   private static final Duration ASKED_EVERY = Duration.ofSeconds(1);
@@ -116,7 +116,8 @@ final class RunCommand implements Callable<Integer> {
             new Agent.Parts(
                 source, archives, id, ToolSupport::load, scratch, InstantSource.system()),
             policy);
-    // Else half-sent requests could take all connections. The importer takes snapshots, and can't.
+    // Without this timeout, half-sent requests could use up all connections. It is not set for all
+    // commands, because the importer receives large snapshots over HTTP.
     System.setProperty("sun.net.httpserver.maxReqTime", "10");
     try (StatusServer server = new StatusServer(listen.at(port), agent::report)) {
       server.show("/metrics", new AgentMetrics(agent, policy)::page);

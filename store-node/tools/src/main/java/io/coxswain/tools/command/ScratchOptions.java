@@ -24,14 +24,16 @@ final class ScratchOptions {
               + " command shares that directory.")
   boolean ownScratch;
 
-  /// For commands that users often interrupt: the decrypted data is also removed on Ctrl-C.
+  /// Opens a scratch directory that a shutdown hook deletes, so that Ctrl-C leaves no decrypted
+  /// data behind.
   Scratch openUntilExit() throws IOException {
     Scratch opened = open();
     Runtime.getRuntime()
         .addShutdownHook(
             new Thread(() -> {
               try {
-                // After the rename, the running command cannot add files.
+                // Rename the directory first, so that the running command cannot add files during
+                // the deletion.
                 if (Files.exists(opened.directory())) {
                   new Scratch(
                           Files.move(opened.directory(), Path.of(opened.directory() + "-closed")))

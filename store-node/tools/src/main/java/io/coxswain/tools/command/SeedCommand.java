@@ -11,7 +11,8 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/// A snapshot of the primary and `restore --standby` in one, as the operator runs them.
+/// Takes a snapshot of the primary and restores it with `restore --standby`. The operator runs this
+/// command.
 @Command(
     name = "seed",
     description =

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/// The sites of a cluster as lines for `diagnose`.
+/// Formats the sites of a cluster for the output of `diagnose`.
 final class SiteReport {
   private final DescribeResponse described;
   private final Placement placement;
@@ -23,7 +23,8 @@ final class SiteReport {
     this.layout = new SiteLayout(described.getMembership());
   }
 
-  /// Empty if no member has a site. The lines quote the names of members, so print them safely.
+  /// Returns no lines if no member has a site. The lines contain untrusted member names, so the
+  /// caller must sanitize them.
   static List<String> lines(DescribeResponse described) {
     return described.getMembership().getSitesCount() == 0
         ? List.of()

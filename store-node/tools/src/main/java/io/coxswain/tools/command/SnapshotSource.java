@@ -6,12 +6,13 @@ import java.nio.file.Path;
 
 /// Where a command gets its snapshot file from: the backups, a data directory or a primary.
 interface SnapshotSource {
-  /// @param words what the file holds
-  /// @param revisionsBehind how much later the newest backup of the same name is, under whichever cluster ID
+  /// @param words describes the file's content for the user
+  /// @param revisionsBehind how far the file is behind the newest backup with the same cluster name
+  ///     in any other archive
   record Fetched(String words, long revisionsBehind) {}
 
   Scratch scratch() throws IOException;
 
-  /// @param progress told each step
+  /// @param progress receives a message for each step
   Fetched fetch(Scratch scratch, Path target, Progress progress) throws IOException;
 }

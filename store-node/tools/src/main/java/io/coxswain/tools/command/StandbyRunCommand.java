@@ -20,7 +20,7 @@ import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 
-/// The replicator.
+/// Runs the replicator of the local cluster.
 @Command(
     name = "run",
     defaultValueProvider = StandbyRunCommand.OptionalStorage.class,
@@ -43,7 +43,7 @@ final class StandbyRunCommand implements Callable<Integer> {
 
   @Mixin ListenAddress listen = new ListenAddress();
 
-  /// An option with a default is not required.
+  /// Makes `--storage` optional: picocli does not require an option that has a default.
   static final class OptionalStorage implements IDefaultValueProvider {
     @Override
     public @Nullable String defaultValue(ArgSpec argument) {

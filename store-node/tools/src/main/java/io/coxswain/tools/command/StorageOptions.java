@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// The flags that say where backups lie.
+/// The flags that configure the backup storage.
 final class StorageOptions {
   private static final String S3 = "s3://";
 

@@ -19,7 +19,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
-/// Follows etcd as a client. A watch tells of keys alone: leases and compactions are asked for, and users must not change.
+/// Replicates etcd through its client API. A watch reports only keys, so leases and compactions are
+/// polled, and users must not change during the import.
 public final class CopyFeed implements Feed {
   private static final int LEASES_AT_ONCE = 5000;
 
@@ -32,8 +33,8 @@ public final class CopyFeed implements Feed {
 
   private long compacted;
 
-  /// @param etcd for the thread that forwards
-  /// @param watched the same cluster, for the thread that receives
+  /// @param etcd the client for the forwarding thread
+  /// @param watched a second client of the same cluster, for the receiving thread
   public CopyFeed(Remote etcd, Remote watched, Journal journal) throws IOException {
     this.etcd = etcd;
     this.journal = journal;
@@ -80,7 +81,8 @@ public final class CopyFeed implements Feed {
     return true;
   }
 
-  /// One that has ended meanwhile is granted all the same: its keys are deleted by later revisions.
+  /// Grants the missing leases in the new cluster. A lease that has since expired in etcd is
+  /// granted too; later revisions delete its keys.
   private void grant(Set<Long> leases, Target target) throws IOException {
     for (List<Long> some :
         inBatches(leases.stream().filter(id -> id != 0 && !granted.contains(id)))) {

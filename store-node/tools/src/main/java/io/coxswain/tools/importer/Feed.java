@@ -5,30 +5,33 @@ import io.coxswain.api.migration.ImportResponse;
 import java.io.IOException;
 import java.time.Duration;
 
-/// One way to learn etcd's changes. But for its own tasks, it is used by one thread.
+/// A source of etcd's changes. The receiving thread calls [#receive()] and [#leave()], and the
+/// forwarding thread calls the other methods.
 public interface Feed {
-  /// Of the changes in one request to the new cluster.
+  /// The size limit for the changes in one request to the new cluster.
   int BATCH_BYTES = 256 << 10;
 
-  /// Takes changes into the journal; repeated on a thread of its own.
+  /// Receives changes into the journal, and returns the delay until the next call.
   Duration receive() throws IOException;
 
-  /// Whether the journal will hold all that follows a snapshot that is saved now.
+  /// Whether a snapshot may be taken, because the journal will contain every change after it.
   boolean hasBegun();
 
-  /// Passes on the next changes; answers whether there were any.
+  /// Forwards the next changes to the new cluster, and returns whether there were any.
   boolean forward(Target target) throws IOException;
 
-  /// Whether all is passed on that etcd had at that moment.
+  /// Whether the new cluster has all changes that etcd had when it returned `source`.
   boolean hasReached(ImportResponse target, StatusResponse source);
 
-  /// Makes good what its changes don't tell. Called every few seconds, and under the fence.
+  /// Copies the state that the feed's changes do not carry. Called every few seconds, and again
+  /// after etcd is fenced.
   void reconcile(Target target) throws IOException;
 
-  /// Takes back what was done to etcd for following it. Called by the thread of [#receive()], instead of it.
+  /// Detaches from etcd and undoes the feed's setup there. After the switchover, the receiving
+  /// thread calls this instead of [#receive()].
   void leave() throws IOException;
 
-  /// Something that no further attempt can mend.
+  /// Creates the exception for a failure that no retry can fix.
   static IOException broken(String why) {
     return new IOException(
         why

@@ -7,7 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 
-/// The file that the new cluster is restored from: written once, and there only when it is whole. Thread-safe.
+/// The etcd snapshot file that the new cluster is restored from. It is written once, atomically.
+/// Thread-safe.
 public final class FirstSnapshot {
   private final Path file;
 
@@ -24,7 +25,7 @@ public final class FirstSnapshot {
     return Files.exists(file);
   }
 
-  /// Does nothing if there is one.
+  /// Saves the snapshot, unless the file already exists.
   public synchronized void save(Content content) throws IOException {
     if (!exists()) {
       Path part = file.resolveSibling("snapshot.part");

@@ -12,16 +12,18 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
 
-/// One import, on two threads: one takes etcd's changes, the other saves the snapshot, passes the changes on, and switches.
+/// Runs one import on two threads. One receives etcd's changes. The other saves the snapshot,
+/// forwards the changes and performs the switchover.
 public final class Importer {
   private static final Duration IDLE = Duration.ofMillis(20);
   private static final Duration WAITING = Duration.ofMillis(500);
   private static final Duration RECONCILE_EVERY = Duration.ofSeconds(2);
 
-  /// With very many leases etcd is asked for them less often.
+  /// The reconcile interval grows by this multiple of the last reconcile's duration, so that etcd
+  /// is polled less often if it has many leases.
   private static final int REST_FACTOR = 4;
 
-  /// Short: etcd may be fenced.
+  /// The maximum backoff after a failure. It is short because etcd may be fenced meanwhile.
   private static final Duration PAUSE_MAX = Duration.ofSeconds(2);
 
   private final Remote etcd;
@@ -49,12 +51,12 @@ public final class Importer {
     this.open = switchover.last().getStep() == Switch.Step.SUCCEEDED;
   }
 
-  /// @param fatal told of an error that has ended a thread
+  /// @param fatal called when an error terminates a worker thread
   public void start(Thread.UncaughtExceptionHandler fatal) {
     workers.forEach(worker -> worker.start(stop, fatal));
   }
 
-  /// Lets a switch come to its end, so that etcd is not left fenced.
+  /// Stops the workers, and resolves a switchover in progress so that etcd is not left fenced.
   public void stop() {
     stop.countDown();
     if (switchover.isUnsettled()) {
@@ -62,7 +64,7 @@ public final class Importer {
     }
   }
 
-  /// Orders one attempt to switch; there is never a second one under the same name.
+  /// Requests one switchover attempt. Each name is attempted at most once.
   public void requestSwitch(String name) {
     requested.set(Optional.of(name));
   }
@@ -104,7 +106,8 @@ public final class Importer {
     return more ? Duration.ZERO : IDLE;
   }
 
-  /// Answers whether the new cluster takes changes. Until there is one, the snapshot for it is saved.
+  /// Returns whether the new cluster accepts imported changes. While it is unreachable and no
+  /// snapshot exists, this saves the snapshot to bootstrap it from.
   private boolean meetTarget() throws IOException {
     try {
       open = target.isOpen();

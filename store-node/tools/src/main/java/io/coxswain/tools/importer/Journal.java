@@ -17,11 +17,12 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
-/// The importer's disk: changes by their position, and a few named records. A crash loses only the last writes, and none before a [#sync()]. Thread-safe.
+/// The importer's durable state: etcd's changes, keyed by revision or Raft index, and a few named
+/// records. A crash can lose only the most recent writes, and none before a [#sync()]. Thread-safe.
 public final class Journal implements AutoCloseable {
   private static final long BUFFER_BYTES = 8 << 20;
 
-  /// Every deleted range slows later reads a little.
+  /// The minimum number of changes to trim at once, because each range tombstone slows later reads.
   private static final int TRIMMED_AT_ONCE = 1000;
 
   private final Options options;
@@ -54,12 +55,12 @@ public final class Journal implements AutoCloseable {
     }
   }
 
-  /// Positions sort before names.
+  /// Encodes a position. The leading zero byte sorts it before all record names.
   private static byte[] key(long position) {
     return ByteBuffer.allocate(1 + Long.BYTES).put((byte) 0).putLong(position).array();
   }
 
-  /// Empty if it was never written.
+  /// Returns a named record, or empty bytes if it was never written.
   public ByteString get(String name) throws IOException {
     return access(() ->
         Optional.ofNullable(db.get(name.getBytes(UTF_8)))
@@ -71,7 +72,7 @@ public final class Journal implements AutoCloseable {
     return access(() -> Optional.ofNullable(db.get(key(position))).map(ByteString::copyFrom));
   }
 
-  /// Writes a record, and with it at once the changes from a position on.
+  /// Atomically writes a named record and consecutive changes starting at position `first`.
   public void put(String name, MessageLite value, long first, List<? extends MessageLite> changes)
       throws IOException {
     var _ =
@@ -87,7 +88,7 @@ public final class Journal implements AutoCloseable {
         });
   }
 
-  /// Durable when it returns.
+  /// Writes a named record and fsyncs it.
   public void put(String name, MessageLite value) throws IOException {
     put(name, value, 0, List.of());
     sync();
@@ -101,9 +102,10 @@ public final class Journal implements AutoCloseable {
         });
   }
 
-  /// Changes from `first` to at most `last`, as many as fit `bytesMax` but at least one.
+  /// Reads the changes from `first` to at most `last`: as many as fit in `bytesMax`, but at least
+  /// one.
   ///
-  /// @throws IOException also if one of them is missing
+  /// @throws IOException on an I/O error, or if a change is missing
   public List<ByteString> read(long first, long last, int bytesMax) throws IOException {
     List<ByteString> changes = new ArrayList<>();
     long bytes = 0;
@@ -122,7 +124,7 @@ public final class Journal implements AutoCloseable {
     return changes;
   }
 
-  /// The changes before a position are no longer needed.
+  /// Discards the changes before a position, once enough have accumulated.
   public synchronized void trim(long position) throws IOException {
     if (position - trimmed >= TRIMMED_AT_ONCE) {
       trimmed =
@@ -133,7 +135,7 @@ public final class Journal implements AutoCloseable {
     }
   }
 
-  /// Nobody may use it meanwhile.
+  /// Closes the journal. No other thread may be using it.
   @Override
   public void close() {
     db.close();

@@ -33,22 +33,24 @@ import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 
-/// Either cluster, by etcd's API. For one thread.
+/// An etcd API client for either the source or the new cluster. Not thread-safe.
 public record Remote(Connection connection) {
-  /// For all but hashes and snapshots.
+  /// The deadline for all RPCs except hashes and snapshots.
   public static final Duration CALL_MAX = Duration.ofSeconds(10);
 
-  /// The least key, and as an end all keys.
+  /// The smallest key. As a range end, it means that the range is unbounded.
   static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
 
-  /// Linearizable, so the member that later calls go to has at least this.
+  /// Returns the member's status after a linearizable read, so that this and later calls to the
+  /// member reflect all earlier writes.
   public StatusResponse status() throws IOException {
     var _ = send(ReadProbe.REQUEST);
     return connection.call(
         member -> maintenance(member).status(StatusRequest.getDefaultInstance()));
   }
 
-  /// As current as a linearizable read, which an importing cluster would reject.
+  /// Reads a range with linearizable freshness. An importing cluster rejects linearizable ranges,
+  /// so this sends a read probe and then a serializable range.
   RangeResponse range(RangeRequest.Builder request) throws IOException {
     var _ = send(ReadProbe.REQUEST);
     return send(request.setSerializable(true).build());
@@ -69,7 +71,7 @@ public record Remote(Connection connection) {
         .getAlarmsList();
   }
 
-  /// Raises or lowers etcd's CORRUPT alarm, under which neither keys nor leases change.
+  /// Raises or disarms etcd's CORRUPT alarm, which blocks all changes to keys and leases.
   void fence(long id, boolean raised) throws IOException {
     var _ =
         connection.call(member ->
@@ -101,7 +103,7 @@ public record Remote(Connection connection) {
         .collect(Collectors.toSet());
   }
 
-  /// 0: there is no such lease any more.
+  /// Returns the lease's granted TTL, or 0 if the lease does not exist.
   long grantedSeconds(long lease) throws IOException {
     return connection
         .call(member ->
@@ -111,7 +113,8 @@ public record Remote(Connection connection) {
         .getGrantedTTL();
   }
 
-  /// Changes with every user, role and password; empty: etcd 3.4 doesn't tell.
+  /// Returns the auth status, whose revision changes with every user, role and password change.
+  /// Empty for etcd 3.4, which lacks the RPC.
   Optional<AuthStatusResponse> auth() throws IOException {
     return connection.call(member -> {
       try {
@@ -131,13 +134,14 @@ public record Remote(Connection connection) {
     });
   }
 
-  /// Begins to hash all keys; the caller's context bounds it.
+  /// Starts a `HashKV` of all keys. The deadline comes from the caller's gRPC context.
   Future<HashKVResponse> hash() throws IOException {
     return connection.call(
         member -> MaintenanceGrpc.newFutureStub(member).hashKV(HashKVRequest.getDefaultInstance()));
   }
 
-  /// The compacted revision between `known` and `current`. etcd tells it only with a hash, so it is searched for.
+  /// Finds the compacted revision between `known` and `current` by binary search, because etcd
+  /// reports it only with a hash of all keys.
   long compacted(long known, long current) throws IOException {
     long low = Math.max(known, 1);
     if (!isCompacted(low)) {

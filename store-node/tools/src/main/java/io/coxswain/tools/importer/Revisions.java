@@ -14,12 +14,12 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/// Turns the events of one revision back into a request that makes the same records.
+/// Converts the watch events of one revision into a request that reproduces them.
 final class Revisions {
-  /// Fewer deletions than this are not worth a question.
+  /// A shorter run of deletions is not worth the count request that merging it requires.
   private static final int RUN_MIN = 64;
 
-  /// A little more than etcd takes by default, and less than the new cluster does.
+  /// Slightly above etcd's default request size limit, and below the new cluster's.
   private static final int REQUEST_BYTES_MAX = 1792 << 10;
 
   private Revisions() {}
@@ -28,9 +28,10 @@ final class Revisions {
     return txn(events.stream().map(Revisions::operation).toList());
   }
 
-  /// The same for one that may have deleted more keys than a request can name.
+  /// Like [#request], for a revision that may have deleted more keys than fit in a request. It uses
+  /// range deletes or a lease revocation instead.
   ///
-  /// @param target stands at the revision before
+  /// @param target the new cluster, which must be at the preceding revision
   static InternalRaftRequest.Builder shortRequest(List<Event> events, Remote target)
       throws IOException {
     List<RequestOp> operations = new ArrayList<>();
@@ -44,8 +45,8 @@ final class Revisions {
     InternalRaftRequest.Builder request = txn(operations);
     if (request.build().getSerializedSize() > REQUEST_BYTES_MAX
         && events.stream().allMatch(Revisions::deletes)) {
-      // No request to etcd could name so many keys that lie between others: they have ended with
-      // their lease.
+      // No etcd request could list this many non-adjacent keys, so a lease revocation must have
+      // deleted them.
       for (KeyValue first :
           target.range(RangeRequest.newBuilder().setKey(key(events.getFirst()))).getKvsList()) {
         request.clear().getLeaseRevokeBuilder().setID(first.getLease());
@@ -60,7 +61,8 @@ final class Revisions {
         && ByteString.unsignedLexicographicalComparator().compare(key(one), key(next)) < 0;
   }
 
-  /// Deletions become one range where no other key lies between them.
+  /// Adds the operations for a run of events. Deletions are merged into a range delete if the range
+  /// contains no other key.
   private static void addRun(List<Event> run, Remote target, List<RequestOp> operations)
       throws IOException {
     ByteString from = key(run.getFirst());

@@ -18,17 +18,19 @@ import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Attempts to end the import. Each step is in the journal before it is taken, so an importer that was killed ends the attempt when it starts again.
+/// Switches from etcd to the new cluster. Each step is journaled before it runs, so an importer
+/// that was killed completes or rolls back the attempt when it restarts.
 final class Switchover {
   private static final Logger LOG = LoggerFactory.getLogger(Switchover.class);
   private static final String LAST = "switch";
 
-  /// For getting level before the fence, and once more under it.
+  /// The timeout of each phase: catching up before etcd is fenced, and switching while it is
+  /// fenced.
   private static final Duration STEP_MAX = Duration.ofSeconds(30);
 
   private static final Duration CHANGES_AWAITED = Duration.ofMillis(2);
 
-  /// A lag that is caught up with in this time is short enough for the fence.
+  /// etcd is fenced only once a catch-up round takes no longer than this.
   private static final Duration LEVEL = Duration.ofMillis(500);
 
   private final Remote etcd;
@@ -45,19 +47,20 @@ final class Switchover {
     this.last = Switch.parseFrom(journal.get(LAST));
   }
 
-  /// Any thread.
+  /// The state of the latest attempt. Any thread may call this.
   Switch last() {
     return last;
   }
 
-  /// Any thread.
+  /// Whether an attempt has started and has neither succeeded nor failed. Any thread may call this.
   boolean isUnsettled() {
     return !last.getRequest().isEmpty()
         && last.getStep() != Switch.Step.SUCCEEDED
         && last.getStep() != Switch.Step.FAILED;
   }
 
-  /// Makes one attempt, unless one was made for that request. [#settle()] has to follow.
+  /// Attempts the switchover, unless this request was already attempted. The caller must call
+  /// [#settle()] afterwards.
   void attempt(String request) throws IOException {
     if (!journal.get(LAST + "/" + request).isEmpty()) {
       return;
@@ -80,7 +83,8 @@ final class Switchover {
     }
   }
 
-  /// Ends an attempt that has not ended: as a success if the new cluster is open, else by lifting the fence.
+  /// Resolves an attempt in progress. It succeeds if the new cluster accepts writes; otherwise etcd
+  /// is unfenced and it fails.
   void settle() throws IOException {
     Switch.Step step = last.getStep();
     if (!isUnsettled()) {
@@ -109,7 +113,7 @@ final class Switchover {
             .setMessage(last.getMessage() + "; nothing has changed, and etcd is not fenced"));
   }
 
-  /// The request for a fence may take effect after it was given up.
+  /// Unfences etcd if a timed-out fencing request took effect after its attempt had failed.
   void liftLateFence() throws IOException {
     if (last.getStep() == Switch.Step.FAILED
         && last.getFenceId() != 0

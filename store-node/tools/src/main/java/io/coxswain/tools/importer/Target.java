@@ -11,7 +11,7 @@ import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The new cluster. For one thread.
+/// The client of the new cluster's import service. Not thread-safe.
 public final class Target {
   private final Remote remote;
   private @Nullable ImportResponse position;
@@ -24,7 +24,8 @@ public final class Target {
     return remote;
   }
 
-  /// Where it stands. No earlier request can change that any more.
+  /// Returns the new cluster's import position. No earlier request that is still in flight can
+  /// change it.
   public ImportResponse position() throws IOException {
     if (position == null) {
       ImportState found = send(ImportRequest.newBuilder()).getState();
@@ -40,21 +41,22 @@ public final class Target {
     return position().getState().getPhase() == ImportState.Phase.OPEN;
   }
 
-  /// Of its changes perhaps only the first are taken: [#position()] tells.
+  /// Sends changes to the new cluster. It may apply only a prefix of them, which [#position()] then
+  /// shows.
   public void apply(ImportRequest.Builder request) throws IOException {
     long sequence = position().getState().getSequence();
     position = null;
     position = send(request.setSequence(sequence));
   }
 
-  /// Applies requests without anybody's permissions.
+  /// Applies requests without authorization checks.
   void apply(List<InternalRaftRequest.Builder> requests) throws IOException {
     ImportRequest.Builder all = ImportRequest.newBuilder();
     requests.forEach(one -> all.addChangesBuilder().setRequest(unjudged(one)));
     apply(all);
   }
 
-  /// Encodes a request that needs no permission.
+  /// Encodes a request so that it bypasses authorization.
   public static ByteString unjudged(InternalRaftRequest.Builder request) {
     return request
         .setHeader(RequestHeader.newBuilder().setCoxswainOwn(true))

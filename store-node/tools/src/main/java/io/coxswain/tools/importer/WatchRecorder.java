@@ -35,17 +35,18 @@ final class WatchRecorder {
     this.head = Int64Value.parseFrom(journal.get(HEAD)).getValue();
   }
 
-  /// The last revision in the journal, or the one before its first; 0: it has not begun.
+  /// The last revision in the journal, or the revision before the watch's start if there is none
+  /// yet. It is 0 before recording starts.
   long head() {
     return head;
   }
 
-  /// Whether etcd has confirmed a watch since the start.
+  /// Whether etcd has confirmed a watch since this process started.
   boolean hasBegun() {
     return created;
   }
 
-  /// Takes one answer, or waits a second for it.
+  /// Records one watch response, waiting up to a second for it.
   void record() throws IOException {
     if (head == 0) {
       long now = etcd.status().getHeader().getRevision();
@@ -63,7 +64,7 @@ final class WatchRecorder {
   private WatchResponse next(Channel member) throws IOException {
     try {
       if (watch == null) {
-        // Else a member that is cut off would be silent for ever.
+        // Require a leader, or the watch on a partitioned member would stay silent forever.
         Metadata headers = new Metadata();
         headers.put(Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER), "true");
         watch =

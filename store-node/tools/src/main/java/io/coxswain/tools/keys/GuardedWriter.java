@@ -15,12 +15,14 @@ import java.util.List;
 
 /// Writes changes in bounded transactions that fail if another client has written in between.
 final class GuardedWriter {
-  /// Both are below the defaults of `--max-txn-ops` and `--max-request-bytes`.
+  /// The limits of a transaction are below the defaults of `--max-txn-ops` and
+  /// `--max-request-bytes`.
   static final int TXN_KEYS_MAX = 100;
 
   private static final int TXN_BYTES_MAX = 256 << 10;
 
-  /// Every member visits all keys of a range comparison while other writes wait.
+  /// A prefix with more keys gets no range comparison, because every member scans the whole range
+  /// while other writes wait.
   private static final int COMPARED_KEYS_MAX = 10_000;
 
   private final LiveCluster cluster;
@@ -32,8 +34,8 @@ final class GuardedWriter {
   private long revision;
   private long written;
 
-  /// @param keys the most that the prefix holds during the restore
-  /// @param revision at which the prefix was read
+  /// @param keys the maximum number of keys in the prefix during the restore
+  /// @param revision the revision at which the prefix was read
   GuardedWriter(LiveCluster cluster, KeyRange prefix, long keys, long revision) {
     this.cluster = cluster;
     this.prefix = prefix;

@@ -30,7 +30,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 
-/// The requests of a prefix restore to the running cluster. After a transient failure it tries the next member. For one thread.
+/// The client that a prefix restore uses for the running cluster. After a transient failure it
+/// tries the next member. Not thread-safe.
 public final class LiveCluster implements AutoCloseable {
   private static final Duration CALL_MAX = Duration.ofSeconds(30);
   private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
@@ -59,7 +60,7 @@ public final class LiveCluster implements AutoCloseable {
             .read(ReadLogRequest.getDefaultInstance()));
   }
 
-  /// An empty check against the current usage of one member and of all tenants.
+  /// Creates a [SpaceCheck] from the current usage of one member and of all tenants.
   SpaceCheck spaceCheck() throws IOException {
     DescribeResponse described =
         call(member -> admin(member).describe(DescribeRequest.getDefaultInstance()));
@@ -83,7 +84,8 @@ public final class LiveCluster implements AutoCloseable {
                     .build()));
   }
 
-  /// Returns the first keys of a range. A request can limit only their number, so that follows the size of the responses.
+  /// Returns the first page of a range. A request can limit only the number of keys, so the limit
+  /// adapts to the size of the responses.
   List<KeyValue> page(ByteString from, ByteString end, long revision) throws IOException {
     RangeRequest.Builder request =
         RangeRequest.newBuilder().setKey(from).setRangeEnd(end).setRevision(revision);

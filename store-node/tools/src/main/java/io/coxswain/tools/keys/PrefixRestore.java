@@ -35,11 +35,11 @@ public final class PrefixRestore {
   private boolean skipsLeased;
   private boolean detaches;
 
-  /// Which keys are restored although they are not attached to their former lease any more. Such a
-  /// key can be a released lock, which nobody would release again, so by default it is skipped.
+  /// Selects how to restore keys that are not attached to their former lease. Such a key can be a
+  /// released lock, which nobody would release again, so by default it is skipped.
   ///
-  /// @param detachExpired restore it without a lease if the lease is gone
-  /// @param recreateLeased attach it to the lease again if the lease exists
+  /// @param detachExpired restore the key without a lease if the lease is gone
+  /// @param recreateLeased attach the key to the lease again if the lease exists
   public record Leases(boolean detachExpired, boolean recreateLeased) {}
 
   /// Each consumer receives whole lines.
@@ -109,7 +109,8 @@ public final class PrefixRestore {
     return start.getHeader().getRevision();
   }
 
-  /// Reads the current revision, because the starting one may have been compacted during the replay.
+  /// Writes the planned deletes and puts to files. It compares against the current revision,
+  /// because the starting one may have been compacted during the replay.
   private SpaceCheck plan(PrefixDiff diff, Path deleteFile, Path putFile) throws IOException {
     RangeResponse now = cluster.count(prefix);
     if (now.getCount() != start.getCount()) {
@@ -145,7 +146,8 @@ public final class PrefixRestore {
     }
   }
 
-  /// The transactions cannot see the deletion of other keys, nor any write to other keys of a large prefix.
+  /// Compares the prefix again after the writes. The transaction guards miss concurrent deletions
+  /// of other keys and, in a large prefix, any write to other keys.
   private void verify(PrefixDiff diff, long revision) throws IOException {
     diff.visit(
         revision,

@@ -19,15 +19,16 @@ import java.util.List;
 ///
 /// Deleted and replaced values count until a compaction, so no change frees any bytes.
 final class SpaceCheck {
-  /// The bytes of a stored record beyond the restored `KeyValue`: its revision, and larger numbers.
+  /// The overhead of a stored record over the restored `KeyValue`: its revision key and longer
+  /// varints.
   private static final int RECORD_BYTES = 32;
 
-  /// A member checks each put of a transaction with an estimate that is at most this much higher.
+  /// The most by which a member overestimates the size of a put when it checks a tenant's limit.
   private static final int TENANT_MARGIN_BYTES = 40;
 
   private static final int QUOTA_MARGIN_BYTES = 256;
 
-  /// The memory of a key in a member, beyond its own bytes.
+  /// The memory overhead per key in a member.
   private static final int KEY_MEMORY_BYTES = 40;
 
   /// Large tenants with limits cannot use the last fifth of the key memory.
@@ -125,7 +126,7 @@ final class SpaceCheck {
     }
   }
 
-  /// After the restore.
+  /// The key memory that would be free after the restore.
   private long freeKeyMemory() {
     return space.getKeysBytesMax() - space.getKeysBytes() - total.keyMemory;
   }

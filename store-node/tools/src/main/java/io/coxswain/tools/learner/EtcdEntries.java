@@ -10,9 +10,11 @@ import io.coxswain.tools.importer.Target;
 import java.io.IOException;
 import java.util.Set;
 
-/// The part of an entry of etcd's log that the new cluster has to apply. Source: etcd `server/etcdserver/apply`.
+/// Converts an entry of etcd's Raft log into the change that the new cluster must apply. Source:
+/// etcd `server/etcdserver/apply`.
 final class EtcdEntries {
-  /// Reads, logins, and what is about etcd's own members and versions.
+  /// The request fields that change no imported state: reads, logins, and etcd's own member and
+  /// version metadata.
   private static final Set<String> WITHOUT_EFFECT =
       Set.of(
           "ID",
@@ -42,7 +44,8 @@ final class EtcdEntries {
               .formatted(entry.getIndex()));
     }
     if (request.hasCompaction() || request.hasLeaseGrant() || request.hasLeaseCheckpoint()) {
-      // etcd has judged these before it proposed them, if at all.
+      // etcd authorizes these requests before it proposes them, if at all, and not when it applies
+      // them.
       change.setRequest(Target.unjudged(request.toBuilder()));
     } else if (request.getAllFields().keySet().stream()
         .anyMatch(field -> !WITHOUT_EFFECT.contains(field.getName()))) {

@@ -13,11 +13,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
-/// A Raft member without a timer: it appends and votes (thesis, figure 3.1), and never campaigns. An answer may be sent only after the journal was synced. Thread-safe.
+/// A Raft follower without an election timer: it appends and votes (thesis, figure 3.1), but never
+/// campaigns. The caller must fsync the journal before it sends a response. Thread-safe.
 final class Follower {
   private static final String STATE = "raft";
 
-  /// So long after word of a leader nobody gets a vote (thesis 4.2.3): etcd's default election timeout.
+  /// Vote requests are ignored for this long after a message from the leader (thesis 4.2.3). The
+  /// value is etcd's default election timeout.
   private static final Duration LEADER_TRUSTED = Duration.ofSeconds(1);
 
   private static final ByteString TRANSFER = ByteString.copyFromUtf8("CampaignTransfer");
@@ -56,7 +58,7 @@ final class Follower {
     Message.Builder answer = Message.newBuilder().setType(MessageType.MsgAppResp);
     if (message.getTerm() < state.getTerm()) {
       return answer;
-    } // its term deposes the sender
+    } // the higher term in the response makes the sender step down
     enter(message.getTerm());
     trustedUntilNanos = nanos.getAsLong() + LEADER_TRUSTED.toNanos();
     if (message.getType() == MessageType.MsgHeartbeat) {
@@ -80,7 +82,7 @@ final class Follower {
     return answer.setIndex(append(message));
   }
 
-  /// Answers the last index that is known to be the leader's.
+  /// Appends the entries, and returns the last index that is known to match the leader's log.
   private long append(Message message) throws IOException {
     List<Entry> entries = message.getEntriesList();
     long first = message.getIndex() + 1;
@@ -147,7 +149,7 @@ final class Follower {
     return index <= state.getLastIndex() && termAt(index) == term;
   }
 
-  /// Known from the commit index on.
+  /// Returns an entry's term. Entries before the commit index may have been trimmed.
   private long termAt(long index) throws IOException {
     return index == 0 ? 0 : Entry.parseFrom(journal.get(index).orElseThrow()).getTerm();
   }

@@ -33,7 +33,8 @@ import javax.net.ssl.SSLContext;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Follows etcd's log, so that leases, compactions, users and roles arrive as they happened.
+/// Replicates etcd's Raft log as a learner, so that changes to leases, compactions, users and roles
+/// also arrive in order.
 public final class LearnerFeed implements Feed {
   private static final Logger LOG = LoggerFactory.getLogger(LearnerFeed.class);
   private static final String IDENTITY = "identity";
@@ -48,13 +49,13 @@ public final class LearnerFeed implements Feed {
   private final Map<Long, Thread> streams = new HashMap<>();
   private LearnerIdentity self;
 
-  /// Where etcd's members reach the importer.
+  /// The importer's peer address, which etcd's members connect to.
   ///
-  /// @param socket where it listens
-  /// @param certificates for an https URL
+  /// @param socket the address to listen on
+  /// @param certificates the TLS credentials, used if the URL is https
   public record Address(URI url, InetSocketAddress socket, ClientCredentials certificates) {}
 
-  /// @param etcd for the thread that receives
+  /// @param etcd the client for the receiving thread
   public LearnerFeed(Remote etcd, Journal journal, FirstSnapshot snapshot, Address address)
       throws IOException {
     this.etcd = etcd;
@@ -65,7 +66,8 @@ public final class LearnerFeed implements Feed {
     this.follower = new Follower(journal, System::nanoTime);
     this.self = LearnerIdentity.parseFrom(journal.get(IDENTITY));
     this.port = new PeerPort(address.socket(), tls, follower, journal, snapshot);
-    port.open(self); // at once: if it was promoted, etcd may answer nothing without it
+    // Serve peers immediately: if the learner was promoted, etcd may have no quorum without it.
+    port.open(self);
   }
 
   @Override
@@ -103,7 +105,8 @@ public final class LearnerFeed implements Feed {
     return LOOK_EVERY;
   }
 
-  /// Always under a new id: an importer that has lost its disk has forgotten what it acknowledged.
+  /// Joins etcd as a learner. It always gets a new member ID, because an importer that lost its
+  /// disk lacks entries that the old ID acknowledged.
   private void join() throws IOException {
     StatusResponse status = etcd.status();
     if (!status.getVersion().matches("3\\.[67]\\.\\d+")) {
@@ -157,7 +160,8 @@ public final class LearnerFeed implements Feed {
             call.apply(ClusterGrpc.newBlockingStub(member).withDeadlineAfter(Remote.CALL_MAX)));
   }
 
-  /// An etcd that still has its whole log sends no snapshot.
+  /// Whether any entry is committed. This does not wait for a snapshot, because etcd sends none
+  /// while it has its whole log.
   @Override
   public boolean hasBegun() {
     return follower.state().getCommit() > 0;
@@ -188,7 +192,7 @@ public final class LearnerFeed implements Feed {
     return target.getState().getIndex() >= source.getRaftIndex();
   }
 
-  /// The log tells all.
+  /// Does nothing, because the Raft log carries all changes.
   @Override
   public void reconcile(Target target) {}
 

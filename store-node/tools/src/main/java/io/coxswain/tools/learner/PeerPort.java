@@ -37,11 +37,12 @@ import javax.net.ssl.SSLParameters;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Where etcd's members call. Answers travel on the streams that they open here; without one they are dropped, as Raft allows.
+/// The HTTP server for etcd's peer protocol. Raft responses go out on the streams that etcd's
+/// members open. A response to a member without a stream is dropped, as Raft allows.
 final class PeerPort implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PeerPort.class);
 
-  /// etcd gives a stream up after 5 s of silence.
+  /// The keepalive interval. etcd closes a stream after 5 s of silence.
   private static final Duration HEARTBEAT = Duration.ofSeconds(1);
 
   private static final int ANSWERS_MAX = 4096;
@@ -55,7 +56,7 @@ final class PeerPort implements AutoCloseable {
   private final Map<String, BlockingQueue<Message>> answers = new ConcurrentHashMap<>();
   private volatile LearnerIdentity self = LearnerIdentity.getDefaultInstance();
 
-  /// @param tls then every caller needs a certificate
+  /// @param tls if present, every peer must present a client certificate
   PeerPort(
       InetSocketAddress address,
       Optional<SSLContext> tls,
@@ -88,17 +89,18 @@ final class PeerPort implements AutoCloseable {
     return server;
   }
 
-  /// Until then everybody is told that it is unknown.
+  /// Sets the learner's identity. Until it has a member ID, every request gets HTTP 404.
   void open(LearnerIdentity identity) {
     self = identity;
   }
 
-  /// Whether any member has reached this port.
+  /// Whether any member has a message stream open to this port.
   boolean isCalled() {
     return !answers.isEmpty();
   }
 
-  /// Takes any message but a snapshot, which comes with its file.
+  /// Passes a message to the follower. `MsgSnap` is ignored, because it is valid only together with
+  /// its file.
   void deliver(Message message) throws IOException {
     if (message.getType() != MessageType.MsgSnap) {
       step(message);
@@ -166,7 +168,8 @@ final class PeerPort implements AutoCloseable {
     }
   }
 
-  /// The file comes without its checksum.
+  /// Receives a snapshot from the leader. etcd sends the file without the SHA-256 trailer, so this
+  /// appends it.
   private void takeSnapshot(InputStream body) throws IOException {
     Message message = PeerWire.read(body);
     if (message.getType() != MessageType.MsgSnap || message.getTo() != self.getMemberId()) {
@@ -184,7 +187,7 @@ final class PeerPort implements AutoCloseable {
         .log("received a snapshot from etcd");
   }
 
-  /// One sync covers all answers that wait.
+  /// Streams Raft responses to one member. One fsync of the journal covers each batch of responses.
   private void sendAnswers(String member, OutputStream stream)
       throws IOException, InterruptedException {
     BlockingQueue<Message> queue = new ArrayBlockingQueue<>(ANSWERS_MAX);
@@ -208,7 +211,8 @@ final class PeerPort implements AutoCloseable {
     }
   }
 
-  /// Only heartbeats, until the caller goes: refused, it would call ten times a second.
+  /// Sends only keepalives on the `msgapp` stream until the peer disconnects. If the stream were
+  /// rejected, etcd would retry ten times a second.
   private static void sendNoAppends(OutputStream stream) throws IOException, InterruptedException {
     while (true) {
       stream.write(0);

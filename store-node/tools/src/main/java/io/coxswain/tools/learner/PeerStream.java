@@ -13,7 +13,8 @@ import javax.net.ssl.SSLContext;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Reads what one member of etcd has to say, until the connection ends. Without it the member posts each message, which works and is slower.
+/// Reads Raft messages from one etcd member until the connection closes. Without this stream, the
+/// member falls back to a slower POST for each message.
 record PeerStream(
     LearnerIdentity self, long member, String url, Optional<SSLContext> tls, PeerPort port)
     implements Runnable {

@@ -11,16 +11,17 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.Map;
 
-/// etcd's `message` codec and headers (`server/etcdserver/api/rafthttp`). Its second codec is only used towards those who ask for it.
+/// etcd's `message` codec and headers (`server/etcdserver/api/rafthttp`). The `msgappv2` codec is
+/// not needed, because etcd uses it only for peers that request it.
 final class PeerWire {
   static final String MESSAGES = "/raft/stream/message/";
   static final String CLUSTER = "X-Etcd-Cluster-ID";
 
-  /// Keeps a stream from being given up as silent.
+  /// The keepalive message, which prevents etcd from closing an idle stream.
   static final Message LINK_HEARTBEAT =
       Message.newBuilder().setType(MessageType.MsgHeartbeat).build();
 
-  /// etcd sends a megabyte, or one entry.
+  /// The size limit of a message. etcd sends at most 1 MiB of entries, or a single larger entry.
   static final int MESSAGE_BYTES_MAX = 32 << 20;
 
   private PeerWire() {}

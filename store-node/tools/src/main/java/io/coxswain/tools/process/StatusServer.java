@@ -15,10 +15,11 @@ import java.security.MessageDigest;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/// Plain HTTP: `GET /status` for everybody, and further pages and orders. It shows no data of the store without a token.
+/// A plain HTTP server with an unauthenticated `GET /status`, to which a command can add endpoints.
+/// It serves no store data without a token.
 public final class StatusServer implements AutoCloseable {
 
-  /// The usual one.
+  /// The default port.
   public static final int PORT = 2382;
 
   private final HttpServer server;
@@ -45,12 +46,12 @@ public final class StatusServer implements AutoCloseable {
     server.createContext(path, exchange -> answer(exchange, HttpURLConnection.HTTP_OK, page.get()));
   }
 
-  /// The secret of those who may order something.
+  /// Supplies the current bearer token for the protected endpoints.
   public interface Token {
     String now() throws IOException;
   }
 
-  /// Passes the requests below a path to the handler, if they carry the token as a bearer.
+  /// Passes the requests below a path to the handler, if they carry the bearer token.
   public void serve(String path, Token token, HttpHandler handler) {
     server.createContext(
         path,
@@ -68,7 +69,7 @@ public final class StatusServer implements AutoCloseable {
         });
   }
 
-  /// Takes `POST /requests/NAME` from whoever sends the token as a bearer.
+  /// Serves `POST /requests/NAME` for clients that send the bearer token.
   public void takeRequests(Token token, Consumer<String> requests) {
     String path = "/requests/";
     serve(

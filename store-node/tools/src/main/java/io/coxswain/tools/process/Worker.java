@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Repeats one step, with growing pauses while it fails.
+/// Runs a task's step in a loop, with exponential backoff while it fails.
 public final class Worker {
   private static final Logger LOG = LoggerFactory.getLogger(Worker.class);
   private static final Duration PAUSE_MIN = Duration.ofMillis(500);
@@ -28,7 +28,7 @@ public final class Worker {
   private final AtomicLong failures = new AtomicLong();
 
   public interface Task {
-    /// Answers the pause until the next one.
+    /// Runs one step, and returns the delay until the next.
     Duration step() throws IOException;
   }
 
@@ -37,7 +37,7 @@ public final class Worker {
     this.task = task;
   }
 
-  /// Never fails; answers the pause until the next one.
+  /// Runs one step, and returns the delay until the next. An exception is recorded, not thrown.
   public synchronized Duration step() {
 
     try {
@@ -57,7 +57,7 @@ public final class Worker {
             .addKeyValue("reason", now.getMessage())
             .log("a step failed and will be retried");
       }
-      // A single failure is usual when a member restarts.
+      // Do not report the first failed request to a member, which is normal during a restart.
       problem = consecutiveFailures == 0 && now.getKind() == Problem.Kind.MEMBERS ? null : now;
       failures.incrementAndGet();
       return backoff.after(++consecutiveFailures);
@@ -86,9 +86,9 @@ public final class Worker {
     return failures.get();
   }
 
-  /// Steps on a thread of its own.
+  /// Starts a thread that runs steps until `stop` is counted down.
   ///
-  /// @param fatal told of an error that has ended it
+  /// @param fatal called when an error terminates the thread
   public void start(CountDownLatch stop, Thread.UncaughtExceptionHandler fatal) {
     Thread.ofPlatform()
         .name("worker")

@@ -7,16 +7,16 @@ import io.coxswain.api.standby.StandbyStatus;
 import java.io.IOException;
 import java.util.Optional;
 
-/// One cluster of a pair.
+/// A client of one cluster in a primary and standby pair.
 public interface Cluster {
   StandbyStatus describe() throws IOException;
 
   /// Returns the status after the change, which may have had no effect.
   StandbyStatus change(StandbyChange.Builder change) throws IOException;
 
-  /// Empty if no member has that entry any more.
+  /// Reads Raft entries from an index on. Returns empty if all members have discarded that entry.
   Optional<ReadLogResponse> readLog(long fromIndex) throws IOException;
 
-  /// Empty if the revision is compacted.
+  /// Returns the `HashKV` result at a revision, or empty if the revision is compacted.
   Optional<HashKVResponse> hash(long revision) throws IOException;
 }

@@ -29,7 +29,8 @@ final class Conflict extends IOException {
         .orElseGet(Conflict::otherCluster);
   }
 
-  /// The recovery may have lost the promotion and later writes, which the other cluster may have.
+  /// The error for a quorum recovery during a switchover. The recovery may have lost the promotion
+  /// and later writes, which the other cluster may still have.
   static Conflict recoveredSuccessor() {
     return new Conflict(
         "this cluster had a quorum recovery after its primary had stopped for a switchover;"

@@ -21,14 +21,14 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 
-/// A cluster behind its client URLs. A failed call is repeated at each other member. For one thread.
+/// The gRPC client of a cluster. A failed call is retried on each other member. Not thread-safe.
 public final class GrpcCluster implements Cluster, AutoCloseable {
   private static final Duration CALL_MAX = Duration.ofSeconds(10);
   private static final Duration HASH_MAX = Duration.ofMinutes(30);
 
   private final Connection connection;
 
-  /// @param name the cluster, as errors call it
+  /// @param name the cluster's name in error messages
   public GrpcCluster(String name, Endpoints endpoints) {
     this.connection = new Connection(name, endpoints);
   }
@@ -68,7 +68,8 @@ public final class GrpcCluster implements Cluster, AutoCloseable {
   @Override
   public Optional<HashKVResponse> hash(long revision) throws IOException {
     return call(member -> {
-      // A hash is local to a member, which must first have applied the revision.
+      // `HashKV` reads local state. This linearizable call ensures that the member has applied the
+      // revision.
       var _ = describe(member);
       try {
         return Optional.of(

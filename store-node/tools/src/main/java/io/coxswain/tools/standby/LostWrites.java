@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
-/// Reads from a fenced cluster the changes of keys that its successor lacks.
+/// Lists the key changes that a fenced primary has and its successor lacks.
 public final class LostWrites {
   private static final ByteString ALL = ByteString.copyFrom(new byte[1]);
   private static final Duration WATCH_MAX = Duration.ofMinutes(30);
@@ -77,7 +77,8 @@ public final class LostWrites {
     return new Range(first, lost.last, lost.compactedBefore);
   }
 
-  /// Advances to the end, or to the compacted revision.
+  /// Reports events until the last revision, or skips ahead to the compacted revision. Returns the
+  /// next revision to watch.
   private long watch(Channel member) throws IOException {
     BlockingClientCall<WatchRequest, WatchResponse> call =
         WatchGrpc.newBlockingV2Stub(member).withDeadlineAfter(WATCH_MAX).watch();

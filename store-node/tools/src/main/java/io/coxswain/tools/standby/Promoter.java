@@ -14,10 +14,11 @@ public final class Promoter {
   /// The default increase of the revision in a forced promotion.
   public static final long BUMP_REVISION = 1_000_000_000;
 
-  /// A step replays up to 256 KiB.
+  /// The limit on replication steps in one catch-up. A step replays up to 256 KiB.
   private static final int CATCH_UP_STEPS_MAX = 1000;
 
-  /// A compaction between the two hashes makes them incomparable.
+  /// The comparison is retried, because a compaction between the two hashes makes them
+  /// incomparable.
   private static final int HASH_ATTEMPTS = 5;
 
   private final Cluster local;
@@ -56,7 +57,7 @@ public final class Promoter {
     progress.accept("This cluster is the primary. The other one is its standby.");
   }
 
-  /// Returns the status of the primary.
+  /// Checks that both clusters allow a switchover, and returns the status of the primary.
   private StandbyStatus checkPair(StandbyStatus standby) throws IOException {
     if (standby.getState().getRole() == Role.FENCED) {
       throw new Conflict("this cluster is fenced and cannot take over; " + Conflict.SEED_AGAIN);
@@ -92,7 +93,8 @@ public final class Promoter {
     return primary;
   }
 
-  /// A hash reads all data, so it is compared while the primary still accepts writes.
+  /// Compares the hashes of both clusters. Hashing reads all data, so this runs while the primary
+  /// still accepts writes.
   private void compareData() throws IOException {
     progress.accept("Comparing the data of both clusters.");
     for (int attempt = 0; attempt < HASH_ATTEMPTS; attempt++) {

@@ -35,7 +35,7 @@ public final class PromotionRequests {
     this.executor = executor;
   }
 
-  /// @param name one that starts with `force-` requests a forced promotion
+  /// @param name the request's name; the prefix `force-` requests a forced promotion
   public synchronized void accept(String name) {
     if (seen.add(name)) {
       last = Optional.of(PromotionRequest.newBuilder().setName(name).build());

@@ -13,11 +13,13 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
-/// Does the next thing that the local cluster's role calls for: a standby replays its primary's log, and a cluster that was promoted by force
-/// fences its predecessor. For one thread, except [#status()].
+/// Replicates step by step according to the local cluster's role: a standby replays its primary's
+/// log, and a cluster that was promoted by force fences its predecessor. Not thread-safe, except
+/// for [#status()].
 public final class Replicator {
-  /// A member takes a range deletion or a lease revocation alone. The next request is then short, so that a run of them is not sent again
-  /// and again.
+  /// The minimum size of the replay window, in entries. A member accepts a range deletion or a
+  /// lease revocation only on its own. The window then shrinks, so that a long run of such entries
+  /// is not resent with every request.
   private static final int WINDOW_MIN = 16;
 
   private final Cluster local;
@@ -25,7 +27,8 @@ public final class Replicator {
   private final Optional<ArchivedLog> archive;
   private volatile StandbyStatus status = StandbyStatus.getDefaultInstance();
 
-  /// The incarnation of a local cluster that differs from its primary. It gets no more entries.
+  /// The local cluster's incarnation ID if it has diverged from its primary, or 0. No more entries
+  /// are replayed into that incarnation.
   private long diverged;
 
   /// The result of a step.
@@ -45,7 +48,7 @@ public final class Replicator {
     this.archive = archive;
   }
 
-  /// The local cluster as of the last call to it.
+  /// The local cluster's status in its most recent response.
   public StandbyStatus status() {
     return status;
   }
@@ -188,9 +191,9 @@ public final class Replicator {
                 Conflict.SEED_AGAIN));
   }
 
-  /// Another replicator may apply some of the entries at the same time.
+  /// Replays entries into the standby. Another replicator may apply some of them at the same time.
   ///
-  /// @return whether the standby takes further entries
+  /// @return whether the standby accepts further entries
   private boolean replay(long firstIndex, List<ByteString> entries) throws IOException {
     long incarnation = position().getIncarnation();
     long window = entries.size();

@@ -25,7 +25,7 @@ public final class ReplicatorLoop {
   private final PrometheusMeterRegistry registry =
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
 
-  /// When the last step began that found the local cluster current.
+  /// The start time of the last step that found the local cluster up to date.
   private volatile long currentNanos = System.nanoTime();
 
   private volatile boolean caughtUp;
@@ -49,7 +49,7 @@ public final class ReplicatorLoop {
         .register(registry);
   }
 
-  /// @param fatal told of an error that has ended the loop
+  /// @param fatal called when an error terminates the loop
   public void start(Thread.UncaughtExceptionHandler fatal) {
     worker.start(new CountDownLatch(1), fatal);
   }
@@ -84,7 +84,7 @@ public final class ReplicatorLoop {
     return report.build();
   }
 
-  /// The page for Prometheus.
+  /// Returns the metrics in the Prometheus text format.
   public String metrics() {
     return registry.scrape();
   }

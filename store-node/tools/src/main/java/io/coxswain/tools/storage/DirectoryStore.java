@@ -17,7 +17,7 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-/// Objects as files, such as on a mounted volume.
+/// An object store that keeps each object as a file, for example on a mounted volume.
 public record DirectoryStore(Path root) implements ObjectStore {
   private static final String UNFINISHED = ".unfinished";
   private static final Duration ABANDONED_AFTER = Duration.ofHours(1);
@@ -51,7 +51,9 @@ public record DirectoryStore(Path root) implements ObjectStore {
     }
   }
 
-  /// Backups hold values and password hashes. The group keeps what the umask leaves it, because pods share a volume through `fsGroup`.
+  /// Creates the permissions of a new file or directory. Other users get no access, because backups
+  /// hold values and password hashes. The group has access, subject to the umask, because pods
+  /// share a volume through `fsGroup`.
   private static FileAttribute<?> permissions(String mode) {
     return PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(mode));
   }

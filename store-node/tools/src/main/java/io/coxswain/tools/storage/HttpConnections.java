@@ -41,7 +41,7 @@ final class HttpConnections {
   private final ProxyEnvironment proxies;
   private final SSLSocketFactory tls;
 
-  /// The JDK reuses a connection only with the same authenticator.
+  /// Authenticators are cached, because the JDK reuses a connection only with the same instance.
   private final Map<String, Authenticator> logins = new ConcurrentHashMap<>();
 
   private HttpConnections(ProxyEnvironment proxies, SSLSocketFactory tls) {
@@ -49,7 +49,7 @@ final class HttpConnections {
     this.tls = tls;
   }
 
-  /// @param trusted the only CAs to accept; empty: the public ones
+  /// @param trusted the only CAs to accept, or empty for the JDK's default CAs
   static SdkHttpClient client(ProxyEnvironment proxies, List<X509Certificate> trusted)
       throws IOException {
     try {
@@ -62,7 +62,7 @@ final class HttpConnections {
     }
   }
 
-  /// These CAs and the public ones.
+  /// Returns these CAs together with the JDK's default CAs.
   static List<X509Certificate> withPublic(List<X509Certificate> own) throws IOException {
     try {
       List<X509Certificate> all = new ArrayList<>(own);
@@ -90,7 +90,7 @@ final class HttpConnections {
 
   private HttpURLConnection open(URI url) {
     try {
-      // Without the variables, Java's own proxy properties apply.
+      // If no proxy environment variable is set, Java's proxy system properties apply.
       HttpURLConnection connection =
           proxies.isSet()
               ? open(url, proxies.proxyFor(url))
@@ -121,10 +121,10 @@ final class HttpConnections {
             .filter(all -> all.contains("@"))
             .map(all -> all.substring(0, all.lastIndexOf('@')));
     if (login.isPresent() && ProxyEnvironment.isTls(url)) {
-      // A header would pass through the tunnel to the server.
+      // Use an authenticator: a header would leak the password through the tunnel to the server.
       connection.setAuthenticator(logins.computeIfAbsent(login.get(), ProxyLogin::new));
     } else if (login.isPresent()) {
-      // A streamed request cannot be repeated after a challenge.
+      // Authenticate preemptively, because a streamed request cannot be repeated after a challenge.
       connection.setRequestProperty(
           "Proxy-Authorization",
           "Basic " + Base64.getEncoder().encodeToString(login.get().getBytes(UTF_8)));

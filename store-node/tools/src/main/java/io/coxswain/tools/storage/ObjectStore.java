@@ -5,31 +5,33 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Objects by keys with slashes. Thread-safe; every call ends by itself, with a [StorageFailure] if need be.
+/// Stores objects under slash-separated keys. Thread-safe. A call must not block forever: it
+/// returns or throws a [StorageFailure].
 public interface ObjectStore {
-  /// Durable when it returns. Replaces an object of that key.
+  /// Stores an object durably, and replaces any object with the same key.
   void put(String key, Path content) throws IOException;
 
   /// Copies an object to a file, which it replaces.
   void get(String key, Path target) throws IOException;
 
-  /// The first names in a directory that sort after `after`, of objects and directories alike; empty: there are no more.
+  /// Lists the next page of object and subdirectory names that sort after `after`. An empty page
+  /// ends the listing.
   ///
-  /// @param directory empty, or with a slash at its end
+  /// @param directory empty for the root, or a path that ends with a slash
   List<String> page(String directory, String after) throws IOException;
 
-  /// One that is not there is no failure.
+  /// Deletes an object. A missing object is not an error.
   void delete(String key) throws IOException;
 
-  /// A key as people would look for it.
+  /// Returns the URL or path of a key, for messages.
   String locate(String key);
 
-  /// Takes names until it answers false.
+  /// Receives each name of a listing, and returns false to stop.
   interface Visitor {
     boolean visit(String name) throws IOException;
   }
 
-  /// Shows all pages; names of directories end with a slash.
+  /// Visits the names of all pages. Names of directories end with a slash.
   default void visit(String directory, String after, Visitor visitor) throws IOException {
     for (List<String> names = page(directory, after);
         !names.isEmpty();

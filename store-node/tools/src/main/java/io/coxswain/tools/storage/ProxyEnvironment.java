@@ -19,7 +19,7 @@ record ProxyEnvironment(Map<String, String> variables) {
     return first("HTTPS_PROXY", "HTTP_PROXY").isPresent();
   }
 
-  /// Empty: connect directly.
+  /// Returns the proxy for a URL, or empty to connect directly.
   ///
   /// @throws IllegalArgumentException if the variable that applies holds no usable URL
   Optional<URI> proxyFor(URI url) {
@@ -34,7 +34,8 @@ record ProxyEnvironment(Map<String, String> variables) {
     return "https".equalsIgnoreCase(url.getScheme());
   }
 
-  /// The host and port of a URL. `URI.getHost()` knows no name with an underscore.
+  /// Returns the host and port of a URL. `URI.getHost()` returns null for a name with an
+  /// underscore.
   ///
   /// @throws IllegalArgumentException if the port is invalid
   static HostAndPort hostOf(URI url) {
@@ -55,7 +56,7 @@ record ProxyEnvironment(Map<String, String> variables) {
     return variables.getOrDefault(variable, "").strip();
   }
 
-  /// The message leaves out the value, which can hold a password.
+  /// Parses a proxy variable. The error message omits the value, which can hold a password.
   private URI parse(String variable) {
     String text = value(variable);
     String problem =

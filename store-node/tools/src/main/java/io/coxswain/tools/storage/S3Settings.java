@@ -26,14 +26,15 @@ import software.amazon.awssdk.services.s3.S3ClientBuilder;
 import software.amazon.awssdk.services.sts.StsClient;
 import software.amazon.awssdk.services.sts.auth.StsWebIdentityTokenFileCredentialsProvider;
 
-/// How a bucket is reached.
+/// The connection settings for an S3 bucket.
 ///
-/// @param endpoint null: AWS
-/// @param region null: `AWS_REGION`, `AWS_DEFAULT_REGION` or else us-east-1
-/// @param credentials a directory with files named like AWS's variables, read for every request; null: the SDK's usual sources, a pod's identity among them
-/// @param authority PEM of those who may have signed the endpoint's certificate; null: Java's public ones
-/// @param serverSideEncryption `AES256` or `aws:kms`; null: as the bucket says
-/// @param environment the variables of the process
+/// @param endpoint the server's URL, or null for AWS
+/// @param region if null, `AWS_REGION`, `AWS_DEFAULT_REGION` or else us-east-1 is used
+/// @param credentials a directory with files named like AWS's environment variables, read for every
+///     request. If null, the SDK's default chain is used, which includes the pod's identity.
+/// @param authority a PEM file with the CAs for the endpoint, or null for the JDK's default CAs
+/// @param serverSideEncryption `AES256`, `aws:kms`, or null for the bucket's default
+/// @param environment the environment variables of the process
 public record S3Settings(
     @Nullable URI endpoint,
     @Nullable String region,
@@ -43,7 +44,8 @@ public record S3Settings(
     @Nullable String serverSideEncryption,
     @Nullable String kmsKeyId,
     Map<String, String> environment) {
-  /// For one part. Nothing else ends a write that the other side does not read.
+  /// The timeout of one request, such as the upload of a part. No other timeout ends a socket write
+  /// that the server does not read.
   private static final Duration ATTEMPT_MAX = Duration.ofMinutes(5);
 
   S3Client connect() throws IOException {
@@ -59,7 +61,8 @@ public record S3Settings(
             .endpointOverride(endpoint)
             .forcePathStyle(pathStyle)
             .crossRegionAccessEnabled(endpoint == null)
-            // Many servers know neither AWS's newer checksums nor its chunks; all know Content-MD5.
+            // Many S3-compatible servers lack AWS's newer checksums and chunked encoding, but all
+            // support Content-MD5.
             .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
             .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
             // The JDK drops the body of a response that rejects `Expect: 100-continue`.
@@ -70,7 +73,7 @@ public record S3Settings(
       Path directory = credentials;
       client.credentialsProvider(() -> read(directory));
     } else if (usesWebIdentity()) {
-      // STS can be AWS's own while the bucket is private.
+      // Also trust the default CAs: STS can be at AWS while the bucket uses a private CA.
       client.credentialsProvider(
           webIdentity(HttpConnections.client(proxies, HttpConnections.withPublic(trusted))));
     }
@@ -91,14 +94,16 @@ public record S3Settings(
         .filter(value -> !value.isEmpty());
   }
 
-  /// Keys in the environment come first, as in the SDK's chain.
+  /// Whether to use a web identity token. Access keys in the environment take precedence, as in the
+  /// SDK's chain.
   private boolean usesWebIdentity() {
     return variable("AWS_WEB_IDENTITY_TOKEN_FILE").isPresent()
         && variable("AWS_ROLE_ARN").isPresent()
         && variable("AWS_ACCESS_KEY_ID").isEmpty();
   }
 
-  /// The SDK's chain would call STS without our proxy and CA, and go on to the node's role if STS rejects the token.
+  /// Creates the web identity provider. The SDK's default chain would call STS without the
+  /// configured proxy and CA, and fall back to the node's role if STS rejects the token.
   private AwsCredentialsProvider webIdentity(SdkHttpClient http) {
     StsClient sts =
         StsClient.builder()
@@ -109,7 +114,7 @@ public record S3Settings(
     return StsWebIdentityTokenFileCredentialsProvider.builder().stsClient(sts).build();
   }
 
-  /// The environment can hold secrets.
+  /// Omits the environment, which can hold secrets.
   @Override
   public String toString() {
     return "S3 in region " + effectiveRegion();

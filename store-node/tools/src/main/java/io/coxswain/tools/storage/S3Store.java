@@ -26,11 +26,11 @@ import software.amazon.awssdk.services.s3.model.S3Object;
 import software.amazon.awssdk.services.sts.model.StsException;
 import software.amazon.awssdk.utils.Md5Utils;
 
-/// Objects below a prefix of an S3 bucket. Holds one part of an upload in memory.
+/// An object store below a prefix of an S3 bucket. An upload buffers one part in memory.
 public final class S3Store implements ObjectStore {
   private static final Logger LOG = LoggerFactory.getLogger(S3Store.class);
 
-  /// S3 takes parts from 5 MiB on, and 10000 of them.
+  /// S3 requires parts of at least 5 MiB, and allows at most 10,000 parts.
   private static final int PART_BYTES = 8 << 20;
 
   private static final int PARTS_MAX = 10_000;
@@ -75,8 +75,9 @@ public final class S3Store implements ObjectStore {
     return String.valueOf(failure.getMessage()).contains("Error writing");
   }
 
-  /// A server that rejects a large request without reading it closes the connection, and its response is lost. Starting a multipart
-  /// upload needs the same permissions and has no body.
+  /// Finds out why an upload was cut off. A server that rejects a large request without reading it
+  /// closes the connection, and its response is lost. Starting a multipart upload needs the same
+  /// permissions and has no body, so its error does arrive.
   private Optional<RuntimeException> reasonFor(String key) {
     try {
       abort(key, beginUpload(key));
@@ -99,7 +100,8 @@ public final class S3Store implements ObjectStore {
         .uploadId();
   }
 
-  /// A failure is left to the bucket's lifecycle rule, because the caller has another one to report.
+  /// Aborts a multipart upload. A failure is only logged, because the caller has its own error to
+  /// report. The cleanup is then left to the bucket's lifecycle rule.
   private void abort(String key, String upload) {
     try {
       client.abortMultipartUpload(abort -> abort.bucket(bucket).key(key).uploadId(upload));
@@ -160,7 +162,7 @@ public final class S3Store implements ObjectStore {
   public List<String> page(String directory, String after) throws IOException {
     String below = prefix + directory;
     try {
-      // A server may answer with empty pages, and name the directory that it was to start after.
+      // A server may return empty pages, and may repeat the directory given as `startAfter`.
       for (ListObjectsV2Response page :
           client.listObjectsV2Paginator(list ->
               list.bucket(bucket)

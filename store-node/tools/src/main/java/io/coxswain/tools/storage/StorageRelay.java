@@ -29,7 +29,7 @@ public record StorageRelay(DirectoryStore store, Secret secret) implements HttpH
   private static final int KEY_BYTES = 32;
   private static final int SEGMENT_BYTES = 1 << 20;
 
-  /// Read for every request, because a mounted Secret can change.
+  /// Supplies the shared secret. It is read for every request, because a mounted Secret can change.
   public interface Secret {
     byte[] read() throws IOException;
   }
