@@ -42,7 +42,7 @@ final class ApiRoute {
                 .toString());
       }
     } catch (URISyntaxException invalid) {
-      // Without the input, which can hold the proxy's password.
+      // The message omits the input, which can hold the proxy's password.
       throw new UserError(
           "the kubeconfig's server, tls-server-name or proxy is invalid: %s. Correct it, or select"
               + " another cluster with --context.",
@@ -50,7 +50,7 @@ final class ApiRoute {
     }
   }
 
-  /// @param url null: connect directly
+  /// @param url the proxy's URL, or null to connect directly
   private static void useProxy(Config config, @Nullable String url) {
     config.setHttpProxy(url);
     config.setHttpsProxy(url);

@@ -44,7 +44,8 @@ final class ApiTunnel {
     proxy.map(URI::getUserInfo).map(ProxyLogin::new).ifPresent(Authenticator::setDefault);
     ApiTunnel tunnel = new ApiTunnel(server, proxy.map(ApiTunnel::at).orElse(Proxy.NO_PROXY));
     try {
-      tunnel.connect().close(); // a later failure could name only the tunnel
+      // Test the connection first, because a later error would name the tunnel and not the server.
+      tunnel.connect().close();
       ServerSocket listener = new ServerSocket(0, 0, InetAddress.ofLiteral("127.0.0.1"));
       Thread.startVirtualThread(() -> tunnel.accept(listener));
       return URI.create("http://127.0.0.1:" + listener.getLocalPort());
@@ -67,7 +68,7 @@ final class ApiTunnel {
 
   private Socket connect() throws IOException {
     Socket socket = new Socket(proxy);
-    // A proxy may know names that this machine does not.
+    // Let the proxy resolve the host name, which may not resolve on this machine.
     socket.connect(
         proxy.type() == Proxy.Type.DIRECT
             ? new InetSocketAddress(server.getHost(), server.getPort())
@@ -91,8 +92,8 @@ final class ApiTunnel {
   private void serve(Socket client) {
     try (client;
         Socket upstream = connect()) {
-      // The client sends nothing after its request until it has the response, so the buffer takes
-      // no byte of TLS.
+      // Skip the CONNECT request. The client waits for the response before it sends more, so the
+      // buffered reader consumes no TLS bytes.
       new BufferedReader(new InputStreamReader(client.getInputStream(), ISO_8859_1))
           .lines()
           .takeWhile(line -> !line.isEmpty())

@@ -76,9 +76,10 @@ public final class ArchivePod {
     return container.getArgs().stream().filter(flag -> flag.matches(pattern)).toList();
   }
 
-  /// Runs the command with the agent's storage flags, deletes the pod, and returns the command's exit code.
+  /// Runs the command with the agent's storage flags, deletes the pod, and returns the command's
+  /// exit code.
   ///
-  /// @param command the words after `coxswain-store backup`
+  /// @param command the arguments after `coxswain-store backup`
   public int run(List<String> command, String key, PrintWriter out, PrintWriter err)
       throws InterruptedException {
     List<String> words =

@@ -6,11 +6,11 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.Optional;
 
-/// Reads when a certificate ends.
+/// Reads the expiry time of a certificate.
 final class CertificateEnds {
   private CertificateEnds() {}
 
-  /// Empty: there is none, or it can't be read.
+  /// Returns empty if the certificate is missing or unreadable.
   static Optional<Instant> of(ClientCredentials credentials) {
     try {
       String text = credentials.read(ClientCredentials.CERTIFICATE).orElse("");

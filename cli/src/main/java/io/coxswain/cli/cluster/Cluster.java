@@ -4,17 +4,18 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
-/// A cluster, in Kubernetes or not.
+/// The cluster that a command works on, inside or outside Kubernetes.
 public sealed interface Cluster extends AutoCloseable permits KubernetesCluster, EndpointCluster {
-  /// As screens and errors call it.
+  /// The cluster's name in output and error messages.
   String title();
 
-  /// Where its members are now, in the order of their names.
+  /// The members' current addresses, ordered by member name.
   List<Members.Address> addresses();
 
   Members members();
 
-  /// When certificates end that can be seen from here, by where they lie; those that members show are in their replies.
+  /// The expiry times of the certificates that the CLI can read, keyed by their location. The
+  /// expiry of a certificate that a member presents is in its [Reply].
   Map<String, Instant> certificateEnds();
 
   @Override

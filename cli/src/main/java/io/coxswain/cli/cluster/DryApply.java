@@ -11,15 +11,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Asks the API server what `kubectl apply` would make of a StoreCluster, with its defaults, rules and webhooks; nothing is stored.
+/// Previews `kubectl apply` of a StoreCluster with a server-side dry run, which includes
+/// defaulting, validation and webhooks.
 public final class DryApply {
   private static final String LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
 
   private DryApply() {}
 
-  /// The StoreClusters among the documents of a file.
+  /// Returns the StoreClusters among the documents of a YAML file.
   ///
-  /// @param source as errors call it
+  /// @param source the file's name in error messages
   public static List<ObjectNode> parse(String source, String yaml) {
     KubernetesSerialization serialization = new KubernetesSerialization();
     try {
@@ -34,7 +35,7 @@ public final class DryApply {
     }
   }
 
-  /// @param present empty: it would be created
+  /// @param present the existing StoreCluster, or empty if the apply would create it
   public static UntypedStoreCluster of(
       KubernetesCluster cluster, Optional<UntypedStoreCluster> present, ObjectNode file) {
     KubernetesSerialization serialization = cluster.client().getKubernetesSerialization();
@@ -59,7 +60,8 @@ public final class DryApply {
         .patch(dry, patch(serialization.unmarshal(applied, JsonNode.class), file).toString());
   }
 
-  /// kubectl's three-way merge: what was applied last and is no longer in the file is removed; what was set in other ways stays.
+  /// Builds the patch of kubectl's three-way merge. It removes fields that are in the last applied
+  /// configuration but not in the file, and keeps fields that were set in other ways.
   static ObjectNode patch(JsonNode applied, ObjectNode file) {
     ObjectNode patch = file.deepCopy();
     applied.forEachEntry((name, before) -> {

@@ -12,7 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// A cluster that is known by the URLs of some members. The others are called where the member list says.
+/// A cluster given by the endpoints of some members. The other members are reached at their
+/// advertised client URLs.
 public final class EndpointCluster implements Cluster {
   private static final String LOGIN_NEEDS_QUORUM =
       " A member that is sick or cut off from the quorum cannot check a password, so specify the"
@@ -22,7 +23,7 @@ public final class EndpointCluster implements Cluster {
   private final List<Address> given;
   private final Members members;
 
-  /// @param endpoints as etcdctl takes them: without a scheme they are https if there are certificates
+  /// @param endpoints in etcdctl's format; the scheme defaults to https if certificates are given
   public EndpointCluster(List<String> endpoints, Map<String, String> credentials) {
     boolean tls =
         credentials.containsKey(ClientCredentials.AUTHORITY)
@@ -98,7 +99,7 @@ public final class EndpointCluster implements Cluster {
     return member.getClientURLsList().stream().flatMap(url -> parse(url).stream()).findFirst();
   }
 
-  /// One that was never started has only its id.
+  /// Returns the member's name, or its hex ID if it has never started.
   public static String nameOf(Member member) {
     return member.getName().isEmpty() ? Long.toHexString(member.getID()) : member.getName();
   }

@@ -27,7 +27,8 @@ final class ExecPlugin {
   private final Map<String, Object> cluster;
   private @Nullable Credential cached;
 
-  /// The plugin's response. It has a token, or a certificate and its key in PEM, or both; what it lacks is empty.
+  /// The plugin's response: a token, a certificate and its key in PEM, or both. Absent fields are
+  /// empty.
   record Credential(String token, String certificate, String key, Instant expires) {
     @Override
     public String toString() {
@@ -126,7 +127,7 @@ final class ExecPlugin {
     return request.toString();
   }
 
-  /// No message quotes the output, which can hold a token.
+  /// Parses the plugin's output. Error messages omit the output, which can hold a token.
   private Credential parse(String output) {
     try {
       JsonNode response = JSON.readTree(output);

@@ -10,7 +10,7 @@ import java.net.HttpURLConnection;
 import java.util.Objects;
 import java.util.concurrent.CompletionException;
 
-/// Failures in words that say what to do.
+/// Converts exceptions into messages that tell the user what to do.
 public final class Explanations {
   private Explanations() {}
 

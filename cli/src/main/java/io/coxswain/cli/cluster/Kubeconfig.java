@@ -32,11 +32,11 @@ final class Kubeconfig {
 
   private final List<io.fabric8.kubernetes.api.model.Config> files = new ArrayList<>();
 
-  /// By name. The first file that has a user defines it.
+  /// The users by name. The first file that has a user defines it.
   private final Map<String, User> users = new HashMap<>();
 
   private record User(AuthInfo login, Optional<ExecConfig> exec, Path file) {
-    /// kubectl then does not run the plugin.
+    /// Whether the user has static credentials, in which case kubectl does not run the plugin.
     boolean hasOwnCredentials() {
       return Stream.of(
               login.getToken(),
@@ -49,7 +49,7 @@ final class Kubeconfig {
 
   private Kubeconfig() {}
 
-  /// @param context null: the current one
+  /// @param context the kubeconfig context, or null for the current one
   static Config load(@Nullable String context) {
     Kubeconfig kubeconfig = new Kubeconfig();
     Config.getKubeconfigFilenames().stream()
@@ -88,9 +88,10 @@ final class Kubeconfig {
       return Optional.empty();
     }
     Config.configFromSysPropsOrEnvVars(config);
-    // Without the names of its files, fabric8 cannot read them again and run the plugin itself.
+    // Drop the context's file references, so that fabric8 cannot reread the kubeconfig and run the
+    // plugin itself.
     config.setCurrentContext(new NamedContext(current.getContext(), current.getName()));
-    // The caller rejects an unknown context, and nobody should log in to another one first.
+    // Do not log in to the fallback context if the requested one is unknown. The caller rejects it.
     if (!user.hasOwnCredentials() && (context == null || context.equals(current.getName()))) {
       logIn(config, new ExecPlugin(user.exec().get(), user.file(), clusterInfo(config, current)));
     }
@@ -109,7 +110,7 @@ final class Kubeconfig {
     }
   }
 
-  /// fabric8 takes every PKCS#8 key for RSA.
+  /// Detects the key's algorithm, because fabric8 assumes that every PKCS#8 key is RSA.
   private static String algorithmOf(String key) {
     try {
       return new Pem("the exec plugin's clientKeyData", key).privateKey() instanceof ECKey

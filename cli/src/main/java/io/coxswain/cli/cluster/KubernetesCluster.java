@@ -35,7 +35,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// A StoreCluster. Its members are reached through ports that the API server forwards, so neither a Service nor a NetworkPolicy matters.
+/// A cluster given by a StoreCluster. Its members are reached by port forwarding, which bypasses
+/// Services and NetworkPolicies.
 public final class KubernetesCluster implements Cluster {
   private final Namespace namespace;
   private final ClusterNames names;
@@ -43,8 +44,9 @@ public final class KubernetesCluster implements Cluster {
   private final Map<String, LocalPortForward> forwards = new ConcurrentHashMap<>();
   private @Nullable Members members;
 
-  /// @param namespace closed with this
-  /// @param given credentials that go before those of Secrets; a username without a password names a user's Secret
+  /// @param namespace closed when this cluster is closed
+  /// @param given credentials that override those in Secrets; a username without a password selects
+  ///     that user's Secret
   public KubernetesCluster(Namespace namespace, String name, Map<String, String> given) {
     this.namespace = namespace;
     this.names = new ClusterNames(namespace.name(), name);
@@ -59,13 +61,13 @@ public final class KubernetesCluster implements Cluster {
     return namespace.client();
   }
 
-  /// The objects of a kind in its namespace.
+  /// The client for objects of a kind in the cluster's namespace.
   public <T extends HasMetadata>
       NonNamespaceOperation<T, KubernetesResourceList<T>, Resource<T>> objects(Class<T> kind) {
     return client().resources(kind).inNamespace(names.namespace());
   }
 
-  /// Those of them that carry its label.
+  /// Lists the objects of a kind that match the cluster's label selector.
   public <T extends HasMetadata> List<T> owned(Class<T> kind) {
     return objects(kind).withLabels(names.selector()).list().getItems();
   }
@@ -75,7 +77,7 @@ public final class KubernetesCluster implements Cluster {
     return names.namespace() + "/" + names.name();
   }
 
-  /// As it is now.
+  /// Fetches the current StoreCluster from the API server.
   public StoreCluster resource() {
     return Optional.ofNullable(objects(StoreCluster.class).withName(names.name()).get())
         .orElseThrow(() -> namespace.missing("no StoreCluster " + names.name()));
@@ -92,7 +94,7 @@ public final class KubernetesCluster implements Cluster {
         .findFirst();
   }
 
-  /// All of its StoreTasks, the oldest first.
+  /// Lists the cluster's StoreTasks, oldest first.
   public List<StoreTask> tasks() {
     return objects(StoreTask.class).list().getItems().stream()
         .filter(task -> task.getSpec().cluster().equals(names.name()))
@@ -125,7 +127,8 @@ public final class KubernetesCluster implements Cluster {
     return Address.of(name, URI.create((tls ? "https" : "http") + "://127.0.0.1:" + port(name)));
   }
 
-  /// The local port that leads to a pod's client port, also after the pod was made anew.
+  /// Returns the local port that is forwarded to a pod's client port. It stays valid if the pod is
+  /// recreated.
   public int port(String pod) {
     return forwards
         .computeIfAbsent(
@@ -139,7 +142,8 @@ public final class KubernetesCluster implements Cluster {
         .getLocalPort();
   }
 
-  /// By the operator's certificate, if no user is named: a login with a password would need a quorum.
+  /// Returns the client for the members. Unless a user is given, it prefers the operator's
+  /// certificate, because a password login needs a quorum.
   @Override
   public synchronized Members members() {
     if (members == null) {
@@ -153,7 +157,8 @@ public final class KubernetesCluster implements Cluster {
     return members;
   }
 
-  /// Those that were given, over those of the named user's Secret, or else of the first of these Secrets that can be read.
+  /// Resolves the credentials. A username without a password selects that user's Secret. Otherwise
+  /// the given credentials are merged over the first readable one of `secrets`.
   public Map<String, String> credentials(List<String> secrets) {
     String user = given.get(ClientCredentials.USERNAME);
     if (user != null && !given.containsKey(ClientCredentials.PASSWORD)) {
@@ -199,7 +204,7 @@ public final class KubernetesCluster implements Cluster {
     return ends;
   }
 
-  /// For what can be done without: nothing, if the API server refuses.
+  /// Runs an optional read, and returns an empty list if the API request fails.
   public static <T> List<T> ifAllowed(Supplier<List<T>> read) {
     try {
       return read.get();
@@ -208,7 +213,8 @@ public final class KubernetesCluster implements Cluster {
     }
   }
 
-  /// `namespace/name` of the pod with this address; empty: none or several have it, or that may not be asked.
+  /// Returns `namespace/name` of the running pod with this IP address. Empty if no pod or several
+  /// pods have it, or if pods cannot be listed.
   public Optional<String> podAt(String address) {
     List<Pod> found =
         ifAllowed(() ->
@@ -232,7 +238,7 @@ public final class KubernetesCluster implements Cluster {
       try {
         forward.close();
       } catch (IOException ignored) {
-        // The process ends, and its ports with it.
+        // The process is about to exit, which closes the port.
       }
     }
     namespace.close();

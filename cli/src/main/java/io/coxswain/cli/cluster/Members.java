@@ -30,7 +30,7 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
-/// Connections to members. One that has failed is made anew for the next question. Thread-safe.
+/// A pool of connections to members. After a failure, the next request reconnects. Thread-safe.
 public final class Members implements AutoCloseable {
   /// The deadline of a request that a member answers from its memory.
   public static final Duration DESCRIBE_MAX = Duration.ofSeconds(5);
@@ -40,10 +40,10 @@ public final class Members implements AutoCloseable {
   private final Map<URI, ManagedChannel> channels = new ConcurrentHashMap<>();
   private final AtomicBoolean described = new AtomicBoolean();
 
-  /// Where a member is.
+  /// A member's client address.
   ///
-  /// @param url empty: nowhere
-  /// @param absence why it is nowhere
+  /// @param url empty if the member has no usable address
+  /// @param absence the reason why `url` is empty
   public record Address(String member, Optional<URI> url, String absence) {
     static Address of(String member, URI url) {
       return new Address(member, Optional.of(url), "");
@@ -54,12 +54,12 @@ public final class Members implements AutoCloseable {
     }
   }
 
-  /// Calls to one member, each with a deadline of its own.
+  /// One or more RPCs to a member. Each RPC must set its own deadline.
   public interface Question<T> {
     T ask(Channel member) throws IOException;
   }
 
-  /// @param serverName the name in the members' certificates; null: the host of each URL
+  /// @param serverName the name to verify in the members' certificates, or null for each URL's host
   Members(ClientCredentials credentials, @Nullable String serverName) {
     this.credentials = credentials;
     this.serverName = serverName;
@@ -78,8 +78,9 @@ public final class Members implements AutoCloseable {
                 .describe(DescribeRequest.getDefaultInstance()));
   }
 
-  /// For a question without side effects. Asks again if the first requests of this process time out and no member responds. Their deadline
-  /// includes loading gRPC, which can use all of it on a busy machine.
+  /// Sends a request without side effects to all members. If the first requests of this process
+  /// time out and no member responds, it retries once: their deadline includes loading gRPC, which
+  /// can use all of it on a busy machine.
   public <T> List<Reply<T>> read(List<Address> addresses, Question<T> question) {
     boolean first = !described.getAndSet(true);
     List<Reply<T>> replies = ask(addresses, question);
@@ -89,7 +90,8 @@ public final class Members implements AutoCloseable {
     return first && timedOut ? ask(addresses, question) : replies;
   }
 
-  /// Asks all at once; the replies are in their order.
+  /// Sends the request to all members in parallel, and returns the replies in the order of
+  /// `addresses`.
   public <T> List<Reply<T>> ask(List<Address> addresses, Question<T> question) {
     List<CompletableFuture<Reply<T>>> asked =
         addresses.stream()
@@ -131,7 +133,7 @@ public final class Members implements AutoCloseable {
     channels.values().forEach(ManagedChannel::shutdownNow);
   }
 
-  /// Keeps a call, which knows the connection that it went over.
+  /// Captures the last call, whose TLS session has the member's certificate.
   private static final class LastCall implements ClientInterceptor {
     private @Nullable ClientCall<?, ?> call;
 

@@ -16,9 +16,10 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// A namespace of the Kubernetes that kubectl would use.
+/// A namespace in the Kubernetes cluster that kubectl would use.
 public record Namespace(KubernetesClient client, String name) implements AutoCloseable {
-  /// Each may be null: then it is as the kubeconfig, or the environment, says.
+  /// Creates a client for a namespace. A null argument takes its default from the kubeconfig or the
+  /// environment.
   public static Namespace open(
       @Nullable Path kubeconfig, @Nullable String context, @Nullable String namespace) {
     if (kubeconfig != null) {
@@ -48,7 +49,7 @@ public record Namespace(KubernetesClient client, String name) implements AutoClo
             : Objects.requireNonNullElse(config.getNamespace(), "default"));
   }
 
-  /// The name of its only StoreCluster.
+  /// Returns the name of the namespace's StoreCluster, and throws unless there is exactly one.
   public String onlyCluster() {
     List<UntypedStoreCluster> all = clusters();
     if (all.size() != 1) {
@@ -89,9 +90,9 @@ public record Namespace(KubernetesClient client, String name) implements AutoClo
     }
   }
 
-  /// Tells what there is instead, here or elsewhere.
+  /// Creates a not-found error that lists the StoreClusters in this namespace, or else in others.
   ///
-  /// @param what such as `no StoreCluster config`
+  /// @param what the missing object, such as `no StoreCluster config`
   UserError missing(String what) {
     List<UntypedStoreCluster> here = clusters();
     return new UserError(

@@ -10,7 +10,7 @@ import java.util.Optional;
 final class Pods {
   private Pods() {}
 
-  /// Empty: its container runs.
+  /// Returns empty if the pod's main container is running.
   static Optional<String> whyNotRunning(Pod pod) {
     Optional<ContainerState> state = OwnContainer.status(pod).map(ContainerStatus::getState);
     if (state.map(ContainerState::getRunning).isPresent()) {

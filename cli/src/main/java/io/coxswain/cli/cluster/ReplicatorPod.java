@@ -15,7 +15,7 @@ public final class ReplicatorPod {
 
   /// Returns the command's exit code.
   ///
-  /// @param command the words after `coxswain-store standby`
+  /// @param command the arguments after `coxswain-store standby`
   public static int run(
       KubernetesCluster cluster, List<String> command, PrintWriter out, PrintWriter err) {
     var pods = cluster.client().pods().inNamespace(cluster.names().namespace());

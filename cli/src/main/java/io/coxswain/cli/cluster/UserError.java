@@ -2,7 +2,7 @@ package io.coxswain.cli.cluster;
 
 import com.google.errorprone.annotations.FormatMethod;
 
-/// Ends a command. Its message says what happened and what to do.
+/// An error that aborts a command. Its message says what happened and what to do.
 public final class UserError extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

@@ -105,7 +105,7 @@ final class BackupCommand extends Subcommand {
     }
   }
 
-  /// The file ends with the SHA-256 of what comes before.
+  /// Saves a snapshot, verifies its SHA-256 trailer, and returns its size.
   private static long save(Channel member, NewFile snapshot) throws IOException {
     try (OutputStream out = snapshot.stream()) {
       Connection.saveSnapshot(member, out);

@@ -10,10 +10,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/// Answers kubectl's shell completion: one candidate a line.
+/// Implements kubectl's shell completion by printing one candidate per line.
 @Command(name = "__complete", hidden = true)
 final class CompleteCommand extends Subcommand {
-  /// The last one is being typed.
+  /// The words on the command line. The last is the one to complete.
   @Parameters List<String> words = new ArrayList<>();
 
   @Spec @Nullable CommandSpec own;

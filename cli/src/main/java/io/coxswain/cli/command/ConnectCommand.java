@@ -32,7 +32,8 @@ final class ConnectCommand extends Subcommand {
           ClientCredentials.CERTIFICATE, "ETCDCTL_CERT",
           ClientCredentials.KEY, "ETCDCTL_KEY");
 
-  /// etcdctl's default of 2 s has to cover the port forwarding, the TLS handshake and the login.
+  /// Longer than etcdctl's default of 2 s, because it must cover the port forwarding, the TLS
+  /// handshake and the login.
   private static final String DIAL_TIMEOUT = "15s";
 
   @Parameters(index = "0", paramLabel = "NAME", description = NAME)
@@ -80,7 +81,8 @@ final class ConnectCommand extends Subcommand {
     }
   }
 
-  /// etcdctl rejects a flag whose variable is set too, so a shell cannot have that variable.
+  /// Whether `ETCDCTL_DIAL_TIMEOUT` can be set. etcdctl rejects a flag whose environment variable
+  /// is also set, so a shell, where the user may pass the flag, does not get the variable.
   private boolean isEtcdctlWithoutDialTimeout() {
     return !command.isEmpty()
         && Path.of(command.getFirst()).endsWith("etcdctl")
@@ -101,7 +103,8 @@ final class ConnectCommand extends Subcommand {
     }
   }
 
-  /// Certificates lie in a directory of the user's alone, until this process ends.
+  /// Builds etcdctl's environment variables. Certificates are written to a private temporary
+  /// directory, which is deleted when this process exits.
   private static Map<String, String> variables(
       KubernetesCluster cluster, Map<String, String> credentials) throws IOException {
     List<URI> urls = cluster.addresses().stream().flatMap(one -> one.url().stream()).toList();

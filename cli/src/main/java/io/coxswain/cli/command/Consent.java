@@ -4,16 +4,16 @@ import io.coxswain.cli.screen.Terminal;
 import java.io.IOException;
 import picocli.CommandLine.Option;
 
-/// The flag of commands that lose something.
+/// The `--yes` flag and the confirmation prompt of destructive commands.
 final class Consent {
   @Option(
       names = {"-y", "--yes"},
       description = "Skip the confirmation prompt.")
   boolean yes;
 
-  /// Names the loss in any case.
+  /// Prints the warning, and prompts for confirmation unless `--yes` is set.
   ///
-  /// @param word what the person has to type
+  /// @param word the text that the user must type to confirm
   void require(Terminal terminal, String loss, String word) throws IOException {
     if (yes) {
       terminal.say(loss);

@@ -13,7 +13,8 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/// The program. Exit codes: 0; 1 if a command has failed; 2 if `diagnose` has found harm, or `history` a gap.
+/// The CLI's entry point. It exits with 0 on success, with 1 if a command failed, and with 2 if
+/// `diagnose` found the cluster unhealthy or `history` found a gap.
 @Command(
     description = "Inspect and manage Coxswain clusters.",
     scope = ScopeType.INHERIT,
@@ -54,12 +55,12 @@ public final class Coxswain {
   private Coxswain(String program, Terminal terminal, Map<String, String> environment) {
     this.program = program;
     this.terminal = terminal;
-    // As a plugin it is about Kubernetes, whatever etcdctl was told.
+    // The kubectl plugin targets Kubernetes, so it ignores etcdctl's environment variables.
     this.target = new TargetOptions(program.equals(PLUGIN) ? Map.of() : environment);
   }
 
   public static void main(String[] arguments) {
-    // Libraries keep quiet: what matters of a failure is in its message.
+    // Disable library logging. The error message of a failure has all that the user needs.
     System.setProperty("slf4j.provider", "org.slf4j.helpers.NOP_FallbackServiceProvider");
     System.setProperty("slf4j.internal.verbosity", "WARN");
     LogManager.getLogManager().reset();
@@ -67,7 +68,7 @@ public final class Coxswain {
     System.exit(commandLine(program, Terminal.ofProcess(), System.getenv()).execute(arguments));
   }
 
-  /// @param program as the user calls it
+  /// @param program the command name that the user typed
   public static CommandLine commandLine(
       String program, Terminal terminal, Map<String, String> environment) {
     CommandLine line = new CommandLine(new Coxswain(program, terminal, environment));
@@ -91,7 +92,7 @@ public final class Coxswain {
         });
   }
 
-  /// Of this build.
+  /// The version of this build.
   static String version() {
     return Objects.requireNonNullElse(
         Coxswain.class.getPackage().getImplementationVersion(), "0.0.0");

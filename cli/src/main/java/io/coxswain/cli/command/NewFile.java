@@ -10,7 +10,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Objects;
 
-/// A file that appears whole or not at all, replaces none, and is its owner's alone.
+/// An output file that is created atomically, does not overwrite an existing file, and is readable
+/// only by its owner.
 final class NewFile implements AutoCloseable {
   private final Path wanted;
   private final Path part;
@@ -28,12 +29,12 @@ final class NewFile implements AutoCloseable {
     part.toFile().deleteOnExit();
   }
 
-  /// For the caller to close.
+  /// Opens the temporary file for writing. The caller must close the stream.
   OutputStream stream() throws IOException {
     return new BufferedOutputStream(Files.newOutputStream(part));
   }
 
-  /// Where it lies until it is kept.
+  /// The temporary file, which [#keep] moves to the final path.
   Path part() {
     return part;
   }

@@ -3,7 +3,7 @@ package io.coxswain.cli.command;
 import io.coxswain.cli.screen.Terminal;
 import picocli.CommandLine.Option;
 
-/// The flag of commands that report.
+/// The `--output` flag of commands that print a report.
 final class OutputOptions {
   @Option(
       names = {"-o", "--output"},

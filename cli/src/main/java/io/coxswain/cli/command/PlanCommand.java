@@ -52,7 +52,8 @@ final class PlanCommand extends Subcommand {
     try (KubernetesCluster cluster =
         wanted.map(this::open).orElseGet(() -> target().kubernetes(name, INSTEAD))) {
       if (wanted.isEmpty()) {
-        cluster.resource(); // says what there is instead, if it is missing
+        // throws an error that lists other StoreClusters if this one is missing
+        cluster.resource();
       }
       Optional<UntypedStoreCluster> present =
           Optional.ofNullable(
@@ -103,7 +104,7 @@ final class PlanCommand extends Subcommand {
   private static List<Forecast.Stage> forecast(
       KubernetesCluster cluster, UntypedStoreCluster then) {
     List<Pod> pods = cluster.pods();
-    // Image and version count only for a cluster that is not born yet.
+    // The image and version matter only for a cluster that is not bootstrapped yet.
     PlanSettings settings =
         new PlanSettings(
             "(the operator's image)",

@@ -47,7 +47,8 @@ final class PrefixRestoreOptions {
           "With --prefix: read the backups of this cluster ID, such as the one before a restore.")
   @Nullable String clusterId;
 
-  /// Fails on a missing or empty prefix, which must not turn into a restore of the whole cluster.
+  /// Whether a prefix restore is requested. Throws if the prefix is empty, or missing although a
+  /// related flag is set, because that must not turn into a restore of the whole cluster.
   boolean isRequested() {
     if (prefix == null && (dryRun || detachExpired || recreateLeased || clusterId != null)) {
       throw new UserError(
@@ -78,7 +79,7 @@ final class PrefixRestoreOptions {
             .add("time", at.time())
             .add("revision", at.revision())
             .add("detach-expired", detachExpired)
-            // The image of release 0.3 does not know this flag.
+            // Omit this flag unless it is set, because release 0.3 does not support it.
             .add("recreate-leased", recreateLeased ? "true" : null)
             .add("cluster-id", clusterId)
             .addAll(pod.memberFlags());

@@ -8,11 +8,13 @@ import io.coxswain.cli.cluster.Reply;
 import java.util.Comparator;
 import java.util.List;
 
-/// For work that one member does for the cluster.
+/// Sends a request that any one member can serve.
 final class Questions {
   private Questions() {}
 
-  /// Asks one member after the other until one answers: followers that know a leader first, to spare it; those that may be cut off last.
+  /// Tries one member at a time until one responds. Followers that have a leader come first, to
+  /// keep load off the leader. Learners and members without a leader, which may be partitioned,
+  /// come last.
   static <T> T first(
       Cluster cluster, List<Members.Address> addresses, Members.Question<T> question) {
     List<Reply<DescribeResponse>> described = cluster.members().describe(addresses);

@@ -72,7 +72,7 @@ final class RecoverCommand extends Subcommand {
     return 0;
   }
 
-  /// Starts the recovery, or takes up one that an earlier run has started.
+  /// Starts the recovery, or resumes waiting for one that an earlier run has started.
   private void recoverQuorum(KubernetesCluster cluster) throws IOException, InterruptedException {
     StoreCluster resource = cluster.resource();
     Requests.requireMembers(cluster, survivor == null ? List.of() : List.of(survivor));
@@ -143,7 +143,7 @@ final class RecoverCommand extends Subcommand {
     return Optional.empty();
   }
 
-  /// The operator makes the exact checks.
+  /// A coarse check for a lost quorum. The operator runs the exact safety checks.
   private static boolean hasNoLeader(StoreCluster resource) {
     return Stream.of(Reason.QUORUM_LOST, Reason.NO_LEADER, Reason.UNREACHABLE)
         .anyMatch(reason -> Rejoin.condition(resource, "Available", reason).isPresent());

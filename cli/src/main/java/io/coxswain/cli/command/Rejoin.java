@@ -20,10 +20,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
-/// Follows a cluster from a recovered quorum back to its full size.
+/// Waits until a cluster is back at its full size after a quorum recovery.
 ///
-/// The operator reuses empty PVCs by itself. It stops with `VolumeKept` at a PVC that holds a lost member's data, which is deleted here with
-/// the user's consent.
+/// The operator reuses empty PVCs by itself. It stops with `VolumeKept` at a PVC that holds a lost
+/// member's data, which this class deletes with the user's consent.
 ///
 /// @param deleteOldVolumes the user has given that consent in advance
 record Rejoin(KubernetesCluster cluster, Terminal terminal, boolean deleteOldVolumes) {
@@ -35,7 +35,7 @@ record Rejoin(KubernetesCluster cluster, Terminal terminal, boolean deleteOldVol
         .filter(found -> found.reason().equals(reason.pascalCase()));
   }
 
-  /// @param patience does not include the time at a prompt
+  /// @param patience the timeout, which excludes time spent at a prompt
   void await(Duration patience) throws IOException, InterruptedException {
     String told = "";
     for (long polls = patience.dividedBy(POLL); ; polls--) {
@@ -88,7 +88,7 @@ record Rejoin(KubernetesCluster cluster, Terminal terminal, boolean deleteOldVol
     }
   }
 
-  /// @param message of `VolumeKept`, which names the PVC
+  /// @param message the message of the `VolumeKept` condition, which names the PVC
   private void makeRoom(StoreCluster resource, String message) throws IOException {
     List<String> words = List.of(message.split("[\\s,;]+", -1));
     for (String pod : cluster.names().pods(resource.getSpec().wantedReplicas())) {
@@ -109,7 +109,8 @@ record Rejoin(KubernetesCluster cluster, Terminal terminal, boolean deleteOldVol
     }
   }
 
-  /// The condition can be older than the PVC, so the PVC itself must name a member that is not in the cluster.
+  /// Whether the PVC belongs to a member that is not in the cluster. The condition alone is not
+  /// proof, because it can refer to an earlier PVC of the same name.
   private static boolean holdsOldData(StoreCluster resource, PersistentVolumeClaim claim) {
     String member = claim.getMetadata().getAnnotations().get(ClusterNames.MEMBER_ID_ANNOTATION);
     return member != null
@@ -145,7 +146,7 @@ record Rejoin(KubernetesCluster cluster, Terminal terminal, boolean deleteOldVol
     }
   }
 
-  /// Deletes this very object, and no newer one of the same name.
+  /// Deletes the object with a UID precondition, which protects a newer object of the same name.
   private void delete(HasMetadata object) {
     cluster
         .client()

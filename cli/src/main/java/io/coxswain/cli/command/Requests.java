@@ -20,7 +20,8 @@ import java.util.Optional;
 import java.util.function.Function;
 import picocli.CommandLine.Option;
 
-/// Asks the operator for something by a StoreTask or a StoreBackup, and tells how it goes. Ctrl-C ends the telling alone.
+/// Submits a StoreTask or a StoreBackup to the operator, and prints its progress. Ctrl-C stops the
+/// waiting but does not cancel the request.
 final class Requests {
   private static final Duration POLL = Duration.ofMillis(500);
   private static final int UNANSWERED_POLLS = 40;
@@ -31,12 +32,12 @@ final class Requests {
       description = "Submit the request and exit without waiting for it to finish.")
   boolean noWait;
 
-  /// How far a request is.
+  /// The progress of a request.
   ///
-  /// @param succeeded empty: it is not over
+  /// @param succeeded empty until the request has finished
   record Progress(String message, Optional<Boolean> succeeded) {}
 
-  /// Refuses names that are no members, before anything is asked.
+  /// Throws if a name is not that of a member in this site. Called before a request is submitted.
   ///
   /// @return the members of all sites
   static List<String> requireMembers(KubernetesCluster cluster, List<String> named) {
@@ -103,7 +104,8 @@ final class Requests {
                     .map(phase -> phase == StoreTaskStatus.Phase.SUCCEEDED)));
   }
 
-  /// @param progress empty: the operator has not answered
+  /// @param progress reads the request's status; it returns empty until the operator has written
+  ///     one
   <T extends HasMetadata> void ask(
       KubernetesCluster cluster,
       Terminal terminal,
@@ -157,7 +159,8 @@ final class Requests {
     }
   }
 
-  /// An API server that is away for a moment does not end the wait: the act goes on.
+  /// Reads an object with retries, because the operation continues during a short outage of the API
+  /// server.
   static <T> T read(Resource<T> request, String ifGone) throws InterruptedException {
     for (int failed = 0; ; failed++) {
       try {

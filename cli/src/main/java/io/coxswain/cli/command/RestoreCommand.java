@@ -127,7 +127,8 @@ final class RestoreCommand extends Subcommand {
     return "%s (%s%s)".formatted(verified(found).orElseThrow().takenAt(), backup, foreign);
   }
 
-  /// Checks the time before the user is asked to confirm.
+  /// Describes the target time or revision for the prompt. It first checks that the backups cover
+  /// the time.
   private String ofLog(KubernetesCluster cluster, StoreCluster resource) {
     Optional<Instant> oldest = oldest(resource);
     Optional<Instant> wanted = Optional.ofNullable(time).map(RestoreCommand::parse);

@@ -20,11 +20,11 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// The Secret and the StoreCluster with which a site joins a running cluster.
+/// Generates the Secret and the StoreCluster with which a site joins a running cluster.
 ///
-/// @param names of the new StoreCluster
+/// @param names the object names of the new StoreCluster
 /// @param wanted the name, peer URL and role of the new site
-/// @param replicas null for the default
+/// @param replicas the number of members, or null for the default
 record SiteManifests(
     Sites inviting, ClusterNames names, SiteSpec wanted, @Nullable Integer replicas) {
   /// The spec fields that mean the same in another Kubernetes cluster.
@@ -53,14 +53,14 @@ record SiteManifests(
     return names.name() + "-join";
   }
 
-  /// @param cluster the inviting StoreCluster
+  /// @param cluster the StoreCluster of an existing site
   String yaml(KubernetesCluster cluster) {
     requireRegistered();
     requireUnused();
     KubernetesSerialization format = cluster.client().getKubernetesSerialization();
     ObjectNode resource = object(StoreCluster.class, names.name());
     ObjectNode spec = portable(format.convertValue(inviting.resource().getSpec(), JsonNode.class));
-    // The other site's operator may default to another version.
+    // Pin the version, because the new site's operator may have a different default.
     Optional.ofNullable(KubernetesCluster.status(inviting.resource()).version())
         .map(VersionStatus::defaults)
         .filter(_ -> spec.path("version").asText().isEmpty())

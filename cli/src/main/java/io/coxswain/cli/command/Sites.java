@@ -39,7 +39,8 @@ record Sites(String title, StoreCluster resource, SiteSpec own, SitesStatus stat
         .toList();
   }
 
-  /// Only the operator can reject an unknown name, because a site without members is not in the status.
+  /// Throws if `site` is this site. Only the operator can reject an unknown name, because a site
+  /// without members is not in the status.
   void requireOther(String site, String instead) {
     if (site.equals(own.name())) {
       throw new UserError("%s is the site of %s itself. %s", site, title, instead);

@@ -6,7 +6,8 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ParentCommand;
 
-/// What every command has of the program. `call` answers the exit code.
+/// The base class of all commands, with access to the terminal and the global flags. `call` returns
+/// the exit code.
 abstract class Subcommand implements Callable<Integer> {
   static final String NAME = "Name of the StoreCluster.";
   static final String OPTIONAL_NAME =
@@ -22,7 +23,7 @@ abstract class Subcommand implements Callable<Integer> {
     return Objects.requireNonNull(parent).target;
   }
 
-  /// As the user has called it.
+  /// The command name that the user typed.
   final String program() {
     return Objects.requireNonNull(parent).program;
   }

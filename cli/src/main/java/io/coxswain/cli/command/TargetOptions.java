@@ -19,7 +19,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/// The flags that say which cluster is meant: kubectl's, and etcdctl's with their variables.
+/// The flags that select the cluster: those of kubectl, and those of etcdctl with their environment
+/// variables.
 final class TargetOptions {
   private final Map<String, String> environment;
 
@@ -79,12 +80,13 @@ final class TargetOptions {
       description = "User to authenticate as. Omit the password for a user in spec.auth.users.")
   @Nullable String user;
 
-  /// @param environment its `ETCDCTL_` variables count when no StoreCluster is named
+  /// @param environment supplies the `ETCDCTL_` variables, which apply if no StoreCluster is named
   TargetOptions(Map<String, String> environment) {
     this.environment = environment;
   }
 
-  /// @param name of a StoreCluster; null: the endpoints, or else the only one of the namespace
+  /// @param name the StoreCluster's name. If null, the endpoints are used, or else the namespace's
+  ///     only StoreCluster.
   Cluster open(@Nullable String name) {
     if (endpoints != null && name != null) {
       throw new UserError("specify a StoreCluster (%s) or --endpoints, not both.", name);
@@ -96,7 +98,7 @@ final class TargetOptions {
         : kubernetes(name, "");
   }
 
-  /// @param instead what somebody without Kubernetes does
+  /// @param instead the advice to print if the user passed `--endpoints`
   KubernetesCluster kubernetes(@Nullable String name, String instead) {
     return kubernetes(name, namespace, instead);
   }
@@ -112,7 +114,8 @@ final class TargetOptions {
         opened, name == null ? opened.onlyCluster() : withoutKind(name), credentials(Map.of()));
   }
 
-  /// For commands that would otherwise seem to be limited to a user's permissions.
+  /// Rejects `--user` and `--cert` for commands that run with a pod's credentials. The flags would
+  /// wrongly suggest that the user's permissions apply.
   void requireNoCredentials() {
     if (user != null || certificate != null) {
       throw new UserError(
@@ -129,7 +132,7 @@ final class TargetOptions {
     return Namespace.open(kubeconfig, context, namespace);
   }
 
-  /// kubectl's `stc/config` is taken, too.
+  /// Strips a kind prefix, as in kubectl's `stc/config`, and validates the name.
   private static String withoutKind(String name) {
     String bare = name.replaceFirst("^(stc|storeclusters?(\\.coxswain\\.dev)?)/", "");
     if (!bare.matches("[a-z0-9][-a-z0-9.]*")) {

@@ -26,7 +26,7 @@ import java.util.function.Function;
 final class TenantRequests {
   private static final Duration DEADLINE = Duration.ofSeconds(15);
 
-  /// Every other member would respond the same.
+  /// These errors are not retried, because every other member would return the same.
   private static final Set<Status.Code> REJECTIONS =
       Set.of(
           Status.Code.INVALID_ARGUMENT,
@@ -41,7 +41,7 @@ final class TenantRequests {
     this.addresses = addresses;
   }
 
-  /// Reflects every completed change, and so needs a quorum.
+  /// Lists the tenants with a linearizable read, which needs a quorum.
   LimitsReport report() {
     List<Reply<ListTenantsResponse>> replies =
         cluster
@@ -55,7 +55,8 @@ final class TenantRequests {
     return LimitsReport.of(replies);
   }
 
-  /// Needs no quorum, and accepts members that are too old to have tenants.
+  /// Lists the tenants with a serializable read, which needs no quorum. It tolerates members whose
+  /// release has no tenants.
   LimitsReport localReport() {
     return LimitsReport.of(cluster.members().read(addresses, TenantRequests::listLocally));
   }

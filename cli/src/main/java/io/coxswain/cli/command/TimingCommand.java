@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
         "Chart the last hour of timeouts, round trips, pauses and fsyncs, and list each change of"
             + " the timeouts with its reason.")
 final class TimingCommand extends Subcommand {
-  /// More would push the charts off the top of the terminal.
+  /// The number of changes listed with `--watch`. More would scroll the charts off the terminal.
   private static final int WATCHED_CHANGES_MAX = 3;
 
   @Parameters(arity = "0..1", paramLabel = "NAME", description = OPTIONAL_NAME)

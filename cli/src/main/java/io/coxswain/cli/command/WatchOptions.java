@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.function.Supplier;
 import picocli.CommandLine.Option;
 
-/// The flag of commands that can repeat their report, and the loop that does so.
+/// The `--watch` flag and the loop that refreshes a report.
 final class WatchOptions {
   private static final Duration REDRAW = Duration.ofSeconds(2);
 
@@ -19,7 +19,8 @@ final class WatchOptions {
   /// @param at when the report was made
   record Frame(Object report, String screen, String at) {}
 
-  /// Shows one frame, or with the flag one every two seconds until the output is closed. Only a failure of the first ends the command.
+  /// Shows one frame, or with `--watch` one every two seconds until the output is closed. Only a
+  /// failure of the first frame ends the command.
   void show(Terminal terminal, Terminal.Format format, Supplier<Frame> frames)
       throws InterruptedException {
     showOne(terminal, format, frames.get());
@@ -41,7 +42,7 @@ final class WatchOptions {
     }
   }
 
-  /// An old screen must not look like a present one.
+  /// Replaces the screen with the error, so that stale output does not look current.
   private static void showFailure(
       Terminal terminal, Terminal.Format format, RuntimeException failure) {
     String text = "error: " + Explanations.of(failure);

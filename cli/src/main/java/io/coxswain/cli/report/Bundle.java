@@ -38,7 +38,8 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
-/// A support archive: what members, operator and Kubernetes say of a cluster. No key is read for it, and no Secret goes into it.
+/// Collects a support archive from the members, the operator and Kubernetes. It reads no stored
+/// keys and includes no Secrets.
 public final class Bundle {
   private static final int LOG_LINES = 5000;
   private static final int LINE_CHARS_MAX = 40_000;
@@ -58,10 +59,10 @@ public final class Bundle {
     this.facts = facts;
   }
 
-  /// Writes a ZIP file. What can't be had is left out, and named in `missing.txt`.
+  /// Writes the ZIP file. Parts that cannot be collected are listed in `missing.txt`.
   ///
-  /// @param reports by file name
-  /// @return what is missing, and why
+  /// @param reports the reports to include, by file name
+  /// @return the missing parts, each with the reason
   public static List<String> write(
       Cluster cluster, Facts facts, Map<String, String> reports, OutputStream file)
       throws IOException, InterruptedException {
@@ -90,7 +91,7 @@ public final class Bundle {
         .collect(Collectors.joining("\n"));
   }
 
-  /// Without TLS the StoreCluster's UID is the token that its backup agent takes orders by.
+  /// Redacts the StoreCluster's UID, which is the backup agent's bearer token if TLS is off.
   private String withoutUid(String text) {
     return facts
         .resource()
@@ -163,7 +164,7 @@ public final class Bundle {
                     .toList()));
   }
 
-  /// The members', and those that back up, restore and import.
+  /// The member pods and the auxiliary pods, such as those for backup, restore and import.
   private static List<Pod> pods(KubernetesCluster kubernetes) {
     return Stream.concat(
             kubernetes.pods().stream(),

@@ -4,17 +4,18 @@ import io.coxswain.crd.v1alpha1.StandbyStatus;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// One cluster at one moment. Times are RFC 3339; null means unknown, and is left out of JSON.
+/// The state of a cluster at one point in time. Times are RFC 3339. Null means unknown, and is
+/// omitted from JSON.
 ///
-/// @param available null: neither members nor the operator tell
-/// @param healthy it is available, and no problem does harm
-/// @param members the leader first
+/// @param available null if neither a member nor the operator reports the availability
+/// @param healthy whether the cluster is available and has no harmful problem
+/// @param members the members, with the leader first
 /// @param sites null without sites
 /// @param backup null without Kubernetes
 /// @param standby null without `spec.standby`
-/// @param certificates the first to end comes first
+/// @param certificates the certificates, ordered by expiry
 /// @param operator null without Kubernetes
-/// @param problems the harmful ones first
+/// @param problems the problems, with the harmful ones first
 public record ClusterReport(
     String cluster,
     String at,
@@ -38,9 +39,10 @@ public record ClusterReport(
   public record FeatureLevel(
       int current, int supported, @Nullable String raiseAt, @Nullable String message) {}
 
-  /// @param role leader, voter or learner; `pod` for one that is in no member list
-  /// @param silence why it does not answer; null: it does, or it is in another site and connected to this one
-  /// @param lagEntries by how many log entries its disk is behind the leader's
+  /// @param role `leader`, `voter`, `learner`, or `pod` for a pod that is not in the member list
+  /// @param silence why the member does not respond. Null if it responds, or if it is in another
+  ///     site and no response is expected.
+  /// @param lagEntries how many entries the member's persisted Raft log is behind the leader's
   public record Member(
       String name,
       String role,
@@ -51,11 +53,11 @@ public record ClusterReport(
       @Nullable Long lagEntries,
       @Nullable Figures figures) {}
 
-  /// What a member says of itself.
+  /// The measurements that a member reports about itself.
   ///
-  /// @param diskSyncMillis 99th percentile of the last minute; 0: too few
-  /// @param pauseMillis the longest of the last five minutes
-  /// @param links from it to the others
+  /// @param diskSyncMillis the p99 fsync latency of the last minute, or 0 with too few samples
+  /// @param pauseMillis the longest pause of the last five minutes
+  /// @param links the links from this member to its peers
   public record Figures(
       String version,
       long uptimeSeconds,
@@ -64,17 +66,17 @@ public record ClusterReport(
       long usedBytes,
       List<Link> links) {}
 
-  /// @param roundTripMillis the median
-  /// @param loss retransmissions for each message, 0 to 1
+  /// @param roundTripMillis the median round-trip time
+  /// @param loss retransmissions per message, from 0 to 1
   public record Link(String to, boolean connected, @Nullable Double roundTripMillis, double loss) {}
 
-  /// @param reason why the timing that suits is what it is
+  /// @param reason the leader's explanation of the target timeouts
   public record Timing(
       long heartbeatMillis, long electionMillis, boolean tuned, @Nullable String reason) {}
 
-  /// Of the member that is nearest to each limit.
+  /// Storage use. Each figure comes from the member that is closest to that limit.
   ///
-  /// @param quotaBytes 0: none
+  /// @param quotaBytes the quota, or 0 if there is none
   public record Space(long usedBytes, long quotaBytes, long diskFreeBytes, List<String> alarms) {}
 
   /// @param state the reason of `BackupReady`
@@ -83,14 +85,15 @@ public record ClusterReport(
 
   public record Certificate(String where, String endsAt) {}
 
-  /// @param reason of `Progressing`, as is the message
-  /// @param operation the change in flight
-  /// @param tasks those that are not over
+  /// @param reason the reason of the `Progressing` condition
+  /// @param message the message of that condition
+  /// @param operation the operation in progress
+  /// @param tasks the unfinished StoreTasks
   public record Operator(
       String reason, String message, @Nullable String operation, List<String> tasks) {}
 
-  /// @param culprit a member or a link; empty: the cluster
-  /// @param done about it so far; may be empty
+  /// @param culprit the affected member or link, or empty for the whole cluster
+  /// @param done the action taken so far; may be empty
   public record Problem(
       String reason,
       String culprit,

@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
-/// Makes a [ClusterReport]. Pure.
+/// Builds a [ClusterReport] from [Facts], without I/O.
 public final class ClusterReports {
   private ClusterReports() {}
 
@@ -53,7 +53,8 @@ public final class ClusterReports {
         problems);
   }
 
-  /// By the leader; if only this program can't reach it, by its followers; if nobody answers, by the operator.
+  /// Determines availability from the leader's response. If the CLI cannot reach the leader, it
+  /// uses a follower's response, and if no member responds, the `Available` condition.
   private static Optional<Boolean> available(Facts facts) {
     return facts
         .leader()

@@ -25,9 +25,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
-/// Everything that a [ClusterReport] is made of, as it was read.
+/// The raw inputs of a [ClusterReport].
 ///
-/// @param resource empty without Kubernetes
+/// @param resource the StoreCluster, or empty without Kubernetes
 /// @param stalls see [OlderMembers#stalls]
 public record Facts(
     String title,
@@ -38,13 +38,13 @@ public record Facts(
     Map<String, Instant> certificateEnds,
     List<Finding> stalls) {
 
-  /// The member that knows best comes last.
+  /// Orders responses from the least to the most up to date.
   static final Comparator<DescribeResponse> BY_KNOWLEDGE =
       Comparator.comparingLong((DescribeResponse member) -> member.getRaft().getTerm())
           .thenComparing(member -> member.getRaft().getRole() == RaftRole.RAFT_ROLE_LEADER)
           .thenComparingLong(member -> member.getRaft().getAppliedIndex());
 
-  /// Asks the members and the API server.
+  /// Queries the members and the API server.
   public static Facts of(Cluster cluster) {
     Optional<KubernetesCluster> kubernetes =
         cluster instanceof KubernetesCluster found ? Optional.of(found) : Optional.empty();
@@ -66,12 +66,13 @@ public record Facts(
     return replies.stream().flatMap(reply -> reply.answer().stream());
   }
 
-  /// The member that leads in the newest term that anybody knows.
+  /// The response of the leader of the highest reported term.
   Optional<DescribeResponse> leader() {
     return informant().filter(member -> member.getRaft().getRole() == RaftRole.RAFT_ROLE_LEADER);
   }
 
-  /// The member that knows best: of the newest term the leader, else the one that has applied most.
+  /// The most up-to-date response. Within the highest term, that is the leader's, or else the one
+  /// with the highest applied index.
   Optional<DescribeResponse> informant() {
     return answers().max(BY_KNOWLEDGE);
   }
@@ -87,7 +88,7 @@ public record Facts(
         Stream.concat(answers().map(DescribeResponse::getHealth), Stream.of(inferred)));
   }
 
-  /// Whether the member that knows best has a leader whose entries are not committed.
+  /// Whether the cluster has a leader that fails to commit entries.
   boolean writesStall() {
     return stalls.stream().anyMatch(one -> one.getCause().equals(HealthFindings.WRITES_STALLED))
         || StallCheck.isReported(replies);

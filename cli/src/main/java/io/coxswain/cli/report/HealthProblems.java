@@ -9,11 +9,12 @@ import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// The sick members and broken links among the [Problems].
+/// Converts findings about sick members and broken links into problems for [Problems].
 final class HealthProblems {
   private HealthProblems() {}
 
-  /// Stalled writes and silent members are left out, because [Problems] reports them with more context.
+  /// Omits stalled writes and unresponsive members, because [Problems] reports them with more
+  /// context.
   static List<Problem> of(Facts facts, List<Member> members) {
     return facts.healthFindings().stream()
         .filter(finding -> !finding.getCause().equals(HealthFindings.WRITES_STALLED))
@@ -25,7 +26,7 @@ final class HealthProblems {
         .toList();
   }
 
-  /// The evidence that the other members add about a member that does not respond to this program. It may be empty.
+  /// The peers' evidence about a member that does not respond to the CLI. It may be empty.
   static String seenByPeers(Facts facts, String member) {
     return facts.healthFindings().stream()
         .filter(finding -> isUnreachable(finding, member))

@@ -21,7 +21,7 @@ public record MemberHistory(
     Optional<DescribeTimingHistoryResponse> history,
     Instant receivedAt) {
 
-  /// Requests it from a member.
+  /// Fetches a member's status and timing history.
   public static MemberHistory fetch(Channel member) {
     DescribeResponse described = admin(member).describe(DescribeRequest.getDefaultInstance());
     try {

@@ -15,7 +15,8 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/// Joins the member list, the pods, and what each member says, by name.
+/// Builds one row per member by joining the member list, the pods and the members' responses by
+/// name.
 final class MemberRows {
   static final String LEADER = "leader";
 
@@ -51,7 +52,8 @@ final class MemberRows {
         .toList();
   }
 
-  /// One that has not started yet has no name, but the operator knows its pod.
+  /// Prefers the pod name from the operator's status, because a member that has not started has no
+  /// name in the member list.
   private String nameOf(Member member) {
     return facts.memberStatuses().stream()
         .filter(status -> Long.toHexString(member.getID()).equals(status.memberId()))
@@ -93,7 +95,9 @@ final class MemberRows {
     return layout.siteOf(memberId).getName();
   }
 
-  /// Clients need not reach other sites, so the peer connections show whether a member there runs. A learner there may not have started yet.
+  /// Whether a missing response is normal because the member is in another site. The CLI may be
+  /// unable to reach that site, so peer connections show whether the member runs. A learner there
+  /// may not have started yet.
   private boolean needsNoResponse(Member member) {
     boolean connected =
         facts

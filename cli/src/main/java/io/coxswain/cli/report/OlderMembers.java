@@ -29,7 +29,7 @@ final class OlderMembers {
 
   private OlderMembers() {}
 
-  /// The older voters that respond to this program, and not to the leader.
+  /// Finds the voters of an older release that respond to the CLI but not to the leader.
   static List<Finding> cutOff(Facts facts) {
     List<Long> unheard =
         facts.leader().stream()
@@ -49,10 +49,11 @@ final class OlderMembers {
         .toList();
   }
 
-  /// One response cannot tell entries in flight from entries that are stuck. So if a member is older and entries are outstanding, this
-  /// polls the leader until they advance, for about two election timeouts at most.
+  /// Detects stalled replication if any member runs an older release. One response cannot
+  /// distinguish entries in flight from stuck ones, so this polls the leader until the outstanding
+  /// entries advance, for at most about two election timeouts.
   ///
-  /// @param replies in the order of `addresses`
+  /// @param replies the replies in the order of `addresses`
   static List<Finding> stalls(
       Members members, List<Members.Address> addresses, List<Reply<DescribeResponse>> replies) {
     List<Optional<DescribeResponse>> responses = replies.stream().map(Reply::answer).toList();

@@ -11,7 +11,7 @@ import java.util.List;
 ///
 /// @param clusters the worst first
 public record Overview(String at, List<Row> clusters) {
-  /// From the worst to the best.
+  /// A cluster's overall state, ordered from worst to best.
   public enum State {
     UNAVAILABLE,
     STALLED,
@@ -20,8 +20,9 @@ public record Overview(String at, List<Row> clusters) {
     READY
   }
 
-  /// @param ready ready and wanted members, such as `2/3`
-  /// @param reason of the condition `Ready`, as is the message
+  /// @param ready ready and desired members, such as `2/3`
+  /// @param reason the reason of the `Ready` condition
+  /// @param message the message of that condition
   public record Row(
       String namespace,
       String name,

@@ -5,9 +5,10 @@ import io.coxswain.operator.plan.Forecast;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// What a file would change in a StoreCluster, and what the operator would do then.
+/// The result of `plan`: the spec changes in a manifest, and the steps that the operator would
+/// take.
 ///
-/// @param changes one line for each field
+/// @param changes one line for each changed field
 public record PlanReport(String cluster, List<String> changes, List<Forecast.Stage> stages) {
   /// The fields that differ, such as `spec.replicas: 3 → 5`.
   public static Stream<String> changes(String path, JsonNode before, JsonNode after) {

@@ -9,9 +9,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Tells the side effects of the operator's own work from problems.
+/// Distinguishes the expected side effects of planned operations from problems.
 final class PlannedWork {
-  /// A member that is added or removed and stays silent for longer is a problem.
+  /// A member that is being added or removed counts as a problem if it is unresponsive for longer.
   private static final Duration OPERATION_MAX = Duration.ofMinutes(3);
 
   private PlannedWork() {}
@@ -31,7 +31,8 @@ final class PlannedWork {
                 phase == MemberStatus.Phase.RUNNING || phase == MemberStatus.Phase.FAILING);
   }
 
-  /// Whether another site may stop a member. A turn never expires, so it explains nothing once the operator reports a problem with the sites.
+  /// Whether the site holds the turn, which allows it to stop a member. A turn never expires, so it
+  /// counts only while `SitesHealthy` is true.
   static boolean hasTurn(Facts facts, @Nullable String site) {
     return SitesReport.of(facts)
             .map(SitesReport::turn)

@@ -21,9 +21,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Everything that is amiss: silent members, the findings of the diagnosis, and conditions that are not good. A lost quorum comes first, and otherwise causes come before their consequences.
+/// Collects a cluster's problems: unresponsive members, diagnosis findings and unhealthy
+/// conditions. A lost quorum comes first, and otherwise causes come before their consequences.
 final class Problems {
-  /// @param good its status when nothing is amiss
+  /// @param good the condition's status in a healthy cluster
   private record Watched(String type, String good, boolean harmful) {}
 
   private static final List<Watched> CONDITIONS =
@@ -41,11 +42,11 @@ final class Problems {
           new Watched("SitesHealthy", "True", false),
           new Watched("TopologyHealthy", "True", false));
 
-  /// What the user has chosen is no problem.
+  /// Reasons that reflect the user's configuration and are not reported.
   private static final Set<Reason> CHOSEN =
       Set.of(Reason.NO_TLS, Reason.NO_AUTH, Reason.NO_BACKUP, Reason.PLACES_UNKNOWN);
 
-  /// These pass by themselves, or were asked for.
+  /// Reasons that are only warnings, because the state is transient or was requested.
   private static final Set<Reason> MILD =
       Set.of(
           Reason.BOOTSTRAPPING,
@@ -77,7 +78,7 @@ final class Problems {
                 .isPresent();
   }
 
-  /// @param available null: unknown
+  /// @param available null if the availability is unknown
   static List<Problem> of(Facts facts, List<Member> members, @Nullable Boolean available) {
     Problems problems = new Problems(facts, available);
     problems.silent(members);
@@ -166,7 +167,8 @@ final class Problems {
                 + " reason.");
   }
 
-  /// Replacing a member does not give it more memory, and needs a quorum.
+  /// Returns the advice for a member that does not recover. It suggests replacement only where that
+  /// helps: replacement adds no memory, and needs a quorum.
   private String lastResort(ObjectMeta cluster, String member, String termination) {
     if (termination.contains("OOMKilled") || termination.contains("OutOfMemoryError")) {
       return "It ran out of memory: check spec.pod.resources.limits.memory, and Java options in"
@@ -283,7 +285,8 @@ final class Problems {
     }
   }
 
-  /// These would repeat the silent members, or advise waiting for an election that cannot succeed.
+  /// Whether the reason is redundant after a reported quorum loss. It would repeat the unresponsive
+  /// members, or advise waiting for an election that cannot succeed.
   private boolean followsFromLostQuorum(Reason reason) {
     return (reason == Reason.NO_LEADER || reason == Reason.MEMBER_CRASH_LOOPING)
         && found.stream().anyMatch(one -> one.reason().equals(Reason.QUORUM_LOST.pascalCase()));
@@ -305,7 +308,8 @@ final class Problems {
     }
   }
 
-  /// As `docs/conditions.md` has it, for this cluster and without Markdown.
+  /// Returns the remedy from `docs/conditions.md`, with this cluster's name and without Markdown
+  /// links.
   private String remedy(Reason reason) {
     String text = reason.nextAction().replaceAll("\\[[^]]+]\\(([^)]+)\\)", "docs/$1");
     return facts

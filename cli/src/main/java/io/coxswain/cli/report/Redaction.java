@@ -6,7 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/// Takes out of Kubernetes objects where people put keys and secrets: variables, annotations, limited prefixes, and the permissions of users.
+/// Redacts the parts of Kubernetes objects that can contain keys or secrets: environment variables,
+/// annotations, the prefixes of limits, and user permissions.
 final class Redaction {
   private static final String MARK = "(redacted)";
 
@@ -19,14 +20,15 @@ final class Redaction {
     return URL_LOGIN.matcher(text).replaceAll(MARK + "@");
   }
 
-  /// Whether a line of the operator's log, in text or JSON, is about this StoreCluster. The others may be other teams'.
+  /// Whether a line of the operator's logs, in text or JSON, is about this StoreCluster. Other
+  /// lines may concern other teams' clusters.
   static boolean isAbout(String line, String namespace, String name) {
     return line.contains(" %s/%s:".formatted(namespace, name))
         || (line.contains("\"namespace\":\"%s\"".formatted(namespace))
             && line.contains("\"storecluster\":\"%s\"".formatted(name)));
   }
 
-  /// In place, at any depth.
+  /// Redacts a JSON tree recursively and in place.
   static JsonNode apply(JsonNode node) {
     if (node instanceof ObjectNode object) {
       object.remove("managedFields");
@@ -49,7 +51,8 @@ final class Redaction {
     return node;
   }
 
-  /// etcd's settings stay: they are what a helper wants to know.
+  /// Redacts an environment variable's value. Non-secret `ETCD_` settings are kept, because
+  /// troubleshooting needs them.
   private static void variable(JsonNode entry) {
     String name = entry.path("name").asText();
     boolean setting = name.startsWith("ETCD_") && !name.matches(".*(PASSWORD|SECRET|TOKEN).*");

@@ -44,7 +44,8 @@ public record SitesReport(
       @Nullable Double writesPerSecond,
       @Nullable Double expectedWriteMillis) {}
 
-  /// From a member, or from the operator's status if none responds. Empty without sites.
+  /// Builds the report from a member's response, or from the operator's status if none responds.
+  /// Empty if the cluster has no sites.
   static Optional<SitesReport> of(Facts facts) {
     return facts
         .informant()

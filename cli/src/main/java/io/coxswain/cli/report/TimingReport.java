@@ -40,11 +40,11 @@ public record TimingReport(
   /// @param expectedAt when tuning will have lowered the timeouts to these if nothing changes
   public record Target(Timeouts timeouts, String reason, @Nullable String expectedAt) {}
 
-  /// Timeouts that were in force.
+  /// A period during which one pair of timeouts applied.
   ///
-  /// @param seenAt when the first of the responding members saw them
-  /// @param binding the term of the formula that decided; null if the reason is
-  /// @param reason null unless tuning chose them
+  /// @param seenAt when the first of the responding members saw these timeouts
+  /// @param binding the term of the tuning formula that determined them; null if `reason` is null
+  /// @param reason why tuning chose them, or null if it did not
   public record Epoch(
       long epoch,
       String seenAt,
@@ -52,8 +52,8 @@ public record TimingReport(
       @Nullable String binding,
       @Nullable String reason) {}
 
-  /// @param members one name, or two for a round trip
-  /// @param points in the order of their ends
+  /// @param members one member name, or two for a round trip
+  /// @param points ordered by their end time
   public record Series(List<String> members, List<Point> points) {}
 
   /// The largest value of an interval.

@@ -40,7 +40,8 @@ public final class TimingReports {
   private final List<MemberHistory> members;
 
   private record Seen(Instant at, TimingEpoch epoch) {
-    /// The earlier reason explains the change. A later one may say why the leader keeps the timeouts.
+    /// Merges two observations of an epoch. The earlier reason wins, because it explains the
+    /// change; a later one may only say why the leader keeps the timeouts.
     Seen merge(Seen other) {
       if (other.at.isBefore(at)) {
         return other.merge(this);
@@ -68,8 +69,8 @@ public final class TimingReports {
             .map(MemberHistory::described)
             .max(Facts.BY_KNOWLEDGE)
             .orElseThrow(() -> Reply.noneResponds(cluster, Reply.silences(replies)));
-    // Not the clock's time: waiting for a member that does not respond must not make the others'
-    // points look old.
+    // Use the time of the last response, so that waiting for an unresponsive member does not make
+    // the other members' points look old.
     Instant now =
         responses.stream()
             .map(MemberHistory::receivedAt)
@@ -97,7 +98,7 @@ public final class TimingReports {
         == informant.getIdentity().getClusterId();
   }
 
-  /// Members without a history report this much too.
+  /// The current epoch, which is also available from members that keep no history.
   private Seen inForce() {
     Timing current = informant.getTiming().getCurrent();
     TimingEpoch.Builder epoch =
@@ -138,7 +139,7 @@ public final class TimingReports {
             epoch.getEpoch(), new Seen(member.timeOf(epoch.getAgeMillis()), epoch), Seen::merge);
       }
     }
-    // Last, so that its reason counts only if no history has one.
+    // Merge the current epoch last, so that its reason is used only if no history has one.
     byEpoch.merge(inForce().epoch().getEpoch(), inForce(), Seen::merge);
     List<Seen> ordered = new ArrayList<>();
     for (Seen seen : byEpoch.descendingMap().values()) {
@@ -239,7 +240,7 @@ public final class TimingReports {
     return name(member.described().getIdentity().getMemberId());
   }
 
-  /// A member that was removed has only its ID.
+  /// Returns the member's name, or its hex ID if it was removed.
   private String name(long id) {
     return informant.getMembership().getMembersList().stream()
         .filter(member -> member.getID() == id)
@@ -248,7 +249,7 @@ public final class TimingReports {
         .orElseGet(() -> Long.toHexString(id));
   }
 
-  /// Whole seconds, so that the texts sort like the times.
+  /// Formats a time in whole seconds, so that the strings sort chronologically.
   private static String text(Instant time) {
     return time.truncatedTo(ChronoUnit.SECONDS).toString();
   }

@@ -16,7 +16,8 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
-/// Who uses a cluster for what: the samples of all members, summed up. Each list has the largest first.
+/// The result of `top`: traffic by prefix and by client, summed over all members, and the largest
+/// prefixes and keys. Each ranking has the largest entry first.
 ///
 /// @param missing members that are not counted, and why
 public record UsageReport(
@@ -31,9 +32,9 @@ public record UsageReport(
   private static final Set<String> READS = Set.of("Range", "RangeStream", "ReadonlyTxn");
   private static final Set<String> WRITES = Set.of("Put", "DeleteRange", "Txn");
 
-  /// Of a prefix or a client. Rates are per second.
+  /// The load on a prefix or from a client. Rates are per second.
   ///
-  /// @param otherCalls those about leases, members and users
+  /// @param otherCalls the rate of other calls, such as lease, membership and auth requests
   public record Load(
       String name,
       double reads,
@@ -76,7 +77,8 @@ public record UsageReport(
           other, reads, writes, otherCalls, bytesIn, bytesOut, watchers, watchersBehind);
     }
 
-    /// A call counts as much as 4 KiB, or a watcher: so a rare huge range is seen beside many small puts.
+    /// The sort key. One call weighs as much as 4 KiB of traffic or one watcher, so that a rare
+    /// huge range ranks alongside many small puts.
     private double weight() {
       return reads + writes + otherCalls + (bytesIn + bytesOut) / 4096 + watchers;
     }
@@ -84,8 +86,8 @@ public record UsageReport(
 
   public record Size(String name, long keys, long bytes) {}
 
-  /// @param limit of each list
-  /// @param describe a client's address, such as by its pod
+  /// @param limit the maximum length of each ranking
+  /// @param describe turns a client's address into a label, for example by adding its pod
   public static UsageReport of(
       List<Reply<SampleTrafficResponse>> samples,
       MeasureKeysResponse sizes,

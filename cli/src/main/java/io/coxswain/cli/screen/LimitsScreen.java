@@ -25,7 +25,7 @@ public final class LimitsScreen {
     return tables + missing(report, style);
   }
 
-  /// Empty for a cluster without tenants.
+  /// Renders the tenant section of `top`, which has no table if there are no tenants.
   static String section(LimitsReport report, Style style) {
     return (report.tenants().isEmpty() ? "" : "\n" + usage(report.tenants(), style))
         + missing(report, style);

@@ -78,7 +78,7 @@ final class MemberPicture {
         + (member.role().equals("voter") ? "── " : "┄┄ ");
   }
 
-  /// Empty if nobody has measured any.
+  /// Renders the round-trip matrix, or an empty string if no member reports a link.
   static String roundTrips(ClusterReport report, Style style) {
     List<Member> members = report.members();
     if (members.stream().flatMap(MemberPicture::links).findAny().isEmpty()) {
@@ -90,7 +90,7 @@ final class MemberPicture {
                 .toList());
     for (Member from : members) {
       if (from.figures() == null && from.silence() == null) {
-        continue; // in another site
+        continue; // The member is in another site and reported no measurements.
       }
       table.add(
           links(from).allMatch(Link::connected) ? Tone.PLAIN : Tone.WARNING,

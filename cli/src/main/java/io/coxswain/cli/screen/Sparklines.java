@@ -6,13 +6,13 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 
-/// Draws charts that are one line high over a common time axis. A column shows the largest value of its time, so that no spike is lost, and is
-/// blank if nothing was measured.
+/// Draws one-line charts over a common time axis. A column shows the largest value in its interval,
+/// so that no spike is lost, and is blank if nothing was measured.
 ///
 /// @param window the time from the left edge to `now`
-/// @param width in columns
+/// @param width the chart's width in columns
 record Sparklines(Instant now, Duration window, int width, boolean unicode) {
-  /// Without the full block, which would touch the line above.
+  /// The full block character is omitted, because it would touch the line above.
   private static final String BLOCKS = "▁▂▃▄▅▆▇";
 
   private static final String ASCII = "_.-=+*#";
@@ -21,7 +21,7 @@ record Sparklines(Instant now, Duration window, int width, boolean unicode) {
   /// Members measure every two seconds, so a point that ended within this time is their newest.
   private static final Duration FRESH = Duration.ofSeconds(5);
 
-  /// With the shortest round window that reaches back to `oldest`, or an hour.
+  /// Creates charts with the shortest standard window that includes `oldest`, up to an hour.
   static Sparklines since(Instant oldest, Instant now, int width, boolean unicode) {
     Duration window =
         WINDOW_MINUTES.stream()

@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The screens of `status` and `diagnose`. The first line is the verdict.
+/// The screens of `status` and `diagnose`. The first line summarizes the cluster's health.
 public final class StatusScreen {
   private static final int BAR = 10;
   private static final int FULL_PERCENT = 80;
@@ -95,7 +95,8 @@ public final class StatusScreen {
                 report.cluster() + " " + state + (causes.isEmpty() ? "" : ": " + causes)));
   }
 
-  /// Planned work belongs in the verdict, because it explains a missing member.
+  /// The operator's current activity, which the summary includes because it can explain a missing
+  /// member.
   private String work() {
     return Optional.ofNullable(report.operator())
         .map(Operator::reason)
@@ -140,7 +141,7 @@ public final class StatusScreen {
           Tone.PLAIN,
           "the leader will move to %s if it stays the better site".formatted(sites.leaderTarget()));
     }
-    // Only operators have an owner and take turns.
+    // The owner site and the turn exist only in clusters that operators manage.
     if (report.operator() != null || sites.owner() != null) {
       line("Owner", Tone.PLAIN, Objects.requireNonNullElse(sites.owner(), "none"));
       line(
@@ -254,7 +255,7 @@ public final class StatusScreen {
         .forEach(more -> line("", Tone.PLAIN, more));
   }
 
-  /// @param inFull else one that does no harm takes a line
+  /// @param inFull if false, the action is omitted and a warning is shortened to one line
   private void problem(Problem problem, boolean inFull) {
     text.append('\n');
     if (!inFull && !problem.harmful()) {

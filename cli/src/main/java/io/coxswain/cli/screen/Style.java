@@ -3,7 +3,7 @@ package io.coxswain.cli.screen;
 import io.coxswain.api.text.SafeText;
 import java.util.regex.Pattern;
 
-/// How text looks on one terminal.
+/// The output settings for a terminal: colour, character set and width.
 ///
 /// @param unicode whether charts may use block characters
 public record Style(boolean colour, boolean unicode, int columns) {
@@ -11,7 +11,7 @@ public record Style(boolean colour, boolean unicode, int columns) {
 
   private static final Pattern UNSAFE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]");
 
-  /// For files and pipes.
+  /// The style for files and pipes.
   public static final Style PLAIN = new Style(false, true, COLUMNS);
 
   /// Colours by their meaning, with their ANSI codes.
@@ -29,7 +29,8 @@ public record Style(boolean colour, boolean unicode, int columns) {
     }
   }
 
-  /// Invisible characters are replaced one for one, which keeps columns aligned: keys, names and messages come from others.
+  /// Colours and sanitizes text. Keys, names and messages are untrusted, so each invisible
+  /// character becomes one `?`, which keeps columns aligned.
   String paint(Tone tone, String text) {
     String clean = UNSAFE.matcher(text).replaceAll("?");
     return colour && tone != Tone.PLAIN ? "\033[%sm%s\033[0m".formatted(tone.code, clean) : clean;
@@ -39,7 +40,7 @@ public record Style(boolean colour, boolean unicode, int columns) {
     return wrapped(label, Tone.PLAIN, text);
   }
 
-  /// Lines that fit, broken between words and indented as far as the label.
+  /// Word-wraps text to the terminal's width, and indents continuation lines by the label's length.
   String wrapped(String label, Tone tone, String text) {
     StringBuilder lines = new StringBuilder();
     String lead = label;

@@ -8,7 +8,7 @@ import java.util.stream.IntStream;
 
 /// Columns as kubectl prints them. A column whose cells are all empty is left out.
 final class Table {
-  /// Every row is padded to the longest cell.
+  /// Cells are truncated to this length, because one long cell would pad every row.
   private static final int CELL_CHARS_MAX = 1024;
 
   private final List<Row> rows = new ArrayList<>();
@@ -20,16 +20,16 @@ final class Table {
     rows.add(new Row(Tone.HEADING, headings));
   }
 
-  /// As many cells as there are headings.
+  /// Adds a row, which must have one cell per heading.
   void add(Tone tone, List<String> cells) {
     rows.add(
         new Row(
             tone, cells.stream().map(cell -> SafeText.truncate(cell, CELL_CHARS_MAX)).toList()));
   }
 
-  /// The text, without as many of these columns as it takes to fit the terminal.
+  /// Renders the table, and hides optional columns until it fits the terminal.
   ///
-  /// @param expendable headings, the least important first
+  /// @param expendable the headings of the optional columns, least important first
   String fitted(Style style, List<String> expendable) {
     for (String heading : expendable) {
       if (IntStream.range(0, headings().size())

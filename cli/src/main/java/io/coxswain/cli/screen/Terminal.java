@@ -15,9 +15,10 @@ import java.io.PrintWriter;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Where a command writes and asks. Results go to `out`; progress, questions and errors to `err`.
+/// The input and output of a command. Results go to `out`; progress, prompts and errors go to
+/// `err`.
 ///
-/// @param keyboard null: no person is there
+/// @param keyboard the input for prompts, or null if the session is not interactive
 public record Terminal(
     PrintWriter out, PrintWriter err, @Nullable BufferedReader keyboard, Style style) {
   private static final int COLUMNS_MIN = 60;
@@ -31,8 +32,8 @@ public record Terminal(
     YAML
   }
 
-  /// That of this process.
-  @SuppressWarnings("SystemConsoleNull") // it is null again since Java 25
+  /// Returns the terminal of this process.
+  @SuppressWarnings("SystemConsoleNull") // System.console() can return null in Java 25
   public static Terminal ofProcess() {
     Console console = System.console();
     boolean person = console != null && console.isTerminal();
@@ -57,7 +58,7 @@ public record Terminal(
     out.flush();
   }
 
-  /// Without what is unknown.
+  /// Serializes a report as JSON or YAML, and omits null fields.
   public static String data(Format format, Object report) {
     JsonNode tree =
         JsonMapper.builder()
@@ -70,7 +71,7 @@ public record Terminal(
         : SafeText.document(tree.toPrettyString()) + "\n";
   }
 
-  /// Shows a screen in place of the one before, or below it where no person looks on.
+  /// Replaces the previous screen, or appends to it if the session is not interactive.
   public void redraw(String screen) {
     out.print(
         keyboard == null ? screen + "\n" : "\033[H" + screen.replace("\n", "\033[K\n") + "\033[J");
@@ -91,15 +92,15 @@ public record Terminal(
     return SafeText.document(SafeText.truncate(message, MESSAGE_CHARS_MAX));
   }
 
-  /// A line of progress.
+  /// Prints a progress message to stderr.
   public void say(String line) {
     err.print(style.wrapped("", line));
     err.flush();
   }
 
-  /// Goes on only if the person types the word.
+  /// Prompts for confirmation, and throws unless the user types `word`.
   ///
-  /// @param loss what the act costs
+  /// @param loss the warning that states the operation's consequences
   public void confirm(String loss, String word) throws IOException {
     say(loss);
     if (keyboard == null) {
@@ -111,7 +112,8 @@ public record Terminal(
     }
   }
 
-  /// Whether the person types the word. Without a terminal the answer is no.
+  /// Prompts for confirmation, and returns whether the user typed `word`. Returns false without a
+  /// terminal.
   public boolean asks(String loss, String word) throws IOException {
     say(loss);
     return keyboard != null && types(keyboard, word);

@@ -16,10 +16,11 @@ import java.util.stream.Stream;
 
 /// Lays out the charts of `timing`: a label, a chart, and the newest and the largest value in each line.
 final class TimingCharts {
-  /// Less than this is no threat to any timeout, and must not look like a spike.
+  /// The smallest full-scale value of a chart. Lower latencies threaten no timeout, and must not
+  /// look like spikes.
   private static final double TOP_MILLIS_MIN = 10;
 
-  /// All pairs of five members.
+  /// The maximum number of round-trip charts, which covers all pairs of five members.
   private static final int PAIRS_MAX = 10;
 
   private static final int COLUMNS_MAX = 140;
@@ -127,7 +128,7 @@ final class TimingCharts {
     return series.members().stream().map(this::shortened).collect(Collectors.joining(" - "));
   }
 
-  /// The names of pods differ at their ends.
+  /// Truncates a long name at the start, because pod names differ in their suffix.
   private String shortened(String name) {
     return name.length() <= nameMax ? name : ".." + name.substring(name.length() - nameMax + 2);
   }

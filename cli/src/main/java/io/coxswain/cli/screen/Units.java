@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
 
-/// Figures with as many digits as a person takes in.
+/// Formats numbers, sizes and durations in a short, human-readable form.
 public final class Units {
   private Units() {}
 
@@ -22,7 +22,7 @@ public final class Units {
     return ByteSize.format(Math.round(value)).replace(" bytes", "");
   }
 
-  /// As kubectl's ages: `45s`, `12m`, `30h`, `9d`.
+  /// Formats a duration like kubectl's ages: `45s`, `12m`, `30h`, `9d`.
   static String span(Duration duration) {
     long seconds = Math.max(0, duration.toSeconds());
     if (seconds < 120) {
@@ -34,7 +34,7 @@ public final class Units {
     return duration.toHours() < 48 ? duration.toHours() + "h" : duration.toDays() + "d";
   }
 
-  /// Between two times of RFC 3339.
+  /// Formats the duration between two RFC 3339 times.
   static String span(String from, String to) {
     return span(Duration.between(Instant.parse(from), Instant.parse(to)));
   }
