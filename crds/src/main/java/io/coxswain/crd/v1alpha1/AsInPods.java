@@ -6,8 +6,10 @@ import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.util.List;
 import java.util.Map;
 
-/// Leaves a field of pods to Kubernetes: it is taken as it stands, with what later versions of Kubernetes add, and judged when the members'
-/// StatefulSet is written. Status then tells what the API server says of it. The customizer's input is the field's name.
+/// Leaves the validation of an embedded Kubernetes type to the API server. The schema accepts the
+/// field unchanged, including subfields that later Kubernetes versions add. It is validated when
+/// the operator writes the object that uses it, such as the StatefulSet, and the status reports any
+/// error. The customizer's input is the field's name.
 public final class AsInPods implements SchemaCustomizer.Customizer {
   @Override
   public JSONSchemaProps apply(

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Who may read and write what.
+/// Authentication settings, users and their permissions.
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @SchemaCustomizer(value = ListMap.class, input = "users by name")
@@ -28,12 +28,12 @@ public record AuthSpec(
                 + " NAME-root is for administrators.")
         @Size(max = 64) @Nullable List<UserSpec> users)
     implements AuthSpecBuilder.With {
-  /// Whether callers are to be judged.
+  /// Whether authentication and authorization are enabled.
   public boolean judgesCallers() {
     return !Boolean.FALSE.equals(enabled);
   }
 
-  /// The administrator, who is always there, and the users of the list.
+  /// The built-in root user, followed by the listed users.
   public List<UserSpec> wantedUsers() {
     return Stream.concat(
             Stream.of(UserSpec.ADMINISTRATOR), Stream.ofNullable(users).flatMap(List::stream))

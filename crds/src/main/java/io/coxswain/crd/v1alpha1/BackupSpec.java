@@ -11,7 +11,7 @@ import io.fabric8.generator.annotation.ValidationRule;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import org.jspecify.annotations.Nullable;
 
-/// Backups that run by themselves.
+/// Settings for automatic backups.
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @ValidationRule(
@@ -47,10 +47,10 @@ public record BackupSpec(
                 + " Default: the node's disk.")
         @Nullable ScratchSpec scratch)
     implements BackupSpecBuilder.With {
-  /// The form of `retention.age`.
+  /// The pattern of `retention.age`.
   public static final String AGE = "^([1-9][0-9]{0,4}[hd]|[1-9][0-9]{0,3}w)$";
 
-  /// Backups whose working files are on the node's disk.
+  /// Creates a spec whose temporary files are on the node's disk.
   ///
   /// @deprecated Use [BackupSpecBuilder].
   @Deprecated(since = "0.4.0")
@@ -64,7 +64,7 @@ public record BackupSpec(
     this(storage, schedule, retention, pointInTime, paused, null);
   }
 
-  /// Whichever limit comes first counts.
+  /// Retention limits. A backup expires when it exceeds either one.
   @JsonIgnoreProperties(ignoreUnknown = true)
   @JsonInclude(JsonInclude.Include.NON_NULL)
   @RecordBuilder
@@ -78,12 +78,12 @@ public record BackupSpec(
           @Nullable String age)
       implements BackupSpecRetentionBuilder.With {}
 
-  /// Whether the log is shipped, unless it rests.
+  /// Whether archiving of the Raft log is enabled. This ignores `paused`.
   public boolean shipsLog() {
     return !Boolean.FALSE.equals(pointInTime);
   }
 
-  /// Whether it is paused.
+  /// Whether backups are paused.
   public boolean rests() {
     return Boolean.TRUE.equals(paused);
   }

@@ -9,7 +9,7 @@ import io.fabric8.generator.annotation.ValidationRule;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import org.jspecify.annotations.Nullable;
 
-/// Where backups lie, and what it takes to read them.
+/// The location of backups, and the credentials and encryption key for them.
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @ValidationRule(
@@ -32,7 +32,7 @@ public record BackupStorageSpec(
   static final String URL = "^https?://[^\\s,$]+$";
   static final String PATH = "^[-_./:=+A-Za-z0-9]*$";
 
-  /// A bucket.
+  /// An S3 bucket.
   @JsonIgnoreProperties(ignoreUnknown = true)
   @JsonInclude(JsonInclude.Include.NON_NULL)
   @RecordBuilder

@@ -30,7 +30,7 @@ public record CertificateSourceSpec(
 
   static final String OBJECT_NAME = "^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$";
 
-  /// An issuer, as cert-manager's Certificates name it.
+  /// A reference to a cert-manager issuer, as in a Certificate's `issuerRef`.
   @JsonIgnoreProperties(ignoreUnknown = true)
   @JsonInclude(JsonInclude.Include.NON_NULL)
   @RecordBuilder

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// The Service that clients connect to, in Kubernetes' own words.
+/// Settings for the client Service. The field names are those of a Kubernetes Service.
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @RecordBuilder
@@ -31,6 +31,6 @@ public record ClientServiceSpec(
             "IP families of the Service: IPv4, IPv6 or both. Default: the Kubernetes default.")
         @Size(max = 2) @Nullable List<@Size(max = 4) @Pattern("^IPv[46]$") String> ipFamilies)
     implements ClientServiceSpecBuilder.With {
-  /// The Service of a spec that says nothing of it.
+  /// The defaults, used if `spec.clientService` is omitted.
   public static final ClientServiceSpec STANDARD = ClientServiceSpecBuilder.builder().build();
 }

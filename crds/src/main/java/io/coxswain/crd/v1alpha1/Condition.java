@@ -7,9 +7,9 @@ import io.fabric8.generator.annotation.Size;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import org.jspecify.annotations.Nullable;
 
-/// One answer to one question about the cluster, in Kubernetes' standard form.
+/// A status condition in the standard Kubernetes form.
 ///
-/// @param lastTransitionTime RFC 3339, UTC, whole seconds; moves only when `status` flips
+/// @param lastTransitionTime RFC 3339 in UTC and whole seconds; it changes only when `status` does
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @RecordBuilder

@@ -38,7 +38,7 @@ public record ImageSpec(
         @Size(max = 10) @Nullable List<SecretName> pullSecrets)
     implements ImageSpecBuilder.With {
 
-  /// When the kubelet asks the registry.
+  /// The image pull policy.
   public enum PullPolicy {
     @JsonProperty("Always")
     ALWAYS("Always"),
@@ -53,7 +53,7 @@ public record ImageSpec(
       this.word = word;
     }
 
-    /// As Kubernetes spells it.
+    /// The value for a container's `imagePullPolicy`.
     public String word() {
       return word;
     }

@@ -8,7 +8,7 @@ import io.fabric8.generator.annotation.Size;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import org.jspecify.annotations.Nullable;
 
-/// How far the cluster is with taking over from etcd.
+/// The progress of an import from etcd.
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @RecordBuilder
@@ -22,7 +22,7 @@ public record ImportStatus(
         @Nullable Long lagRevisions,
     @JsonPropertyDescription("Result of the switchover.") @Size(max = 1024) @Nullable String message)
     implements ImportStatusBuilder.With {
-  /// Where an import is.
+  /// The phase of an import.
   public enum Phase {
     @JsonProperty("Following")
     FOLLOWING,

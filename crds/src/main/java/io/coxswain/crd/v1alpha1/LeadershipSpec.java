@@ -9,7 +9,8 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Where the leader should be. Wishes: a member that is far better off otherwise leads all the same.
+/// Preferences for leader placement. They are not constraints: another member can lead if it is
+/// much better suited.
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @RecordBuilder
@@ -22,10 +23,10 @@ public record LeadershipSpec(
                 + " other can.")
         @Size(max = 50) @Nullable List<@Size(min = 1, max = 253) String> avoid)
     implements LeadershipSpecBuilder.With {
-  /// No wishes.
+  /// The default, which has no preferences.
   public static final LeadershipSpec STANDARD = new LeadershipSpec(null, null);
 
-  /// Whether a zone will do; an unknown one does only if none is preferred.
+  /// Whether a zone meets the preference. An unknown zone does only if no zone is preferred.
   public boolean prefers(Optional<String> zone) {
     return preferredZones == null
         || preferredZones.isEmpty()

@@ -55,7 +55,7 @@ public record MemberStatus(
         name, memberId, podUid, node, zone, role, phase, version, restarts, lastError, since, null);
   }
 
-  /// What a member is in the store.
+  /// A member's Raft role.
   public enum Role {
     @JsonProperty("Leader")
     LEADER,
@@ -65,18 +65,18 @@ public record MemberStatus(
     LEARNER
   }
 
-  /// Where a member is in its life.
+  /// A member's lifecycle phase.
   public enum Phase {
     /// No pod yet, or a pod without a node.
     @JsonProperty("Pending")
     PENDING,
-    /// The container runs and is not ready: it starts, or can reach no leader.
+    /// The container is running but not ready: the member is starting or cannot reach a leader.
     @JsonProperty("Starting")
     STARTING,
-    /// Ready.
+    /// The pod is ready.
     @JsonProperty("Running")
     RUNNING,
-    /// The container ended and will be started again.
+    /// The container has exited and will be restarted.
     @JsonProperty("Failing")
     FAILING,
     /// The pod is being deleted.

@@ -27,10 +27,10 @@ public record NetworkPolicySpec(
                 + " operator are always allowed. Default: all pods in the cluster's namespace.")
         @Size(max = 100) @Nullable List<NetworkPolicyPeer> clients)
     implements NetworkPolicySpecBuilder.With {
-  /// The policy of a spec that says nothing of it.
+  /// The default, used if `spec.networkPolicy` is omitted.
   static final NetworkPolicySpec NONE = new NetworkPolicySpec(false, null);
 
-  /// Whether there is to be one.
+  /// Whether the NetworkPolicy is enabled.
   public boolean wanted() {
     return !Boolean.FALSE.equals(enabled);
   }

@@ -5,7 +5,8 @@ import io.fabric8.crdv2.generator.v1.SchemaCustomizer;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.JSONSchemaProps;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 
-/// Gives the status the default `observedGeneration: -1`. Flux takes a resource without any status for ready.
+/// Gives the status the default `observedGeneration: -1`, because Flux treats a resource without a
+/// status as ready.
 public final class NotObservedYet implements SchemaCustomizer.Customizer {
   @Override
   public JSONSchemaProps apply(

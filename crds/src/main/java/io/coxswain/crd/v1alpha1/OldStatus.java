@@ -3,8 +3,9 @@ package io.coxswain.crd.v1alpha1;
 /// CEL expressions about the status of a StoreCluster before an update. Transition rules append
 /// them as exceptions.
 final class OldStatus {
-  /// Followed by a field's path and [#WAS_PRUNED]: the operator reports that an older CRD has
-  /// pruned that field, so the user must be able to set it again.
+  /// The start of a clause that continues with a field's path and [#WAS_PRUNED]. The clause is true
+  /// if the operator reports that an older CRD pruned that field, so that the user can set it
+  /// again.
   static final String OR_FIELD =
       " || (has(oldSelf.status) && has(oldSelf.status.conditions) &&"
           + " oldSelf.status.conditions.exists(c, has(c.reason) && c.reason == 'FieldsPruned' &&"
@@ -12,7 +13,7 @@ final class OldStatus {
 
   static final String WAS_PRUNED = "')))";
 
-  /// The cluster is still waiting for its first data, so it has no clients.
+  /// True while the cluster is being bootstrapped from a backup, and so has no clients.
   static final String RESTORES_AT_BOOTSTRAP =
       "has(oldSelf.status) && has(oldSelf.status.restore) && has(oldSelf.status.restore.phase) &&"
           + " oldSelf.status.restore.phase == 'Running' && !(has(oldSelf.status.bootstrapped) &&"

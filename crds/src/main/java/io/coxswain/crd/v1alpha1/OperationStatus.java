@@ -8,7 +8,7 @@ import io.fabric8.generator.annotation.Size;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import org.jspecify.annotations.Nullable;
 
-/// The change in flight, written before its first side effect.
+/// The operation in progress. The operator records it before its first side effect.
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @RecordBuilder
@@ -46,7 +46,7 @@ public record OperationStatus(
       @JsonPropertyDescription("Why the member failed to join.") @Size(max = 512) String why)
       implements OperationStatusFailedJoinsBuilder.With {}
 
-  /// What is being done.
+  /// The type of operation.
   public enum Type {
     @JsonProperty("AddMember")
     ADD_MEMBER,
@@ -54,7 +54,7 @@ public record OperationStatus(
     REMOVE_MEMBER,
     @JsonProperty("ReplaceMember")
     REPLACE_MEMBER,
-    /// A StoreTask asks for it.
+    /// A member replacement that a StoreTask requested.
     @JsonProperty("ReplaceOnRequest")
     REPLACE_ON_REQUEST,
     @JsonProperty("MigrateVolume")

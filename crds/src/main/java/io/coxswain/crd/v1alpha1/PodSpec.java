@@ -95,10 +95,11 @@ public record PodSpec(
     return PodSpecBuilder.builder().resources(resources).build();
   }
 
-  /// With less, the kernel kills a member as soon as it is used: with 160Mi at the fourth value of 700 kB.
+  /// The lowest accepted memory limit. With less, a member is OOM-killed under light load: with
+  /// 160Mi, by the fourth value of 700 kB.
   public static final String MEMORY_LIMIT_MIN = "256Mi";
 
-  /// The memory limit of a spec that sets none and requests no more.
+  /// The default memory limit, used unless the spec sets a limit or requests more memory.
   public static final String MEMORY_LIMIT_DEFAULT = "768Mi";
 
   /// An environment variable.

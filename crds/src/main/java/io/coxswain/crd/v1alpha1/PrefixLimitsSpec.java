@@ -41,7 +41,7 @@ public record PrefixLimitsSpec(
     @JsonPropertyDescription(LimitsSpec.WEIGHT) @Min(1) @Max(1000) @Nullable Integer weight,
     @JsonPropertyDescription(LimitsSpec.MODE) @Default("Enforce") @Nullable Mode mode)
     implements PrefixLimitsSpecBuilder.With {
-  /// The same limits in the form that users have.
+  /// Converts these limits to the type that holds a user's limits.
   public LimitsSpec asLimits() {
     return LimitsSpecBuilder.builder().bytes(bytes).keys(keys).weight(weight).mode(mode).build();
   }

@@ -12,7 +12,7 @@ import io.fabric8.generator.annotation.ValidationRule;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import org.jspecify.annotations.Nullable;
 
-/// The data that a cluster begins with, or goes back to.
+/// The data to bootstrap a cluster from, or to restore it to.
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @RecordBuilder
@@ -29,7 +29,7 @@ public record RestoreSpec(
                 + " 1000000000.")
         @Min(0) @Max(1e15) @Nullable Long bumpRevision)
     implements RestoreSpecBuilder.With {
-  /// Whose backups.
+  /// The source of a restore.
   @JsonIgnoreProperties(ignoreUnknown = true)
   @JsonInclude(JsonInclude.Include.NON_NULL)
   @ValidationRule(
@@ -61,7 +61,7 @@ public record RestoreSpec(
                   + " exit with APPLY_FAILED. Needs no backup. Only in a StoreTask.")
           @Nullable FailedEntry failedEntry)
       implements RestoreSpecFromBuilder.With {
-    /// A source among the backups.
+    /// Creates a source that refers to backups.
     ///
     /// @deprecated Use [RestoreSpecFromBuilder].
     @Deprecated(since = "0.4.0")
@@ -85,7 +85,7 @@ public record RestoreSpec(
       @JsonPropertyDescription("Term of the entry.") @Required @Min(1) long term)
       implements RestoreSpecFailedEntryBuilder.With {}
 
-  /// Which moment.
+  /// The time or revision to restore.
   @JsonIgnoreProperties(ignoreUnknown = true)
   @JsonInclude(JsonInclude.Include.NON_NULL)
   @ValidationRule(value = "has(self.time) != has(self.revision)", message = Messages.RESTORE_AT)

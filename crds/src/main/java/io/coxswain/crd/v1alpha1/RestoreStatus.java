@@ -28,7 +28,7 @@ public record RestoreStatus(
         Phase phase,
     @JsonPropertyDescription("What was restored, or why the restore failed.") @Size(max = 1024) String message)
     implements RestoreStatusBuilder.With {
-  /// Where a restore is.
+  /// The phase of a restore.
   public enum Phase {
     @JsonProperty("Running")
     RUNNING,
@@ -38,7 +38,7 @@ public record RestoreStatus(
     FAILED
   }
 
-  /// The same, at its end.
+  /// Returns a copy with the final phase and message.
   public RestoreStatus ended(Phase last, String words) {
     return withPhase(last).withMessage(words.substring(0, Math.min(words.length(), 1024)));
   }

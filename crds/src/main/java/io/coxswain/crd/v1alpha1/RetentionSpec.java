@@ -8,7 +8,7 @@ import io.fabric8.generator.annotation.Default;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import org.jspecify.annotations.Nullable;
 
-/// What becomes of volumes that nobody uses any more.
+/// The retention policy for PVCs after a scale-down or the deletion of the cluster.
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @RecordBuilder
@@ -24,10 +24,10 @@ public record RetentionSpec(
         @Default("Retain")
         @Nullable Policy whenDeleted)
     implements RetentionSpecBuilder.With {
-  /// That of a spec that names none, as in the schema's defaults.
+  /// The defaults, used if `retention` is omitted. They match the schema's.
   static final RetentionSpec STANDARD = new RetentionSpec(null, null);
 
-  /// What happens to a volume.
+  /// Whether a PVC is retained or deleted.
   public enum Policy {
     @JsonProperty("Retain")
     RETAIN,

@@ -2,7 +2,7 @@ package io.coxswain.crd.v1alpha1;
 
 import io.fabric8.kubernetes.api.model.apiextensions.v1.JSONSchemaProps;
 
-/// Finds the field that a customizer changes: a misspelled one must not go unnoticed.
+/// Looks up the field that a customizer changes, and fails on a misspelled name.
 final class SchemaField {
   private SchemaField() {}
 

@@ -46,12 +46,12 @@ public record StorageSpec(
     return Boolean.TRUE.equals(adoptExisting);
   }
 
-  /// Whether the volume of a member stays that replicas no longer asks for.
+  /// Whether a member's PVC is retained after a scale-down.
   public boolean keepsRemoved() {
     return wantedRetention().whenScaled() == RetentionSpec.Policy.RETAIN;
   }
 
-  /// Whether all volumes go with the StoreCluster.
+  /// Whether the PVCs are deleted with the StoreCluster.
   public boolean goesWithTheCluster() {
     return wantedRetention().whenDeleted() == RetentionSpec.Policy.DELETE;
   }

@@ -11,7 +11,8 @@ import io.fabric8.kubernetes.model.annotation.ShortNames;
 import io.fabric8.kubernetes.model.annotation.Singular;
 import io.fabric8.kubernetes.model.annotation.Version;
 
-/// One backup of a [StoreCluster] of the same namespace: one that somebody asks for, or the record of a scheduled one. Deleting it removes nothing from the storage.
+/// A requested or scheduled backup of a [StoreCluster] in the same namespace. Deleting it removes
+/// nothing from the backup storage.
 ///
 /// The columns of `kubectl get stb` appear in the order of the annotations below.
 @Group(StoreCluster.GROUP)

@@ -8,7 +8,7 @@ import io.fabric8.generator.annotation.Size;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import org.jspecify.annotations.Nullable;
 
-/// One snapshot in a storage.
+/// The status of a backup and its stored snapshot.
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @RecordBuilder
@@ -22,7 +22,7 @@ public record StoreBackupStatus(
     @JsonPropertyDescription("Details of the snapshot. Present once it is verified.")
         @Nullable Snapshot snapshot)
     implements StoreBackupStatusBuilder.With {
-  /// Where a backup is in its life.
+  /// The phase of a backup.
   public enum Phase {
     @JsonProperty("Pending")
     PENDING,
@@ -34,7 +34,7 @@ public record StoreBackupStatus(
     EXPIRED
   }
 
-  /// All that a restore needs, also when the cluster is gone.
+  /// Describes the stored snapshot fully, so that it can be restored after its cluster is deleted.
   @JsonIgnoreProperties(ignoreUnknown = true)
   @JsonInclude(JsonInclude.Include.NON_NULL)
   @RecordBuilder

@@ -16,9 +16,9 @@ import io.fabric8.kubernetes.model.annotation.Version;
 
 /// A replicated key-value store that speaks the etcd v3 API and tunes its own timeouts.
 ///
-/// The columns of `kubectl get stc` appear in the order of the annotations below. The `keep`
-/// annotation stops Helm from deleting the definition, and with it every cluster, where an earlier chart
-/// made it part of a release.
+/// The columns of `kubectl get stc` appear in the order of the annotations below. If an earlier
+/// chart made the CRD part of a Helm release, the `keep` annotation stops Helm from deleting the
+/// CRD, and with it every cluster.
 @Group(StoreCluster.GROUP)
 @Version("v1alpha1")
 @Singular("storecluster")

@@ -16,7 +16,7 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What the user wants.
+/// The desired state of a cluster.
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @ValidationRule(
@@ -145,7 +145,7 @@ public record StoreClusterSpec(
         @Nullable SiteSpec site)
     implements StoreClusterSpecBuilder.With {
 
-  /// The replicas of a spec that names none, as in the schema's default.
+  /// The default for `replicas`. It matches the schema's.
   public static final int DEFAULT_REPLICAS = 3;
 
   /// A spec without a standby or a site.
@@ -206,7 +206,7 @@ public record StoreClusterSpec(
     return timing == null ? TimingSpec.AUTOMATIC : timing;
   }
 
-  /// How a change reaches the members, with the schema's defaults filled in.
+  /// The update strategy, with the schema's defaults filled in.
   public UpdateSpec wantedUpdate() {
     return update == null ? UpdateSpec.STANDARD : update;
   }
@@ -216,7 +216,7 @@ public record StoreClusterSpec(
     return clientService == null ? ClientServiceSpec.STANDARD : clientService;
   }
 
-  /// Where the leader should be.
+  /// The preferences for leader placement, with the default filled in.
   public LeadershipSpec wantedLeadership() {
     return leadership == null ? LeadershipSpec.STANDARD : leadership;
   }
@@ -226,7 +226,7 @@ public record StoreClusterSpec(
     return networkPolicy == null ? NetworkPolicySpec.NONE : networkPolicy;
   }
 
-  /// The users that the store is to have; empty: the spec asks for no authentication.
+  /// The desired users, or an empty list if `auth` is omitted.
   public List<UserSpec> wantedUsers() {
     return auth == null ? List.of() : auth.wantedUsers();
   }
@@ -236,7 +236,7 @@ public record StoreClusterSpec(
     return store == null || store.prefixLimits() == null ? List.of() : store.prefixLimits();
   }
 
-  /// Whether the cluster is born with data from elsewhere.
+  /// Whether the cluster is bootstrapped with data from a backup, from etcd or from a primary.
   public boolean bringsData() {
     return restore != null || importFrom != null || startsAsStandby();
   }
@@ -251,7 +251,7 @@ public record StoreClusterSpec(
     return standby != null && standby.initialRole() != StandbySpec.InitialRole.PRIMARY;
   }
 
-  /// Whether all members are to stop, and to keep their volumes.
+  /// Whether the cluster should hibernate: all members stop and keep their PVCs.
   public boolean hibernates() {
     return site == null && wantedReplicas() == 0;
   }

@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// What the operator saw. Facts, never intentions, except `genesis` and `operation`, which are
-/// written before the operator acts on them. Not a metrics stream: it is written when something a
-/// person acts on has changed.
+/// The state that the operator observed. `genesis` and `operation` record intent instead, and are
+/// written before the operator acts on them. The status is not a metrics stream: it is updated when
+/// a change matters to users.
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @SchemaCustomizer(value = ListMap.class, input = "conditions by type")
@@ -75,7 +75,7 @@ public record StoreClusterStatus(
     @JsonPropertyDescription("All sites of the cluster. Absent without spec.site.")
         @Nullable SitesStatus sites)
     implements StoreClusterStatusBuilder.With {
-  /// Nothing was written yet.
+  /// The empty status, used until the operator has written one.
   public static final StoreClusterStatus UNWRITTEN = StoreClusterStatusBuilder.builder().build();
 
   /// A status without a standby or sites.
@@ -131,12 +131,12 @@ public record StoreClusterStatus(
         null);
   }
 
-  /// The quorums that were recovered, the last one at the end; empty: none was.
+  /// The quorum recoveries, oldest first.
   public List<RecoveryStatus> knownRecoveries() {
     return recoveries == null ? List.of() : recoveries;
   }
 
-  /// The recovery of a quorum that is on its way: the members still belong to the cluster that was lost.
+  /// The quorum recovery in progress, during which the members still belong to the old cluster.
   public Optional<RecoveryStatus> openRecovery() {
     return knownRecoveries().reversed().stream()
         .findFirst()

@@ -12,7 +12,8 @@ import io.fabric8.kubernetes.model.annotation.ShortNames;
 import io.fabric8.kubernetes.model.annotation.Singular;
 import io.fabric8.kubernetes.model.annotation.Version;
 
-/// One act that somebody asks for, on a [StoreCluster] of the same namespace. It is carried out once, or refused.
+/// A request for a one-time operation on a [StoreCluster] in the same namespace. The operator runs
+/// it once or rejects it.
 ///
 /// The columns of `kubectl get stt` appear in the order of the annotations below.
 @Group(StoreCluster.GROUP)

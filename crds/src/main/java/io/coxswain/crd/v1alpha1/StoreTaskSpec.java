@@ -16,7 +16,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// What somebody asks for, once.
+/// The requested one-time operation.
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @ValidationRule(
@@ -161,7 +161,7 @@ public record StoreTaskSpec(
     return StoreTaskSpecBuilder.builder().cluster(cluster);
   }
 
-  /// Hands the lead over.
+  /// Transfers leadership.
   @JsonIgnoreProperties(ignoreUnknown = true)
   @JsonInclude(JsonInclude.Include.NON_NULL)
   @RecordBuilder
@@ -258,13 +258,13 @@ public record StoreTaskSpec(
                   + " lost. Default: false.")
           @Nullable Boolean force)
       implements StoreTaskSpecPromoteBuilder.With {
-    /// Whether the primary is given up.
+    /// Whether to promote without the primary.
     public boolean forces() {
       return Boolean.TRUE.equals(force);
     }
   }
 
-  /// What is asked for, in a few words; empty: nothing is.
+  /// A short description of the requested operation, or an empty string if none is set.
   public String act() {
     if (moveLeader != null) {
       return act("moveLeader", moveLeader.to());
@@ -300,7 +300,7 @@ public record StoreTaskSpec(
     return about == null ? name : name + " " + about;
   }
 
-  /// Whether exactly one thing is asked for.
+  /// Whether exactly one operation is set.
   public boolean hasOneAct() {
     return Stream.of(
                 moveLeader,
@@ -318,7 +318,7 @@ public record StoreTaskSpec(
         == 1;
   }
 
-  /// How long after its creation it may be worked on, with the default filled in.
+  /// The task's deadline, counted from its creation, with the default filled in.
   public Duration wantedDeadline() {
     if (deadlineSeconds == null && restore != null) {
       return Duration.ofDays(1);

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// How far a task is. `begun` is written before the operator acts on it.
+/// The progress of a task. `begun` is written before the operator starts the operation.
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @SchemaCustomizer(value = ListMap.class, input = "conditions by type")
@@ -35,10 +35,10 @@ public record StoreTaskStatus(
     @JsonPropertyDescription("The Finished and Succeeded conditions, for kubectl wait.")
         @Size(max = 4) @Nullable List<Condition> conditions)
     implements StoreTaskStatusBuilder.With {
-  /// Nothing was written yet.
+  /// The empty status, used until the operator has written one.
   public static final StoreTaskStatus UNWRITTEN = StoreTaskStatusBuilder.builder().build();
 
-  /// What a task needs to know of the time before it.
+  /// The state of the cluster that the operator records when it starts a task.
   @JsonIgnoreProperties(ignoreUnknown = true)
   @JsonInclude(JsonInclude.Include.NON_NULL)
   @RecordBuilder
@@ -67,7 +67,7 @@ public record StoreTaskStatus(
     }
   }
 
-  /// Where a task is in its life.
+  /// The phase of a task.
   public enum Phase {
     @JsonProperty("Waiting")
     WAITING,
@@ -80,7 +80,7 @@ public record StoreTaskStatus(
     @JsonProperty("Failed")
     FAILED;
 
-    /// Whether nothing follows.
+    /// Whether this phase is terminal.
     public boolean isLast() {
       return this == SUCCEEDED || this == REJECTED || this == FAILED;
     }

@@ -11,7 +11,7 @@ import io.fabric8.generator.annotation.ValidationRule;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import org.jspecify.annotations.Nullable;
 
-/// Heartbeat interval and election timeout, and who decides them.
+/// The heartbeat interval, the election timeout, and their tuning.
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @ValidationRule(
@@ -58,10 +58,10 @@ public record TimingSpec(
         @Nullable Profile profile)
     implements TimingSpecBuilder.With {
 
-  /// The timing of a spec that names none, as in the schema's default.
+  /// The default, used if `spec.timing` is omitted. It matches the schema's.
   public static final TimingSpec AUTOMATIC = TimingSpecBuilder.builder().mode(Mode.AUTO).build();
 
-  /// Who decides the timing.
+  /// The mode of timeout tuning.
   public enum Mode {
     @JsonProperty("Auto")
     AUTO,
@@ -71,7 +71,7 @@ public record TimingSpec(
     OBSERVE
   }
 
-  /// How much risk of a needless election is taken for a quick fail-over.
+  /// The trade-off between fast failover and the risk of unnecessary elections.
   public enum Profile {
     @JsonProperty("Standard")
     STANDARD,

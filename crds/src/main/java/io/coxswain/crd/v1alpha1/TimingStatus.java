@@ -8,8 +8,8 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Heartbeat and election timeouts in force, and the measurements behind them (two digits, renewed
-/// with the next write of the status).
+/// The current heartbeat interval and election timeout, and the measurements behind them.
+/// Measurements are rounded to two digits, and refreshed with the next write of the status.
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @RecordBuilder
@@ -50,7 +50,7 @@ public record TimingStatus(
         @Size(max = 16) @Nullable List<Finding> findings)
     implements TimingStatusBuilder.With {
 
-  /// One row of `docs/diagnosis.md`.
+  /// A diagnosis finding. `docs/diagnosis.md` lists the possible ones.
   @JsonIgnoreProperties(ignoreUnknown = true)
   @RecordBuilder
   public record Finding(
@@ -79,7 +79,7 @@ public record TimingStatus(
           @Size(max = 140) @Nullable String worstPair)
       implements TimingStatusRttBuilder.With {}
 
-  /// What Auto would set.
+  /// The timeouts that the mode `Auto` would set.
   @RecordBuilder
   public record Recommended(
       @JsonPropertyDescription("Recommended heartbeat interval in milliseconds.")

@@ -10,7 +10,7 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Encryption of all connections, and certificates for both ends of each.
+/// TLS settings and certificates for client and peer connections.
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @RecordBuilder
@@ -58,15 +58,15 @@ public record TlsSpec(
           + BYTE
           + ")$";
 
-  /// As `{}` has it.
+  /// The defaults, equivalent to `tls: {}`.
   public static final TlsSpec STANDARD = TlsSpecBuilder.builder().build();
 
-  /// Whether connections without TLS are taken as well.
+  /// Whether plaintext connections are also accepted.
   public boolean plaintextAllowed() {
     return Boolean.TRUE.equals(allowPlaintext);
   }
 
-  /// The additional names; empty: none.
+  /// The additional host names, or an empty list.
   public List<String> wantedHosts() {
     return hosts == null ? List.of() : hosts;
   }

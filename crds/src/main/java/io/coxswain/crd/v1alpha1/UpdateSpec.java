@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// How a changed spec reaches the members.
+/// The strategy for rolling out spec changes to the members.
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @RecordBuilder
@@ -50,7 +50,7 @@ public record UpdateSpec(
   /// The value of `featureLevelSoak` that keeps the current feature level.
   public static final String NEVER = "Never";
 
-  /// The way of a spec that names none, as in the schema's defaults.
+  /// The defaults, used if `spec.update` is omitted. They match the schema's.
   public static final UpdateSpec STANDARD = UpdateSpecBuilder.builder().build();
 
   private static final int MIN_STABLE_SECONDS = 10;
@@ -65,7 +65,7 @@ public record UpdateSpec(
     this(type, minStableSeconds, windows, null);
   }
 
-  /// Who restarts the members.
+  /// Whether the operator or the user restarts the members.
   public enum Type {
     @JsonProperty("QuorumAware")
     QUORUM_AWARE,
@@ -73,7 +73,7 @@ public record UpdateSpec(
     ON_DELETE
   }
 
-  /// When healthy members may restart; empty: at any time.
+  /// The maintenance windows for restarting healthy members. An empty list allows any time.
   public List<String> wantedWindows() {
     return windows == null ? List.of() : windows;
   }

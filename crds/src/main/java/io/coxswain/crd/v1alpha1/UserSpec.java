@@ -45,10 +45,10 @@ public record UserSpec(
                 + " docs/tenants.md.")
         @Nullable LimitsSpec limits)
     implements UserSpecBuilder.With {
-  /// etcd's name of the user, and of the role, that may do everything.
+  /// The name of etcd's root user and root role.
   public static final String ROOT = "root";
 
-  /// The user for people who look after the cluster.
+  /// The built-in root user, for cluster administrators.
   static final UserSpec ADMINISTRATOR =
       UserSpecBuilder.builder().name(ROOT).login(Login.PASSWORD).root(true).build();
 
@@ -65,7 +65,7 @@ public record UserSpec(
     this(name, login, root, permissions, null);
   }
 
-  /// How a user proves who it is.
+  /// A user's authentication method.
   public enum Login {
     @JsonProperty("Certificate")
     CERTIFICATE,
@@ -73,7 +73,7 @@ public record UserSpec(
     PASSWORD
   }
 
-  /// What may be done with keys.
+  /// The type of access to keys.
   public enum Access {
     @JsonProperty("Read")
     READ,
@@ -83,7 +83,7 @@ public record UserSpec(
     READ_WRITE
   }
 
-  /// A right to some keys.
+  /// A permission for a key or a prefix.
   @JsonIgnoreProperties(ignoreUnknown = true)
   @JsonInclude(JsonInclude.Include.NON_NULL)
   @ValidationRule(value = "has(self.prefix) != has(self.key)", message = Messages.PERMISSION_KEYS)
@@ -96,23 +96,23 @@ public record UserSpec(
       @JsonPropertyDescription("The access to grant. Default: ReadWrite.") @Default("ReadWrite")
           @Nullable Access access)
       implements UserSpecPermissionSpecBuilder.With {
-    /// What may be done, with the schema's default filled in.
+    /// The access type, with the schema's default filled in.
     public Access wantedAccess() {
       return access == null ? Access.READ_WRITE : access;
     }
   }
 
-  /// Whether it logs in with a password.
+  /// Whether the user logs in with a password.
   public boolean hasPassword() {
     return login == Login.PASSWORD;
   }
 
-  /// Whether it may do everything.
+  /// Whether the user has the root role.
   public boolean mayDoEverything() {
     return Boolean.TRUE.equals(root);
   }
 
-  /// Its rights; empty: none.
+  /// The user's permissions, or an empty list.
   public List<PermissionSpec> wantedPermissions() {
     return permissions == null ? List.of() : permissions;
   }

@@ -35,7 +35,7 @@ public record VersionStatus(
     this(current, target, image, defaults, null);
   }
 
-  /// Stands in where the spec says nothing.
+  /// The pinned defaults that apply if the spec omits the version or the image.
   @JsonIgnoreProperties(ignoreUnknown = true)
   @JsonInclude(JsonInclude.Include.NON_NULL)
   @RecordBuilder
