@@ -35,7 +35,7 @@ set -euf
 [ "$(uname -s)" = Linux ] ||
   echo "Members and most tests need Linux. Here, only the command line builds: ./mvnw -DskipTests package --projects cli --also-make. docs/install.md shows how to build the images in a container." >&2
 
-# Coxswain: the build needs JDK 25 whatever the machine's default java is (docs/decisions/001-jdk-found-by-the-wrapper.md).
+# Coxswain: the build needs JDK 25 whatever the machine's default java is (docs/decisions/001-the-maven-wrapper-finds-the-jdk.md).
 . "$(dirname "$0")/.mvn/find-jdk.sh" || exit 1
 # The scripts and the launchers use the JDK of the last build. A read-only checkout goes without the record.
 jdk_record=$(dirname "$0")/.mvn/jdk-home

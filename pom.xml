@@ -82,7 +82,7 @@
     <coxswain.tests.excluded>e2e</coxswain.tests.excluded>
     <!-- Whether the output of tests goes to a file under target. -->
     <coxswain.tests.silent>true</coxswain.tests.silent>
-    <!-- The clone intrinsic is off, as in a member (docs/decisions/063-no-clone-intrinsic.md). -->
+    <!-- The clone intrinsic is off, as in a member (docs/decisions/063-members-run-without-the-jits-intrinsic-for-clone.md). -->
     <coxswain.test.args>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Xmx1g -XX:+UseParallelGC -XX:+UnlockDiagnosticVMOptions -XX:DisableIntrinsic=_clone</coxswain.test.args>
   </properties>
 

@@ -17,7 +17,7 @@ final class TrackRecord {
 
       Mutation tests show that the simulations can detect bugs. A mutant is one deliberate bug: an edit
       to one source file, described in `testing/mutants/catalogue/NAME.mutant`. Its simulation runs with
-      fresh seeds until a run fails. [Decision 008](../decisions/008-mutants.md) explains the design.
+      fresh seeds until a run fails. [Decision 008](../decisions/008-mutation-tests-put-known-bugs-into-copies-of-the-sources.md) explains the design.
 
       ```
       grep '^bug:' testing/mutants/catalogue/*   # describe every mutant
