@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /// An informer store that strips objects down to their identity. Informers only need to tell which
 /// cluster has changed, and thousands of full objects would exceed the operator's default memory
-/// limit. A StoreCluster also keeps `replicas` and its conditions, for metrics.
+/// limit. A StoreCluster also keeps the fields that `ConditionCounts` reads.
 public final class WatchedStore<T extends HasMetadata> extends BasicItemStore<T> {
   public WatchedStore() {
     super(Cache::metaNamespaceKeyFunc);
@@ -53,11 +53,8 @@ public final class WatchedStore<T extends HasMetadata> extends BasicItemStore<T>
       }
       case ConfigMap map -> map.setData(null);
       case UntypedStoreCluster cluster -> {
-        cluster.setSpec(retain(cluster.getSpec(), "replicas"));
-        cluster.setStatus(retain(cluster.getStatus(), "conditions"));
-        Optional.ofNullable(cluster.getStatus())
-            .ifPresent(status ->
-                status.path("conditions").forEach(found -> retain(found, "type", "status")));
+        cluster.setSpec(stripSpec(cluster.getSpec()));
+        cluster.setStatus(stripStatus(cluster.getStatus()));
       }
       default -> {}
     }
@@ -77,6 +74,23 @@ public final class WatchedStore<T extends HasMetadata> extends BasicItemStore<T>
         .map(labels -> labels.get(ClusterNames.CLUSTER_LABEL))
         .ifPresent(name -> identity.withLabels(Map.of(ClusterNames.CLUSTER_LABEL, name)));
     return identity.build();
+  }
+
+  private static @Nullable JsonNode stripSpec(@Nullable JsonNode spec) {
+    if (spec != null) {
+      retain(spec.get("backup"), "paused");
+      retain(spec.get("standby"));
+      retain(spec.get("site"), "name");
+    }
+    return retain(spec, "replicas", "backup", "standby", "site");
+  }
+
+  private static @Nullable JsonNode stripStatus(@Nullable JsonNode status) {
+    if (status != null) {
+      status.path("conditions").forEach(condition -> retain(condition, "type", "status"));
+      retain(status.get("sites"), "owner");
+    }
+    return retain(status, "conditions", "sites");
   }
 
   /// Keeps only the given fields. The JSON is not validated yet, so it may not be an object.

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.coxswain.operator.metrics.OperatorMetrics;
+import io.coxswain.operator.observe.WatchedStore;
 import io.coxswain.operator.schema.UntypedStoreCluster;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -60,12 +62,31 @@ class ConditionCountsTest {
     }
   }
 
+  @Test
+  void standbysCountForReplicationAndPausedBackupsDoNotCount() throws JsonProcessingException {
+    List<UntypedStoreCluster> clusters =
+        List.of(cluster("{\"standby\":{}}", "{}"), cluster("{\"backup\":{\"paused\":true}}", "{}"));
+
+    try (OperatorMetrics metrics = new OperatorMetrics("1.2.3")) {
+      ConditionCounts.bind(metrics, clusters::stream);
+
+      assertThat(metrics.text())
+          .contains(
+              "{condition=\"ReplicationHealthy\",status=\"Unknown\"} 1",
+              "{condition=\"BackupReady\",status=\"Unknown\"} 0");
+    }
+  }
+
+  /// A cluster as the informer's cache keeps it.
   private static UntypedStoreCluster cluster(String spec, String status)
       throws JsonProcessingException {
     ObjectMapper json = new ObjectMapper();
     UntypedStoreCluster cluster = new UntypedStoreCluster();
     cluster.setSpec(json.readTree(spec));
     cluster.setStatus(json.readTree(status));
-    return cluster;
+    cluster.setMetadata(new ObjectMeta());
+    WatchedStore<UntypedStoreCluster> cache = new WatchedStore<>();
+    cache.put("key", cluster);
+    return cache.get("key");
   }
 }
