@@ -34,7 +34,7 @@ final class GoText {
             case 'b', 'B' -> 2;
             default -> OCTAL;
           };
-      boolean letter = Character.isLetter(digits.charAt(1));
+      boolean letter = "xXbBoO".indexOf(digits.charAt(1)) >= 0;
       digits = digits.substring(letter ? 2 : 1);
       // An underscore may follow the prefix.
       digits = digits.startsWith("_") ? digits.substring(1) : digits;

@@ -58,6 +58,13 @@ class FlagValuesTest {
     assertThat(flags("--snapshot-count=" + written).limits().snapshotCount()).isEqualTo(value);
   }
 
+  @ParameterizedTest
+  @CsvSource({"0z17", "0e1", "0x", "08"})
+  void malformedNumbersAreRejected(String written) {
+    assertThatThrownBy(() -> flags("--snapshot-count=" + written))
+        .hasMessageContaining("snapshot-count");
+  }
+
   @Test
   void zeroIsTheDefaultWhereEtcdSaysSo() {
     assertThat(flags("--snapshot-count=0", "--snapshot-catchup-entries=0").limits())
