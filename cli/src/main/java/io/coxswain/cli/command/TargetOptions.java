@@ -119,7 +119,7 @@ final class TargetOptions {
   void requireNoCredentials() {
     if (user != null || certificate != null) {
       throw new UserError(
-          "this command uses the backup agent's credentials. Omit --user and --cert.");
+          "this command runs with the credentials of a pod. Omit --user and --cert.");
     }
   }
 

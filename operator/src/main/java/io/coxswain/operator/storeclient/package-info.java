@@ -4,7 +4,7 @@
 /// response and from a member that was not queried.
 /// May use: gRPC, HTTP and the store's protocols. Must not use: Kubernetes or the planning packages.
 /// Used by: `observe` for reads and `controller` for changes. Its value types are part of the view.
-/// Invariants: the members' protobuf types do not leave this package. Every call has a deadline, except the leader watch. A failed call to a
+/// Invariants: every call has a deadline, except the leader watch. A failed call to a
 /// member is not turned into an empty result.
 /// Start reading at: [StoreAdmin], then [MemberReport].
 @NullMarked

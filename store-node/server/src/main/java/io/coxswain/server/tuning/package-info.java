@@ -1,7 +1,7 @@
 /// **Timeout tuning, diagnosis and leader transfer to a healthier voter** (decision 032).
 ///
 /// Collects this member's telemetry and, on the leader, that of all members. It passes the telemetry to `io.coxswain.diagnosis`, then carries out and
-/// publishes the result. The package contains no rules or thresholds and does not call the Raft core.
+/// publishes the result. The package does not call the Raft core.
 ///
 /// Timeouts are proposed only by the leader of the evaluated term, and only on top of the evaluated timing epoch. A member's local adjustment can
 /// only lengthen its own election timer.

@@ -1,4 +1,4 @@
-/// **process: the parts that the backup agent and the importer share.**
+/// **process: the parts that the backup agent, the importer and the replicator share.**
 ///
 /// [Worker] repeats a step and backs off while it fails. [StatusServer] reports the status and accepts requests over HTTP.
 ///
