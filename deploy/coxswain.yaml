@@ -1209,7 +1209,7 @@ spec:
                       \ of all members' data, such as 30m or 12h (--corrupt-check-time).\
                       \ A difference raises etcd's CORRUPT alarm. 0 disables the check.\
                       \ A change causes a rolling update. Default: 1h, or 0 for a\
-                      \ cluster that was created by operator 0.1."
+                      \ cluster that was created by operator 0.1 or 0.2."
                     maxLength: 20
                     type: "string"
                     x-kubernetes-validations:

@@ -39,7 +39,7 @@ public record StoreSpec(
             "Interval at which the leader compares the hashes of all members' data, such as 30m or"
                 + " 12h (--corrupt-check-time). A difference raises etcd's CORRUPT alarm. 0"
                 + " disables the check. A change causes a rolling update. Default: 1h, or 0 for a"
-                + " cluster that was created by operator 0.1.")
+                + " cluster that was created by operator 0.1 or 0.2.")
         @Size(max = 20) @ValidationRule(
             value = "self.matches('" + TimePatterns.CORRUPTION_CHECK_INTERVAL + "')",
             message = Messages.CORRUPTION_CHECK_INTERVAL)

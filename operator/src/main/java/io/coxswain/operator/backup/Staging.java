@@ -55,7 +55,7 @@ public final class Staging {
     return pod.hasSucceeded() || needsStoppedMember(pod);
   }
 
-  /// The image of release 0.1 fetches and checks the backup, but then refuses to write next to a running member.
+  /// The image of release 0.2 fetches and checks the backup, but then refuses to write next to a running member.
   public static boolean needsStoppedMember(AuxiliaryPodView pod) {
     return !pod.hasSucceeded() && pod.words().endsWith("[DATA_DIR_IN_USE]");
   }

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /// Chooses the proxy for a URL from `HTTPS_PROXY`, `HTTP_PROXY` and `NO_PROXY`, by the rules of Go's `net/http`.
 ///
-/// Unlike Go, an https URL falls back to `HTTP_PROXY`, because the first release read only that variable.
+/// Unlike Go, an https URL falls back to `HTTP_PROXY`, because release 0.2 read only that variable.
 record ProxyEnvironment(Map<String, String> variables) {
   /// Whether any proxy is configured.
   boolean isSet() {
