@@ -70,7 +70,7 @@ class StandbyTest {
     }
   }
 
-  /// The command of `docs/sites.md`.
+  /// The command of `docs/standby.md`.
   private static void copyCredentials(String site) {
     TestBed.type(
         "kubectl get secret %1$s-user-replicator -o json | jq '{apiVersion, kind, data, metadata: {name: \"%1$s\"}}' | kubectl apply -f -"
