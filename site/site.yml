@@ -22,6 +22,7 @@ nav:
       - Try it locally: deploy/local/README.md
       - Install: docs/install.md
       - Production and sizing: docs/production.md
+      - Why trust it: docs/trust.md
       - Limits: docs/limits.md
       - Benchmarks: docs/benchmarks.md
   - Tutorials:
