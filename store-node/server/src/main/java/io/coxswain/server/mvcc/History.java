@@ -1,12 +1,15 @@
 package io.coxswain.server.mvcc;
 
+import com.google.protobuf.ByteString;
 import io.coxswain.api.mvcc.KeyValue;
+import io.coxswain.server.keys.KeyRange;
 import io.coxswain.server.mvcc.index.Revision;
 import io.coxswain.server.world.StateStore;
 import io.coxswain.server.world.StateStore.Cursor;
 import io.coxswain.server.world.StateStore.Family;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -78,22 +81,19 @@ final class History {
 
   /// Returns the key-value that a change at revision `main` replaced, as a read at `main - 1`
   /// would. It is empty if that revision is compacted, even if the record is still on disk.
-  Optional<KeyValue> previous(long main, Revision previous) {
+  Optional<KeyValue> previous(ByteString key, long main, Revision previous) {
     if (previous.equals(Revision.NONE) || main - 1 < compacted.getAsLong()) {
       return Optional.empty();
     }
-    if (previous.main() == main) {
-      return previous(main, replacedBy(previous)); // skip a put of the same transaction
-    }
-    return Optional.ofNullable(find(previous));
+    return previous.main() == main ? valueAt(key, main - 1) : Optional.ofNullable(find(previous));
   }
 
-  private Revision replacedBy(Revision revision) {
-    try {
-      byte[] encoded = store.get(Family.HISTORY, keyOf(revision));
-      return encoded == null ? Revision.NONE : HistoryRecord.decode(encoded).previous();
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot read revision " + revision, e);
+  /// The links between records end at a deletion, so only the index finds a key that one transaction has deleted and put again.
+  private Optional<KeyValue> valueAt(ByteString key, long main) {
+    try (StateStore.View view = store.view()) {
+      List<KeysAt.Row> rows =
+          new KeysAt.OfIndex(view, main).next(KeyRange.of(key, ByteString.EMPTY), _ -> true);
+      return rows.stream().findFirst().map(row -> in(view, row.meta().modified()));
     }
   }
 

@@ -79,13 +79,14 @@ final class HistoryCursor implements ChangeCursor {
     HistoryKey at = HistoryKey.decode(cursor.key());
     long main = at.revision().main();
     KeyValue seen = record.keyValue();
+    ByteString key = seen.getKey();
     if (at.tombstone()) {
-      ByteString key = seen.getKey();
       seen = KeyValue.newBuilder().setKey(key).setModRevision(main).build();
     }
     // The change must not retain the record, which is a second copy of its value, nor the cursor.
     Revision previous = record.previous();
     History source = history;
-    return new Change(at.revision(), at.tombstone(), seen, () -> source.previous(main, previous));
+    return new Change(
+        at.revision(), at.tombstone(), seen, () -> source.previous(key, main, previous));
   }
 }

@@ -204,26 +204,19 @@ final class Txn implements WriteTxn {
       return new Change(revision, delete, seen, Optional::empty);
     }
     if (before.modified().main() == revision.main()) {
-      long earlier = before.modified().sub() - changesWritten;
-      return new Change(
-          revision,
-          delete,
-          seen,
-          before,
-          0,
-          earlier >= 0 ? changes.get((int) earlier)::previous : fromHistory(revision, before));
+      return new Change(revision, delete, seen, before, 0, fromHistory(seen, before));
     }
     KeyValue atHand = previous.orElse(working.pending().value(before.modified()));
     return atHand == null
-        ? new Change(revision, delete, seen, before, 0, fromHistory(revision, before))
+        ? new Change(revision, delete, seen, before, 0, fromHistory(seen, before))
         : new Change(
             revision, delete, seen, before, before.storedBytes(), () -> Optional.of(atHand));
   }
 
-  private Supplier<Optional<KeyValue>> fromHistory(Revision revision, KeyMeta before) {
+  private Supplier<Optional<KeyValue>> fromHistory(KeyValue seen, KeyMeta before) {
     // The lambda must not capture this transaction, which would retain all of its changes.
     History history = working.history();
-    return () -> history.previous(revision.main(), before.modified());
+    return () -> history.previous(seen.getKey(), seen.getModRevision(), before.modified());
   }
 
   private Optional<KeyValue> valueOf(@Nullable KeyMeta meta) {

@@ -144,6 +144,27 @@ class MvccStoreLifeTest {
     assertThat(member.kv().range(allAt(2)).count()).isEqualTo(1);
   }
 
+  /// As in etcd, a deletion names the value of the revision before, and a creation names none.
+  @Test
+  void aKeyThatIsDeletedTwiceInATransactionHasItsPreviousValueBothTimes() {
+    member.put("a", "old");
+    member.put("b", "gone");
+    member.delete("b");
+    ByteString unbounded = ByteString.copyFrom(new byte[1]);
+    List<Change> changes =
+        member.txn(txn -> {
+          txn.deleteRange(bytes("a"), unbounded, false);
+          txn.put(bytes("a"), bytes("new"), 0, false);
+          txn.put(bytes("b"), bytes("new"), 0, false);
+          txn.deleteRange(bytes("a"), unbounded, false);
+        });
+
+    assertThat(changes)
+        .extracting(MvccStoreLifeTest::before)
+        .containsExactly("old", "", "", "old", "");
+    assertThat(member.history(5)).isEqualTo(changes.stream().map(ReferenceStore.Seen::of).toList());
+  }
+
   private static String before(Change change) {
     return change.previous().map(was -> was.getValue().toStringUtf8()).orElse("");
   }
