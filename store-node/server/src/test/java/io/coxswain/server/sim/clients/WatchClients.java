@@ -10,13 +10,16 @@ import io.coxswain.server.sim.cluster.Mark;
 import io.coxswain.server.sim.cluster.SimulatedCluster;
 import io.coxswain.server.sim.cluster.SimulatedHost;
 import io.coxswain.server.sim.cluster.SimulatedLife;
+import io.coxswain.server.state.AppliedState;
 import io.coxswain.server.watch.WatchOutlet;
 import io.coxswain.server.watch.WatchStream;
 import io.coxswain.server.watch.WatchStream.WatchSpec;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Clients that watch all keys, at one member after the other, each time from where they were; some read
@@ -33,6 +36,7 @@ final class WatchClients {
   private final SimulatedCluster cluster;
   private final SeededRandomness random;
   private final Map<Long, List<Event>> seen = new HashMap<>();
+  private final Map<Long, List<Event>> seenCompacted = new HashMap<>();
   private final Map<Put, Long> putAt = new HashMap<>();
   private final List<Client> clients = new ArrayList<>();
   private boolean over;
@@ -70,6 +74,21 @@ final class WatchClients {
     }
   }
 
+  /// As in etcd, a compaction at a revision removes a put that the same revision has deleted.
+  private static List<Event> keptByCompaction(List<Event> revision) {
+    Set<ByteString> deleted = new HashSet<>();
+    List<Event> kept = new ArrayList<>();
+    for (Event event : revision.reversed()) {
+      if (event.getType() == Event.EventType.DELETE) {
+        deleted.add(event.getKv().getKey());
+        kept.add(event);
+      } else if (!deleted.contains(event.getKv().getKey())) {
+        kept.add(event);
+      }
+    }
+    return kept.reversed();
+  }
+
   private final class Client {
     /// The first revision holds nothing.
     private long next = 2;
@@ -98,7 +117,7 @@ final class WatchClients {
       if (stay != now) {
         return;
       }
-      Reader reader = new Reader(now);
+      Reader reader = new Reader(now, life.core().orElseThrow().state());
       WatchStream opened = life.core().orElseThrow().watches().open(reader);
       stream = opened;
       opened.create(0, new WatchSpec(ALL, ALL, next, false, true, false, false, false));
@@ -107,10 +126,12 @@ final class WatchClients {
 
     private final class Reader implements WatchOutlet {
       private final int during;
+      private final AppliedState state;
       private boolean ready = true;
 
-      Reader(int during) {
+      Reader(int during, AppliedState state) {
         this.during = during;
+        this.state = state;
       }
 
       /// Reads and rests in turn.
@@ -168,14 +189,14 @@ final class WatchClients {
                       }
                     });
           }
-          case Notice.Events events -> take(events.events());
+          case Notice.Events events -> take(events.events(), state.compactedRevision());
           case Notice.Progress progress ->
               assertThat(next).as("progress overtook events").isGreaterThan(progress.revision());
         }
       }
     }
 
-    private void take(List<Event> events) {
+    private void take(List<Event> events, long compacted) {
       int from = 0;
       while (from < events.size()) {
         long revision = events.get(from).getKv().getModRevision();
@@ -185,7 +206,11 @@ final class WatchClients {
         }
         List<Event> whole = List.copyOf(events.subList(from, to));
         assertThat(revision).as("the next revision of a watch").isEqualTo(next);
-        assertThat(seen.computeIfAbsent(revision, _ -> whole)).isEqualTo(whole);
+        if (revision > compacted) {
+          assertThat(seen.computeIfAbsent(revision, _ -> whole)).isEqualTo(whole);
+        }
+        List<Event> kept = keptByCompaction(whole);
+        assertThat(seenCompacted.computeIfAbsent(revision, _ -> kept)).isEqualTo(kept);
         whole.forEach(WatchClients.this::requireFirst);
         next = revision + 1;
         from = to;

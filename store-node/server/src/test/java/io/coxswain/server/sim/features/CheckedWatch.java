@@ -16,6 +16,7 @@ import io.coxswain.api.etcd.WatchProgressRequest;
 import io.coxswain.api.etcd.WatchRequest;
 import io.coxswain.api.etcd.WatchResponse;
 import io.coxswain.api.mvcc.Event;
+import io.coxswain.api.mvcc.KeyValue;
 import io.coxswain.server.sim.SeededRandomness;
 import io.coxswain.server.sim.SimulatedWorld;
 import io.coxswain.server.sim.cluster.SimulatedHost;
@@ -161,7 +162,9 @@ final class CheckedWatch implements SimulatedCall.Receiver {
   private void requireEventsThrough(long revision) {
     KeyModel keys = log.state().keys();
     List<Event> expected =
-        keys.history().events(through, revision).stream().filter(this::isWatched).toList();
+        keys.history().events(through, revision).stream()
+            .filter(event -> isWatched(event) && !wasCompactedAway(event, keys))
+            .toList();
     if (expected.size() != fragments.size()
         || !IntStream.range(0, expected.size())
             .allMatch(i -> matches(fragments.get(i), expected.get(i), keys))) {
@@ -176,6 +179,15 @@ final class CheckedWatch implements SimulatedCall.Receiver {
     }
     through = Math.max(through, revision);
     fragments.clear();
+  }
+
+  /// As in etcd, a compaction at a revision removes a put that the same revision has deleted.
+  private boolean wasCompactedAway(Event event, KeyModel keys) {
+    KeyValue put = event.getKv();
+    return event.getType() == Event.EventType.PUT
+        && put.getModRevision() <= keys.compacted()
+        && keys.history().range(put.getKey(), ByteString.EMPTY, put.getModRevision()).isEmpty()
+        && fragments.stream().map(Event::getKv).noneMatch(put::equals);
   }
 
   private boolean isWatched(Event event) {
