@@ -30,7 +30,7 @@ final class LeaderMoves {
   private final Supplier<Health> health;
   private long allowedFromNanos;
   private long commitBefore;
-  private long tieBreakerTerm;
+  private long attemptTerm;
 
   LeaderMoves(Mailbox<ConsensusEvent> consensus, Supplier<Health> health, long nowNanos) {
     this.consensus = consensus;
@@ -48,8 +48,7 @@ final class LeaderMoves {
       List<Long> ineligible,
       long nowNanos) {
     boolean tieBreaker = cluster.isTieBreaker(status.id());
-    if (tieBreaker && cluster.leads() && status.term() != tieBreakerTerm) {
-      tieBreakerTerm = status.term();
+    if (tieBreaker && cluster.leads() && status.term() != attemptTerm) {
       allowedFromNanos = nowNanos;
     }
     // A tie-breaker transfers at once, so it cannot use the previous round's commit index to find
@@ -68,6 +67,7 @@ final class LeaderMoves {
             : healthier(status, cluster, ineligible, caughtUp)
                 .or(() -> betterPlaced(cluster, assessment, caughtUp));
     successor.ifPresent(id -> {
+      attemptTerm = status.term();
       allowedFromNanos = nowNanos + Fitness.HAND_OVER_MILLIS_MIN * NANOS_PER_MILLI;
       consensus.offerUrgent(new ConsensusEvent.Feed(new Input.TransferLeadership(id)));
     });
