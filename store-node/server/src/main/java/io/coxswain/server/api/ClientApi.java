@@ -131,7 +131,7 @@ public final class ClientApi {
             metrics,
             plain,
             measuring.everyCall() ? Optional.of(measuring.clock()) : Optional.empty());
-    start = new CatchUpInterceptor(backend.facts().caughtUp(), loops);
+    start = new CatchUpInterceptor(backend.facts(), loops);
     callers = new AuthInterceptor(access, backend, loops);
     usage = new UsageService(backend, access, replies, measuring.clock());
     facts = backend.facts();

@@ -25,6 +25,9 @@ public interface MemberFacts {
 
   boolean isLearner();
 
+  /// Whether this member has applied its own addition to the cluster.
+  boolean hasJoined();
+
   /// The result of the last health check.
   Health health();
 

@@ -3,6 +3,7 @@ package io.coxswain.server.node;
 import io.coxswain.api.admin.Tenant;
 import io.coxswain.api.etcd.AlarmMember;
 import io.coxswain.api.telemetry.Health;
+import io.coxswain.server.apply.AppliedMetadata;
 import io.coxswain.server.consensus.ConsensusLoop;
 import io.coxswain.server.contract.ClusterRole;
 import io.coxswain.server.contract.MemberFacts;
@@ -45,6 +46,12 @@ record NodeFacts(
   @Override
   public boolean isLearner() {
     return consensus.view().learner();
+  }
+
+  @Override
+  public boolean hasJoined() {
+    AppliedMetadata applied = state.standing();
+    return applied.conf().contains(memberId) || applied.members().removedIds().contains(memberId);
   }
 
   @Override

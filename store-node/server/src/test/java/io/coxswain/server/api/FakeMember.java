@@ -447,6 +447,11 @@ public final class FakeMember
   }
 
   @Override
+  public boolean hasJoined() {
+    return true;
+  }
+
+  @Override
   public CompletableFuture<Void> caughtUp() {
     return caughtUp;
   }

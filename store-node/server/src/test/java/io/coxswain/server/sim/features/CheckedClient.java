@@ -10,6 +10,7 @@ import io.coxswain.api.etcd.KVGrpc;
 import io.coxswain.api.etcd.LeaseGrpc;
 import io.coxswain.api.etcd.RangeStreamResponse;
 import io.coxswain.api.etcd.SnapshotResponse;
+import io.coxswain.api.etcd.StatusRequest;
 import io.coxswain.server.node.MemberCore;
 import io.coxswain.server.sim.SeededRandomness;
 import io.coxswain.server.sim.cluster.SimulatedCluster;
@@ -216,6 +217,10 @@ final class CheckedClient {
     }
 
     private void check(Reply reply) {
+      // An empty member has no users, and the log of a restored cluster has no such state.
+      if (request instanceof StatusRequest && appliedAtStart == 0) {
+        return;
+      }
       try {
         new ResponseCheck(user, request, log.since(appliedAtStart), log.since(committedAtStart))
             .require(reply);
