@@ -4,6 +4,7 @@ import io.coxswain.api.telemetry.Assessment;
 import io.coxswain.api.telemetry.Finding;
 import io.coxswain.api.telemetry.TimingProposal;
 import io.coxswain.tempo.Binding;
+import io.coxswain.tempo.Ladder;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -126,7 +127,7 @@ record Diagnosis(ClusterTelemetry cluster, Assessment plan) {
     }
     if (!plan.getPolicy().getAutomatic()) {
       return "timeout tuning is off; the recommended heartbeat interval and election timeout are "
-          + timing;
+          + (symptom.cause() == Cause.TIMING_TOO_TIGHT ? sufficient(symptom, limits) : timing);
     }
     if (target.getBinding().equals(Binding.BOUND.word())) {
       return "the heartbeat interval and election timeout are capped at " + timing;
@@ -137,6 +138,13 @@ record Diagnosis(ClusterTelemetry cluster, Assessment plan) {
     return target.getBinding().equals(Binding.LEADER_STALL.word())
         ? "the timeouts are not raised, because replacing a stalled leader costs less than waiting"
         : "the leader does not raise the timeouts for it; its target is " + timing;
+  }
+
+  /// The planner tolerates near misses that cost no election, so its target may not end the finding.
+  private String sufficient(Symptom symptom, Limits limits) {
+    long election =
+        Math.max(plan.getTarget().getElectionMillis(), Ladder.electionAtLeast(symptom.size()));
+    return limits.heartbeatMillis() + "/" + election + " ms";
   }
 
   private Optional<String> among(Symptom symptom, List<Long> ids) {

@@ -15,6 +15,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class DiagnosisTest {
   private final Patient patient = new Patient();
@@ -136,6 +137,20 @@ class DiagnosisTest {
     assertThat(required.find()).as(finding.getEvidence()).isTrue();
 
     patient.retime(new Timing(50, Integer.parseInt(required.group(1)) + 1, 50));
+    assertThat(patient.after(30)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {260, 300, 340, 550, 1200, 9000})
+  void theRecommendedTimeoutsEndTimingTooTight(int delayMillis) {
+    patient.member(1).setContactDelays(recurring(delayMillis));
+    Finding finding = patient.after(30).getFirst();
+    assertThat(finding.getCause()).isEqualTo("TimingTooTight");
+    Matcher advice = Pattern.compile("are (\\d+)/(\\d+) ms").matcher(finding.getAction());
+    assertThat(advice.find()).as(finding.getAction()).isTrue();
+
+    patient.retime(
+        new Timing(Long.parseLong(advice.group(1)), Long.parseLong(advice.group(2)), 50));
     assertThat(patient.after(30)).isEmpty();
   }
 

@@ -4,8 +4,7 @@ import java.util.stream.LongStream;
 
 /// The fixed steps to which timeouts are rounded. Without rounding, every measurement would change
 /// the timeouts slightly, and every change costs a Raft entry. Adjacent steps are 20 to 33 % apart.
-
-final class Ladder {
+public final class Ladder {
   /// In ascending order.
   private static final long[] ELECTION_MILLIS = {
     300, 400, 500, 650, 800, 1000, 1300, 1600, 2000, 2500, 3200, 4000, 5000, 6500, 8000, 10_000,
@@ -22,7 +21,7 @@ final class Ladder {
   private Ladder() {}
 
   /// The shortest election timeout on the ladder that is not below `millis`, or the longest of all.
-  static long electionAtLeast(double millis) {
+  public static long electionAtLeast(double millis) {
     return atLeast(ELECTION_MILLIS, millis);
   }
 
