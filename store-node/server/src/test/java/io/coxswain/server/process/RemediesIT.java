@@ -9,6 +9,8 @@ import com.google.protobuf.ByteString;
 import io.coxswain.api.error.WireError;
 import io.coxswain.api.etcd.CompactionRequest;
 import io.coxswain.api.etcd.DeleteRangeRequest;
+import io.coxswain.api.etcd.LeaseGrantRequest;
+import io.coxswain.api.etcd.LeaseLeasesRequest;
 import io.coxswain.harness.Checkout;
 import io.coxswain.harness.MemberProcess;
 import io.coxswain.harness.ProcessCluster;
@@ -214,6 +216,28 @@ class RemediesIT {
       assertThat(member.restore(snapshot)).as(member.logTail()).isZero();
       member.start();
       requireData(member);
+    }
+  }
+
+  @Test
+  void aMemberThatDoesNotKnowAnEntryIsUpgraded() throws Exception {
+    try (ProcessCluster cluster = cluster("a", "b", "c")) {
+      MemberProcess newer = startAndWrite(cluster);
+      MemberProcess member = cluster.member("c");
+      member.stop();
+      LeaseGrantRequest grant = LeaseGrantRequest.newBuilder().setTTL(3600).build();
+      newer.await("a lease", () -> newer.lease().leaseGrant(grant).hasHeader());
+      Path older = OlderVersion.withoutLeaseGrants(directory.resolve("older"));
+      member.useProgram(List.of(older.toString()));
+      Remedies.requireExit(member, "[ENTRY_UNKNOWN]");
+      Remedies.requireExit(member, "Upgrade this member");
+
+      member.useProgram(List.of(Checkout.launcher().toString()));
+      member.start();
+      requireData(member);
+      assertThat(
+              member.lease().leaseLeases(LeaseLeasesRequest.getDefaultInstance()).getLeasesList())
+          .isNotEmpty();
     }
   }
 

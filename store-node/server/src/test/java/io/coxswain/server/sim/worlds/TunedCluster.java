@@ -6,6 +6,7 @@ import io.coxswain.api.telemetry.Assessment;
 import io.coxswain.api.telemetry.Campaign;
 import io.coxswain.api.telemetry.Finding;
 import io.coxswain.diagnosis.ClusterTelemetry;
+import io.coxswain.server.contract.Membership.Change;
 import io.coxswain.server.contract.Proposals;
 import io.coxswain.server.contract.RequestKind;
 import io.coxswain.server.node.MemberCore;
@@ -14,7 +15,10 @@ import io.coxswain.server.sim.cluster.SimulatedHost;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Three members that have met, and what tests of their timing do to them.
 final class TunedCluster {
@@ -82,6 +86,28 @@ final class TunedCluster {
       cluster.network().swallow(host.name(), other.name());
       cluster.network().swallow(other.name(), host.name());
     }
+  }
+
+  /// Removes a member, adds a learner on a new host, and promotes it.
+  void replace(SimulatedHost old, String name) {
+    change(new Change.Remove(old.core().orElseThrow().memberId()));
+    String all =
+        Stream.concat(cluster.hosts().stream().map(SimulatedHost::name), Stream.of(name))
+            .filter(each -> !each.equals(old.name()))
+            .map(each -> "%s=http://%s:2380".formatted(each, each))
+            .collect(Collectors.joining(","));
+    SimulatedHost host =
+        cluster.add(name, List.of("--initial-cluster-state=existing", "--initial-cluster=" + all));
+    change(new Change.Add(List.of(host.peerUrl()), true));
+    host.start();
+    seconds(10);
+    change(new Change.Promote(host.core().orElseThrow().memberId()));
+  }
+
+  private void change(Change change) {
+    var changed = leading().membership().change(change, OptionalLong.empty());
+    cluster.await("a membership change", changed::isDone);
+    var _ = changed.join();
   }
 
   static void pause(SimulatedHost host, long millis) {

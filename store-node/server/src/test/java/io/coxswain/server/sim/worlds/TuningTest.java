@@ -266,16 +266,35 @@ public class TuningTest {
   void aMemberThatKeepsLosingItsLeaderIsNamed() {
     TunedCluster tuned = settled(7);
     SimulatedHost flapping = tuned.followers().getFirst();
-    for (int i = 0; i < 10; i++) {
-      tuned.cutOff(flapping);
-      tuned.seconds(1);
-      tuned.cluster.network().heal();
-      tuned.seconds(4);
-    }
+    flap(tuned, flapping, 10);
     assertThat(tuned.harmful()).containsExactly("FlappingMember");
     assertThat(tuned.assessment().getUnfitIdsList())
         .containsExactly(flapping.core().orElseThrow().memberId());
     tuned.seconds(90);
     assertThat(tuned.harmful()).isEmpty();
+  }
+
+  @Test
+  void replacingAFlappingMemberEndsTheFinding() {
+    TunedCluster tuned = settled(7);
+    SimulatedHost flapping = tuned.followers().getFirst();
+    flap(tuned, flapping, 10);
+    assertThat(tuned.harmful()).containsExactly("FlappingMember");
+
+    tuned.replace(flapping, "d");
+    flap(tuned, flapping, 5);
+
+    assertThat(tuned.harmful()).isEmpty();
+    assertThat(tuned.assessment().getUnfitIdsList()).isEmpty();
+    assertThat(tuned.cluster.voters()).hasSize(3).doesNotContain(flapping).allMatch(tuned::write);
+  }
+
+  private static void flap(TunedCluster tuned, SimulatedHost host, int times) {
+    for (int i = 0; i < times; i++) {
+      tuned.cutOff(host);
+      tuned.seconds(1);
+      tuned.cluster.network().heal();
+      tuned.seconds(4);
+    }
   }
 }
