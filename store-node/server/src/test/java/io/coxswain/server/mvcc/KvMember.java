@@ -102,7 +102,7 @@ final class KvMember implements AutoCloseable {
     return found.isEmpty() ? "-" : found.getFirst().getValue().toStringUtf8();
   }
 
-  /// All changes from a revision on, see [ReferenceStore#line].
+  /// All changes from a revision on.
   List<Seen> history(long from) {
     List<Seen> changes = new ArrayList<>();
     try (ChangeCursor cursor = kv.history(from)) {
